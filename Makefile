@@ -4,55 +4,98 @@ PYTHON ?= $(shell for name in python3 python3.13 python3.12 python3.11 python3.1
 	&& echo $$name && break; done)
 BIN := .venv/bin
 READY := .venv/.ready
+TOOLS := .venv/.tools
+PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
+# The locks are complete, so nothing is looked up: a package that was released today
+# cannot change, or break, what is installed.
+INSTALL := $(PIP) install --no-compile --no-deps --require-hashes
 
 # Without this, a shell that forbids it makes every process compile everything again.
 export PYTHONDONTWRITEBYTECODE :=
 
-.PHONY: install demo test coverage check format bench crash lock clean
+# A folder that was moved or copied has programs in .venv that point to the old place.
+ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
+$(shell rm -f $(READY) $(TOOLS))
+endif
 
-install: $(READY)
+.PHONY: install demo test coverage check format bench crash wishes refused picture lock clean
+
+install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
 
 $(READY): requirements.lock pyproject.toml
 	@test -n "$(PYTHON)" || { echo "Convenor needs Python 3.11 or newer."; exit 1; }
-	@$(BIN)/python -m pip --version >/dev/null 2>&1 || $(PYTHON) -m venv --clear .venv || \
-		{ rm -rf .venv; echo "Python cannot make a virtual environment here." \
+	@test -f $@ && $(BIN)/python -m pip --version >/dev/null 2>&1 || \
+		$(PYTHON) -m venv --clear .venv || { rm -rf .venv; \
+		echo "Python cannot make a virtual environment here." \
 		"On Debian or Ubuntu: sudo apt install python3-venv"; exit 1; }
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check \
-		--require-hashes -r requirements.lock
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check \
-		--no-deps --no-build-isolation -e .
-	@touch $(READY)
+	$(INSTALL) -r requirements.lock
+	$(PIP) install --no-compile --no-deps --no-build-isolation -e .
+	$(PIP) check
+	@printf '%s\n' "$(CURDIR)" >$@
+
+# What tests and checks need on top.
+$(TOOLS): $(READY) requirements-dev.lock
+	$(INSTALL) -r requirements-dev.lock
+	$(PIP) check
+	@touch $@
 
 demo: $(READY)  ## try everything on this machine, without Slack
 	$(BIN)/convenor demo $(ARGS)
 
 # Many tests wait for a message or a process, so more workers than cores pay.
-test: $(READY)  ## every test
-	$(BIN)/pytest -n 3 --dist loadfile --no-loadscope-reorder $(ARGS)
+WORKERS := -n 3 --dist loadfile --no-loadscope-reorder
 
-coverage: $(READY)  ## every test, with branch coverage; takes half as long again
+test: $(TOOLS)  ## every test; AT="2028-02-29T12:00+00:00" makes it that moment
+	$(BIN)/pytest $(WORKERS) $(if $(AT),--at "$(AT)") $(ARGS)
+
+moments: $(TOOLS)  ## every test, at the moments that hurt
+	$(BIN)/python tests/every_moment.py $(WORKERS) $(ARGS)
+
+coverage: $(TOOLS)  ## every test, with branch coverage; takes half as long again
 	$(BIN)/pytest -n 2 --dist loadfile --cov --cov-report=term $(ARGS)
 
-check: $(READY)  ## format, lint, types, import contracts
+check: $(TOOLS)  ## format, lint, types, import contracts
 	$(BIN)/ruff format --check .
 	$(BIN)/ruff check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports
 
-format: $(READY)
+format: $(TOOLS)
 	$(BIN)/ruff format .
 	$(BIN)/ruff check --fix .
 
-bench: $(READY)  ## measured speed, beside a bare Bolt app in the same run
+bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
 	PYTHONPATH=.:tests $(BIN)/python tests/bench.py $(ARGS)
 
-crash: $(READY)  ## kill the bot again and again; nothing twice, nothing lost
+crash: $(TOOLS)  ## kill the bot again and again; nothing twice, nothing lost
 	$(BIN)/pytest tests/crash --kills 50
 
-lock:  ## pin every dependency by hash, naming no registry
-	$(BIN)/python -m pip install --quiet uv
-	$(BIN)/uv pip compile pyproject.toml --universal --all-extras --generate-hashes \
-		--no-emit-index-url --no-annotate --no-header --quiet -o requirements.lock
+wishes: $(TOOLS)  ## learn again what people mean, from templates/wishes/*.txt
+	PYTHONPATH=.:tests $(BIN)/python tests/learn_wishes.py
+
+refused: $(TOOLS)  ## what people do while Slack refuses, then a month of it
+	$(BIN)/pytest tests/delivery/test_refused_group.py --refused-scenes 300
+	PYTHONPATH=.:tests $(BIN)/python tests/refused.py $(ARGS)
+
+picture: $(TOOLS)  ## take the picture of the README again
+	PYTHONPATH=.:tests $(BIN)/python tests/picture.py
+
+# ARGS=--upgrade takes the newest releases; without it only what pyproject.toml changed.
+COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \
+	--no-emit-index-url --no-annotate --no-header --quiet
+RUNNING := --group build --extra demo --extra pdf --extra docx --extra charts \
+	--extra postgres
+PINS := sed -n 's/^\([a-z0-9][^ ]*==[^ ]*\).*/\1/p'
+
+lock: $(TOOLS)  ## pin every dependency by hash, naming no registry, and say what changed
+	@$(PIP) install uv
+	@for lock in requirements.lock requirements-dev.lock; do \
+		$(PINS) $$lock >.venv/$$lock.before; done
+	$(COMPILE) $(RUNNING) $(ARGS) -o requirements.lock
+	$(COMPILE) $(RUNNING) --extra dev $(ARGS) -c requirements.lock -o requirements-dev.lock \
+		$$(sed -n 's/^\([a-z0-9][^ =]*\)==.*/--no-emit-package \1/p' requirements.lock)
+	@for lock in requirements.lock requirements-dev.lock; do echo "$$lock:"; \
+		$(PINS) $$lock | diff .venv/$$lock.before - || true; done
 
 clean:
 	rm -rf .venv build dist htmlcov .coverage* .mypy_cache .ruff_cache .pytest_cache

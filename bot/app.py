@@ -5,6 +5,7 @@ import threading
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
+from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
@@ -21,6 +22,7 @@ from bot.deps import Deps, Identity
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError
 from bot.home_tabs import HomeKeeper, HomeTabs
+from bot.mail import LEASE as MAIL_LEASE
 from bot.mail import MailCarrier
 from bot.services import outbox, practices, sigs
 from bot.services.calendars import feeds, keys
@@ -59,6 +61,7 @@ class Convenor:
         listeners: ThreadPoolExecutor,
         slow: ThreadPoolExecutor,
         courier: Courier,
+        mails: Delivery,
         upkeep: Upkeep,
         homes: HomeKeeper,
     ) -> None:
@@ -67,6 +70,8 @@ class Convenor:
         self._settings = settings
         self._delivery = delivery
         self._courier = courier
+        self._mails = mails
+        self._postman = Courier(mails.deliver_due, then=courier.wake)
         self._upkeep = upkeep
         self._homes = homes
         self._pools = (listeners, slow)
@@ -177,6 +182,7 @@ class Convenor:
 
     def _on_clock(self) -> None:
         self._courier.tick()
+        self._postman.wake()
         if self._socket is not None or self.deps.identity.team_id:
             return
         try:
@@ -193,6 +199,7 @@ class Convenor:
         """Plan what time brings and deliver what is due now, in this thread."""
         self._upkeep.run()
         self._delivery.deliver_due()
+        self._mails.deliver_due()
         self._homes.refresh()
 
     def calendar(self, secret: str) -> bytes | None:
@@ -241,6 +248,7 @@ class Convenor:
             pool.shutdown(wait=True)
         self._courier.close()
         self._homes.courier.close()
+        self._postman.close()
 
 
 def build(
@@ -271,11 +279,10 @@ def build(
     listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")
     carriers = _carriers(settings, db, clock, client, identity)
-    delivery = _delivery(db, clock, client=client, lease=lease, carriers=carriers)
+    delivery, mails = _deliveries(db, clock, client, carriers, lease=lease)
     upkeep = Upkeep(db, clock)
-    homes = HomeKeeper(
-        tabs=HomeTabs(db=db, clock=clock, client=client), identity=identity
-    )
+    tabs = HomeTabs(db=db, clock=clock, client=client)
+    homes = HomeKeeper(tabs=tabs, identity=identity)
     courier = Courier(delivery.deliver_due, upkeep.when_due, then=homes.courier.wake)
     deps = Deps(
         identity=identity,
@@ -297,6 +304,7 @@ def build(
         listeners=listeners,
         slow=slow,
         courier=courier,
+        mails=mails,
         upkeep=upkeep,
         homes=homes,
     )
@@ -311,15 +319,19 @@ def _up_to_date(db: Database | None, url: str, clock: Clock) -> Database:
     return db or open_database(url, clock=clock)
 
 
-def _delivery(
+def _deliveries(
     db: Database,
     clock: Clock,
-    *,
     client: WebClient,
-    lease: timedelta,
     carriers: Mapping[str, Carrier],
-) -> Delivery:
-    return Delivery(
+    *,
+    lease: timedelta,
+) -> tuple[Delivery, Delivery]:
+    """Return who delivers to Slack, and who sends e-mails.
+
+    An e-mail may take minutes, for which nothing else shall wait.
+    """
+    delivery = Delivery(
         db=db,
         clock=clock,
         client=client,
@@ -327,6 +339,10 @@ def _delivery(
         blocked={},
         lease=lease,
         carriers=carriers,
+        by_mail=False,
+    )
+    return delivery, replace(
+        delivery, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True
     )
 
 

@@ -1,53 +1,48 @@
-"""Calendar files in Slack: one for each change of a meeting, in its notice's thread.
+"""Files in Slack that follow a message: of a meeting, or of what clusters answered.
 
 An upload carries no key. What Slack keeps of it is the name, and that is another one
 for each change: by it a doubtful upload is looked up where it belongs, before it is
 repeated (https://docs.slack.dev/messaging/working-with-files).
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import timedelta
-from http.client import HTTPException
 from typing import Any
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
 
-from bot.delivery import NotSentError, RefusedError, refusals
+from bot.delivery import RefusedError, refusals
 from bot.deps import Identity
 from bot.domain.clock import Clock
-from bot.domain.invitations import Invitation
-from bot.domain.outbox import Message
-from bot.services import outbox
+from bot.domain.outbox import Message, MessageKind
+from bot.services import calls, outbox
 from bot.services.calendars import enclosing
 from storage.database import Database
+from templates.calls import files as call_files
 from templates.invitations import file_of
+from templates.reports import File
 
 _PAGE = 200
 _DOUBTFUL = "I cannot find out whether the file was uploaded"
-_REFUSED = {
-    "not_allowed_token_type",
-    "file_uploads_disabled",
-    "posting_to_channel_denied",
-}
 
 
 @dataclass(frozen=True, slots=True)
 class _Place:
-    """Where a file goes; in a direct message there is no thread to look for it in."""
+    """Where files go: into the thread of a message, or below it."""
 
     channel: str
     notice_ts: str
+    is_below: bool
 
     @property
     def thread_ts(self) -> str | None:
-        return None if self.channel.startswith("D") else self.notice_ts
+        return None if self.is_below else self.notice_ts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileCarrier:
-    """Uploads the file of a meeting below the message that tells of it."""
+    """Uploads what belongs to a message once that stands there."""
 
     db: Database
     clock: Clock
@@ -56,34 +51,38 @@ class FileCarrier:
     mail_from: str | None = None
 
     def __call__(self, message: Message) -> str | None:
-        """Upload it; return the id of the file, or None when its reason is gone.
+        """Upload it; return the id of the first file, or None when its reason is gone.
 
         Raises:
-            NotSentError: Slack asks to wait.
-            RefusedError: it will never be there, or whether it is cannot be found out.
-            OSError: Slack may have it.
+            SlackApiError: Slack refuses it.
+            RefusedError: whether it is there cannot be found out.
+            SlackClientError: Slack may have it.
         """
-        invitation = enclosing.file_for_message(self.db, message, now=self.clock())
-        thread = outbox.thread_of(self.db, message)
-        if invitation is None or thread is None:
+        files, thread = self._files(message), outbox.thread_of(self.db, message)
+        if not files or thread is None:
             return None
-        place = _Place(*thread)
-        try:
-            if message.is_uncertain:
-                found = self._find(place, invitation.file_name)
-                if found is not None:
-                    return found
-            return self._upload(place, invitation)
-        except SlackApiError as error:
-            raise _meaning(error) from None
-        except (SlackClientError, HTTPException) as error:
-            raise ConnectionError(type(error).__name__) from None
+        # In a direct message there is no thread to look for a file in; a picture is
+        # for everybody to see.
+        is_picture = message.kind is MessageKind.CALL_FILES
+        place = _Place(*thread, is_below=is_picture or thread[0].startswith("D"))
+        found = self._find(place, files[0].name) if message.is_uncertain else None
+        return found or self._upload(place, files)
 
-    def _upload(self, place: _Place, invitation: Invitation) -> str:
+    def _files(self, message: Message) -> Sequence[File]:
+        """Make the files that a message stands for, from what is true now."""
+        if message.kind is MessageKind.CALL_FILES:
+            answers = calls.for_message(self.db, message)
+            return call_files.files(answers) if answers else ()
+        found = enclosing.file_for_message(self.db, message, now=self.clock())
+        if found is None:
+            return ()
+        content = file_of(found, mail_from=self.mail_from)
+        name = found.file_name
+        return (File(name=name, title=name, content=content, description=""),)
+
+    def _upload(self, place: _Place, files: Sequence[File]) -> str:
         answer = self.client.files_upload_v2(
-            filename=invitation.file_name,
-            title=invitation.file_name,
-            content=file_of(invitation, mail_from=self.mail_from),
+            file_uploads=[each.upload for each in files],
             channel=place.channel,
             thread_ts=place.thread_ts,
         )
@@ -124,14 +123,3 @@ class FileCarrier:
             cursor = (page.get("response_metadata") or {}).get("next_cursor") or ""
             if not cursor:
                 return
-
-
-def _meaning(error: SlackApiError) -> Exception:
-    """Return what Slack's answer means for the file."""
-    refusal = refusals.read(error)
-    if refusal.wait is not None:
-        wait = timedelta(seconds=refusal.wait)
-        return NotSentError(refusal.code, wait=wait)
-    if refusal.is_permanent or refusal.code in _REFUSED:
-        return RefusedError(refusal.code)
-    return ConnectionError(refusal.code)

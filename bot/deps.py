@@ -42,3 +42,8 @@ class Deps:
     public_url: str | None = None
     has_mail: bool = False
     custom: Custom = NONE
+
+    @property
+    def given(self) -> tuple[Database, Clock]:
+        """What every use case takes first."""
+        return self.db, self.clock

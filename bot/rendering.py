@@ -11,6 +11,7 @@ from bot.domain.reminders import Rung
 from bot.services import (
     actions,
     agendas,
+    calls,
     decisions,
     holding,
     matching,
@@ -34,11 +35,13 @@ from storage.database import Database
 from templates import calendars, notices
 from templates.actions import answers as action_answers
 from templates.actions import carried as action_carried
-from templates.actions import recording as action_views
+from templates.actions import newforms as action_views
 from templates.actions import reminders as action_reminders
-from templates.agendas import posted as agenda_views
+from templates.agendas import lists as agenda_views
+from templates.calls import cards as call_cards
 from templates.decisions import cards as decision_views
 from templates.holding import cards as thread
+from templates.home import answers
 from templates.matching import asking
 from templates.meetings import notices as meeting_notices
 from templates.meetings import reminders
@@ -46,7 +49,7 @@ from templates.members import messages as people
 from templates.messages import Post
 from templates.minutes import cards as minutes_views
 from templates.polls import cards as poll_cards
-from templates.practices import cards, imports, news
+from templates.practices import cards, imports, news, questions
 from templates.recommendations import cards as advice
 from templates.reviews import messages as review_messages
 from templates.sigs import notices as group_notices
@@ -81,6 +84,13 @@ def _practice(view: Callable[[Any], Post]) -> Render:
 def _announced(db: Database, message: Message) -> Post | None:
     said = reviews.said_of(db, message)
     return cards.announcement(said.practice, said.asked) if said else None
+
+
+def _edited(db: Database, message: Message) -> Post | None:
+    """Tell an author what an editor changed, and ask whether an idea is right now."""
+    if found := practices.completed(db, message):
+        return questions.completed(found)
+    return _practice(news.edited)(db, message)
 
 
 def _changes(db: Database, message: Message) -> Post | None:
@@ -152,8 +162,8 @@ def _announcement(db: Database, message: Message) -> Message | None:
 
 
 def _failure(db: Database, message: Message) -> Post | None:
-    failed = outbox.failed_message(db, message)
-    return notices.delivery_failed(failed[0], reason=failed[1]) if failed else None
+    found = outbox.failures(db, message)
+    return notices.delivery_failed(*found[0], reason=found[1]) if found else None
 
 
 def _question(db: Database, message: Message) -> Post | None:
@@ -222,11 +232,12 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.PRACTICE_TAKEN_UP: _practice(news.taken_up),
     MessageKind.PRACTICE_CHANGES: _changes,
     MessageKind.PRACTICE_NUDGE: _practice(news.nudge),
-    MessageKind.PRACTICE_EDITED: _practice(news.edited),
+    MessageKind.PRACTICE_EDITED: _edited,
     MessageKind.PRACTICE_REJECTED: _practice(news.rejected),
     MessageKind.PRACTICE_WITHDRAWN: _practice(news.withdrawn_for_author),
     MessageKind.PRACTICE_PUBLISHED: _practice(news.published),
     MessageKind.PRACTICE_SUPERSEDED: _practice(news.superseded),
+    MessageKind.PRACTICE_QUESTION: _told(practices.question_of, questions.weekly),
     MessageKind.PRACTICE_IMPORTED: _told(
         practices.imported_for_message, imports.for_sponsor
     ),
@@ -242,6 +253,7 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.INTRODUCTION: _introduction,
     MessageKind.INTRODUCTION_DIRECT: _direct_introduction,
     MessageKind.BOT_GREETING: _greeting,
+    MessageKind.MEMBER_GREETING: _group(answers.welcome),
     MessageKind.GROUP_SET_UP: _group(group_notices.home),
     MessageKind.CHANNEL_ARCHIVED: _group(group_notices.archived),
     MessageKind.CHANNEL_DELETED: _group(group_notices.deleted),
@@ -268,6 +280,12 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.POLL_RESULT: _told(polls.for_message, poll_cards.result),
     MessageKind.POLL_RESULT_REFRESH: _told(polls.for_message, poll_cards.result),
     MessageKind.POLL_ZONE: _told(polls.for_message, poll_cards.zone_corrected),
+    MessageKind.CALL_OPENED: _told(calls.for_message, call_cards.announcement),
+    MessageKind.CALL_REFRESH: _told(calls.for_message, call_cards.announcement),
+    MessageKind.CALL_ASKED: _told(calls.for_message, call_cards.question),
+    MessageKind.CALL_REMINDER: _told(calls.for_message, call_cards.reminder),
+    MessageKind.CALL_OVER: _told(calls.for_message, call_cards.announcement),
+    MessageKind.CALL_RESULT: _told(calls.for_message, call_cards.result),
     MessageKind.COMMENTS_OPENED: _told(windows.opened_for_message, comments.opened),
     MessageKind.COMMENTS_REMINDER: _told(windows.opened_for_message, comments.reminder),
     MessageKind.COMMENT_ANSWERED: _told(windows.answer_for_message, comments.answered),
@@ -312,12 +330,16 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.DELIVERY_FAILED: _failure,
 }
 # These are no messages of Slack: who takes them out makes them too.
-CARRIED = frozenset({MessageKind.MEETING_FILE, MessageKind.MEETING_MAIL})
+CARRIED = frozenset(
+    {MessageKind.MEETING_FILE, MessageKind.MEETING_MAIL, MessageKind.CALL_FILES}
+)
 # These change an earlier message: doing it twice is doing it once.
 UPDATES: Mapping[MessageKind, Earlier] = {
     MessageKind.PRACTICE_REFRESH: _announcement,
     MessageKind.CLUSTER_PROPOSAL_REFRESH: members.question_of,
     MessageKind.INTRODUCTION_ANSWERED: matching.question_of,
+    MessageKind.CALL_REFRESH: calls.announcement_of,
+    MessageKind.CALL_OVER: calls.announcement_of,
     MessageKind.POLL_REFRESH: polls.announcement_of,
     MessageKind.POLL_OVER: polls.announcement_of,
     MessageKind.POLL_RESULT_REFRESH: polls.result_of,

@@ -12,6 +12,8 @@ REQUIRED: Mapping[str, str] = {
     "files:write": "putting the white paper and calendar files into the channel",
     "channels:history": "looking up, after a crash, whether a message was posted",
     "groups:history": "the same in a private channel",
+    "files:read": "the file fields of forms, and reading a form that a member shares "
+    "with the bot, nothing else",
     "app_mentions:read": "answering whoever mentions the bot in a channel",
     "im:history": "answering whoever writes to the bot, and looking up, after a crash, "
     "whether a direct message was sent",
@@ -20,7 +22,6 @@ OPTIONAL: Mapping[str, str] = {
     "im:write": "looking up, after a crash, whether a direct message was sent",
     "mpim:write": "introducing two people to each other in a message of their own",
     "mpim:history": "looking up, after a crash, whether that message was posted",
-    "files:read": "reading a form that a member shares with the bot, nothing else",
     "canvases:write": "minutes as a canvas, for those who ask for one",
 }
 _ARCHIVED = "telling those who lead a group that its channel is archived, and back"
@@ -28,7 +29,7 @@ _LOST = "telling those who lead a group that the bot cannot post there any more"
 _SHARED = "telling those who lead a group that others can read its channel"
 # https://docs.slack.dev/reference/events
 EVENTS: Mapping[str, str] = {
-    "member_joined_channel": "greeting a channel that the bot is invited to",
+    "member_joined_channel": "greeting a new channel, and who joins a group's",
     "channel_archive": _ARCHIVED,
     "channel_unarchive": _ARCHIVED,
     "channel_deleted": _LOST,

@@ -220,6 +220,12 @@ def _read(kind: type[_Kind], env_file: Path | None, values: dict[str, Any]) -> _
     except UnicodeDecodeError:
         line = f"{env_file} is not UTF-8 text; save it as UTF-8; see .env.example"
         raise SettingsError(line) from None
+    except OSError as error:
+        reason = (error.strerror or type(error).__name__).lower()
+        raise SettingsError(
+            f"cannot read {env_file}: {reason}. Run this as the user who runs "
+            "Convenor, for example: sudo -u convenor .venv/bin/convenor doctor"
+        ) from None
 
 
 def _expect(name: str, value: SecretStr | None, prefix: str) -> None:

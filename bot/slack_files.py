@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 
+from bot.delivery import refusals
 from bot.domain.errors import NotFoundError, UnavailableError
 from bot.domain.practices.outside import require_small
 from templates.messages import Post
@@ -23,13 +24,6 @@ logger = logging.getLogger(__name__)
 _SECONDS = 8
 # Nothing that anybody brings is larger; what a kind of file may have is its own rule.
 _MOST_BYTES = 10_000_000
-_REFUSED = {
-    "missing_scope",
-    "unknown_method",
-    "not_allowed_token_type",
-    "not_in_channel",
-    "channel_not_found",
-}
 _GONE = {"file_not_found", "file_deleted"}
 _HOSTS = ("slack.com", "slack-gov.com")
 _NOT_PERMITTED = (
@@ -58,7 +52,7 @@ class SharedFile:
 
 @dataclass(slots=True)
 class Parcel:
-    """Files for one person, with a message that shows how far they are.
+    """Files for one person or channel, with a message that shows how far they are.
 
     Files cannot be ephemeral, so they go where only the person reads: into the direct
     message with the bot. Posting there opens it and tells its channel; the scope
@@ -66,19 +60,23 @@ class Parcel:
     """
 
     client: WebClient
-    user: str
+    to: str
     place: Place | None = None
 
     def open(self, post: Post) -> bool:
         """Say that it is being made; False: the person cannot be written to."""
         try:
-            answer = self.client.chat_postMessage(channel=self.user, **post.arguments())
+            self.start(post)
         except SlackApiError as error:
             code = error.response.get("error")
             logger.warning("No direct message to who asked for a file: %s", code)
             return False
-        self.place = Place(str(answer["channel"]), str(answer["ts"]))
         return True
+
+    def start(self, post: Post) -> None:
+        """Say that it is being made, or raise what Slack says against it."""
+        answer = self.client.chat_postMessage(channel=self.to, **post.arguments())
+        self.place = Place(str(answer["channel"]), str(answer["ts"]))
 
     def show(self, post: Post) -> None:
         """Change the message that shows how far it is; without it the work goes on."""
@@ -90,29 +88,36 @@ class Parcel:
         except (SlackClientError, OSError) as error:
             logger.warning("Progress is not shown: %s", type(error).__name__)
 
-    def upload(self, files: Iterable[File]) -> Upload:
+    def upload(self, files: Iterable[File], *, comment: str | None = None) -> Upload:
         """Put the files there, and say how that went."""
         try:
             self.client.files_upload_v2(
                 channel=self.place.channel if self.place else None,
-                file_uploads=[
-                    {
-                        "filename": each.name,
-                        "title": each.title,
-                        "content": each.content,
-                        "alt_txt": each.description,
-                    }
-                    for each in files
-                ],
+                initial_comment=comment,
+                file_uploads=[each.upload for each in files],
             )
         except SlackApiError as error:
-            code = error.response.get("error")
-            logger.warning("Files cannot be uploaded here: %s.", code)
-            return Upload.REFUSED if code in _REFUSED else Upload.UNCERTAIN
+            return refused(error)
         except (SlackClientError, OSError) as error:
             logger.warning("The upload is uncertain: %s", type(error).__name__)
             return Upload.UNCERTAIN
         return Upload.DONE
+
+
+def refused(error: SlackApiError) -> Upload:
+    """Say how an upload went that Slack refused: for good, or perhaps not at all."""
+    refusal = refusals.read(error)
+    logger.warning("Files cannot be uploaded here: %s.", refusal.code)
+    return Upload.UNCERTAIN if refusal.passes else Upload.REFUSED
+
+
+def name_of(client: WebClient, file_id: str) -> str:
+    """Return what a file is called, or nothing where Slack does not say."""
+    try:
+        return str(client.files_info(file=file_id)["file"].get("name") or "")
+    except (SlackClientError, OSError) as error:
+        logger.info("A shared file has no name: %s.", type(error).__name__)
+        return ""
 
 
 def fetch(
@@ -137,12 +142,11 @@ def fetch(
     try:
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:
-        code = error.response.get("error")
-        logger.warning("A shared file cannot be looked at: %s.", code)
-        if code in _GONE:
+        refusal = refusals.read(error)
+        logger.warning("A shared file cannot be looked at: %s.", refusal.code)
+        if refusal.code in _GONE:
             raise NotFoundError(_NOT_THERE) from None
-        said = _NOT_PERMITTED if code in _REFUSED else _SILENT
-        raise UnavailableError(said) from None
+        raise UnavailableError(_SILENT if refusal.passes else _NOT_PERMITTED) from None
     except (SlackClientError, OSError) as error:
         logger.warning("A shared file cannot be looked at: %s.", type(error).__name__)
         raise UnavailableError(_SILENT) from None

@@ -14,6 +14,8 @@ from slack_sdk.errors import SlackClientError
 from slack_sdk.socket_mode.builtin import SocketModeClient
 from slack_sdk.socket_mode.request import SocketModeRequest
 
+from bot.delivery import refusals
+from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError
 
 logger = logging.getLogger(__name__)
@@ -24,16 +26,8 @@ _DEAF_AFTER_PINGS = 5
 _CHECK_SECONDS = 1.0
 _FIRST_RETRY_SECONDS = 1.0
 _LAST_RETRY_SECONDS = 30.0
+_CLOSING_SECONDS = 10.0
 _CONCURRENCY = 32
-# These do not heal by waiting.
-_WRONG_TOKEN = {
-    "invalid_auth",
-    "not_authed",
-    "account_inactive",
-    "token_revoked",
-    "not_allowed_token_type",
-    "missing_scope",
-}
 
 
 class InFlight:
@@ -147,7 +141,7 @@ class SocketConnection:
         if not client.message_processor.is_alive():
             return False
         pong = session.last_ping_pong_time
-        return pong is None or time.time() - pong < self._deaf_seconds
+        return pong is None or system_clock().timestamp() - pong < self._deaf_seconds
 
     def _rebuild(self) -> bool:
         if self._handler is not None:
@@ -167,7 +161,7 @@ class SocketConnection:
             handler.connect()  # type: ignore[no-untyped-call]
         except (SlackClientError, OSError, ConvenorError) as error:
             reason = _reason(error)
-            if reason in _WRONG_TOKEN:
+            if refusals.is_off(reason):
                 logger.error(  # noqa: TRY400 - no trace for a setting
                     "Slack refuses the token (%s). Run: convenor doctor", reason
                 )
@@ -202,7 +196,9 @@ def _close(handler: SocketModeHandler) -> None:
 
     closing = threading.Thread(target=close, daemon=True)
     closing.start()
-    while closing.is_alive():
+    # A process that ends does not wait for a thread of the SDK that hangs.
+    ends = time.monotonic() + _CLOSING_SECONDS
+    while closing.is_alive() and time.monotonic() < ends:
         client.message_queue.put(None)  # ignored by the SDK, but it looks up
         closing.join(0.02)
 

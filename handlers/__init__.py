@@ -1,7 +1,5 @@
 """Everything Slack can make the bot do: one file per feature."""
 
-import re
-
 from slack_bolt import Ack, App
 
 from bot.deps import Deps
@@ -12,6 +10,7 @@ from handlers import (
     attendance,
     calendars,
     callers,
+    calls,
     clusters,
     comparing,
     decisions,
@@ -33,8 +32,10 @@ from handlers import (
     practices,
     recommendations,
     reports,
+    returned,
     reviews,
     rsvps,
+    schemes,
     search,
     shared_files,
     shortcuts,
@@ -42,10 +43,11 @@ from handlers import (
     status,
     successions,
     themes,
+    unsent,
     verdicts,
     whitepaper,
 )
-from handlers.listeners import Listeners
+from handlers.listeners import ANYTHING, Listeners
 
 FEATURES = (
     sigs,
@@ -54,16 +56,20 @@ FEATURES = (
     clusters,
     networks,
     themes,
+    schemes,
     successions,
     status,
     reports,
     matching,
+    unsent,
     polls,
+    calls,
     practices,
     practice_form,
     practice_lists,
     practice_shortcuts,
     practice_import,
+    returned,
     shared_files,
     verdicts,
     reviews,
@@ -85,13 +91,10 @@ FEATURES = (
     shortcuts,
     greetings,
 )
-_ANYTHING = re.compile(r".*", re.DOTALL)
 
 
 def register(app: App, deps: Deps) -> Listeners:
     """Bind every feature, then a catch-all for what none of them answers.
-
-    The result knows the name of everything that was bound.
 
     An event that nobody answers would be delivered again three times, and failed
     deliveries can cost an app its subscriptions.
@@ -100,8 +103,8 @@ def register(app: App, deps: Deps) -> Listeners:
     listeners = Listeners(app, rights=callers.rights(deps))
     for feature in FEATURES:
         feature.register(listeners, deps)
-    app.event(_ANYTHING)(_ignore)
-    app.action(_ANYTHING)(_ignore)
+    app.event(ANYTHING)(_ignore)
+    app.action(ANYTHING)(_ignore)
     return listeners
 
 

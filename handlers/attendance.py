@@ -1,87 +1,53 @@
 """`/meeting attendance`: who was there, in one form of those who lead the group."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from slack_bolt import Args
+from slack_sdk.models.views import View
 
 from bot.deps import Deps
 from bot.domain.attendance import Sheet
 from bot.services import attendance
-from handlers.callers import caller, known_caller
-from handlers.errors import channel_of, open_view, tell
+from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
-from templates import forms
-from templates.attendance import cards
-from templates.attendance import form as views
-from templates.forms import About
+from templates import attendance as views
+from templates.messages import Post
 
 COMMAND = "/meeting"
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Attendance(deps)
-    listeners.word(COMMAND, "attendance", "attend", then=on.typed)
-    listeners.action(cards.MARK, then=on.mark_pressed)
-    listeners.view(views.FORM, take=on.take, then=on.confirm)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "attendance", "attend", then=_typed)
+    on.action(views.MARK, then=lambda ask: _open(ask, _markable(ask, ask.value)))
+    on.form(views.FORM, take=_take)
 
 
-@dataclass(frozen=True, slots=True)
-class _Attendance:
-    deps: Deps
+def _typed(ask: Ask, text: str) -> None:
+    found = ask.read(attendance.shown, text=text)
+    if found.may_mark and not found.is_marked:
+        _open(ask, found)
+    else:
+        ask.tell(views.card(found))
 
-    def typed(self, args: Args, text: str) -> None:
-        who = caller(args, self.deps)
-        found = attendance.shown(self.deps.db, self.deps.clock, caller=who, text=text)
-        if found.may_mark and not found.is_marked:
-            self._open(args, found)
-        else:
-            tell(args, cards.card(found))
 
-    def mark_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        text = str(args.body["actions"][0]["value"])
-        found = attendance.markable(
-            self.deps.db, self.deps.clock, caller=who, text=text
-        )
-        self._open(args, found)
+def _markable(ask: Ask, text: str) -> Sheet:
+    return ask.read(attendance.markable, text=text)
 
-    def take(self, args: Args) -> None:
-        who, view = known_caller(args, self.deps), args.body["view"]
-        about = forms.read_about(view)
-        edited = attendance.mark(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            number=about.record_id,
-            digest=about.nonce,
-            typed=forms.read_typed(view),
-        )
-        if edited.typed is None:
-            args.context["meeting"] = about.record_id
-            args.ack()
-            return
-        found = attendance.markable(
-            self.deps.db, self.deps.clock, caller=who, text=str(about.record_id)
-        )
-        about = replace(about, nonce=found.stored.digest)
-        shown = views.form(about, found, typed=edited.typed, is_stale=True)
-        args.ack(response_action="update", view=shown)
 
-    def confirm(self, args: Args) -> None:
-        number = args.context.get("meeting")
-        if number is None:
-            return  # the form was sent back
-        who = known_caller(args, self.deps)
-        found = attendance.shown(
-            self.deps.db, self.deps.clock, caller=who, text=str(number)
-        )
-        tell(args, cards.card(found, saved=True))
+def _open(ask: Ask, found: Sheet) -> None:
+    about = replace(ask.new(found.meeting.number), nonce=found.stored.digest)
+    ask.open(views.form(about, found))
 
-    def _open(self, args: Args, found: Sheet) -> None:
-        about = About(
-            nonce=found.stored.digest,
-            channel=channel_of(args.body),
-            record_id=found.meeting.number,
-        )
-        open_view(args, views.form(about, found))
+
+def _take(ask: Ask) -> Post | View:
+    about = ask.about
+    edited = ask.save(
+        attendance.mark, number=about.record_id, digest=about.nonce, typed=ask.typed
+    )
+    if edited.typed is None:
+        found = ask.read(attendance.shown, text=str(about.record_id))
+        return views.card(found, saved=True)
+    found = _markable(ask, str(about.record_id))
+    about = replace(about, nonce=found.stored.digest)
+    return views.form(about, found, typed=edited.typed, is_stale=True)

@@ -68,7 +68,7 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
             external whose last day is over.
         UnavailableError: Slack does not say who this is.
     """
-    if _is_in_modal(args.body):
+    if is_in_modal(args.body):
         return known_caller(args, deps)
     origin = replace(origin_of(args, deps), sig_id=sig_id or group_of(args.body))
     found = members.find(deps.db, origin)
@@ -154,7 +154,8 @@ def origin_of(args: Args, deps: Deps) -> Origin:
     )
 
 
-def _is_in_modal(body: Mapping[str, Any]) -> bool:
+def is_in_modal(body: Mapping[str, Any]) -> bool:
+    """Whether a form was sent, or something in one was used."""
     return (body.get("view") or {}).get("type") == "modal"
 
 

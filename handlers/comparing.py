@@ -1,101 +1,67 @@
 """`/practice compare`: two versions of a practice, word by word."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot.deps import Deps
-from bot.domain.references import Kind, parse
 from bot.services import practices
-from bot.services.members import Caller
-from handlers.callers import caller
-from handlers.errors import channel_of, open_view, update_view
+from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
+from handlers.on_practices import COMMAND, find, pressed
 from templates.practices import buttons, cards, changes
-from templates.practices.buttons import read_target
 from templates.practices.changes import Shown
-
-COMMAND = "/practice"
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Comparing(deps)
-    listeners.word(COMMAND, "compare", then=on.compare)
-    listeners.action(buttons.COMPARE, then=on.pressed)
-    listeners.action(changes.FIRST, then=on.version_pressed)
-    listeners.action(changes.SECOND, then=on.version_pressed)
-    listeners.action(changes.BEFORE, then=on.page_pressed)
-    listeners.action(changes.AFTER, then=on.page_pressed)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "compare", then=_compare)
+    on.action(buttons.COMPARE, then=_compare_pressed)
+    on.action(changes.FIRST, changes.SECOND, then=_version)
+    on.action(changes.BEFORE, changes.AFTER, then=_turn)
 
 
-@dataclass(frozen=True, slots=True)
-class _Comparing:
-    deps: Deps
-
-    def compare(self, args: Args, typed: str) -> None:
-        name, version = changes.read_words(typed)
-        who = caller(args, self.deps)
-        number = parse(name, Kind.PRACTICE)
-        practice = practices.find(
-            self.deps.db, self.deps.clock, caller=who, number=number
-        )
-        self._open(args, who, practice.id, version)
-
-    def pressed(self, args: Args) -> None:
-        target = read_target(args.body["actions"][0]["value"])
-        who = caller(args, self.deps, sig_id=target.sig_id)
-        self._open(args, who, target.practice_id, target.revision)
-
-    def page_pressed(self, args: Args) -> None:
-        who, shown = caller(args, self.deps), changes.read_shown(args.body["view"])
-        offset = int(args.body["actions"][0]["value"])
-        compared = self._compare(who, shown.practice_id, shown.first)
-        update_view(args, _view(compared, replace(shown, offset=offset)))
-
-    def version_pressed(self, args: Args) -> None:
-        target = read_target(args.body["actions"][0]["value"])
-        number = target.revision or 1
-        practice, content = practices.version(
-            self.deps.db,
-            self.deps.clock,
-            caller=caller(args, self.deps, sig_id=target.sig_id),
-            practice_id=target.practice_id,
-            number=number,
-        )
-        shown = replace(practice, content=content)
-        open_view(args, cards.reading_view(shown, version=number))
-
-    def _open(
-        self, args: Args, who: Caller, practice_id: int, version: int | None
-    ) -> None:
-        compared = self._compare(who, practice_id, version)
-        shown = Shown(
-            practice_id=practice_id,
-            first=compared.first,
-            channel=channel_of(args.body),
-            sig_id=who.sig.id,
-        )
-        open_view(args, _view(compared, shown))
-
-    def _compare(
-        self, who: Caller, practice_id: int, version: int | None
-    ) -> practices.Comparison:
-        return practices.compare(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            practice_id=practice_id,
-            version=version,
-        )
+def _compare(ask: Ask, typed: str) -> None:
+    name, version = changes.read_words(typed)
+    _open(ask, find(ask, name).id, version)
 
 
-def _view(compared: practices.Comparison, shown: Shown) -> View:
+def _compare_pressed(ask: Ask) -> None:
+    ask, target = pressed(ask)
+    _open(ask, target.practice_id, target.revision)
+
+
+def _open(ask: Ask, practice_id: int, version: int | None) -> None:
+    ask.open(_view(ask, practice_id, version))
+
+
+def _version(ask: Ask) -> None:
+    ask, target = pressed(ask)
+    practice_id, number = target.practice_id, target.revision or 1
+    practice, content = ask.read(
+        practices.version, practice_id=practice_id, number=number
+    )
+    ask.open(cards.reading_view(replace(practice, content=content), version=number))
+
+
+def _turn(ask: Ask) -> None:
+    shown = changes.read_shown(ask.view)
+    offset = int(ask.value)
+    ask.change(_view(ask, shown.practice_id, shown.first, offset=offset))
+
+
+def _view(ask: Ask, practice_id: int, version: int | None, *, offset: int = 0) -> View:
+    compared = ask.read(practices.compare, practice_id=practice_id, version=version)
     return changes.compare_view(
         compared.practice,
         compared.before,
-        shown=shown,
+        shown=Shown(
+            practice_id=practice_id,
+            first=compared.first,
+            offset=offset,
+            sig_id=ask.who.sig.id,
+        ),
         fields=compared.fields,
         themes=compared.themes,
     )

@@ -17,6 +17,7 @@ from bot.domain.errors import (
     InvalidInputError,
     UnavailableError,
 )
+from handlers import memory
 from templates import messages
 from templates.text import cut, mrkdwn
 
@@ -24,6 +25,7 @@ logger = logging.getLogger(__name__)
 
 Work = Callable[[Args], None]
 Failed = Callable[[Args, str], None]
+AnyView = View | dict[str, Any]
 _ERROR_TEXT = 300
 _CLOSED = (
     "You closed the window. Nothing that was saved is lost: do the same again and I "
@@ -116,11 +118,14 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     if "answer_in" in args.body:
         _tell_where_asked(args, post)
         return
-    channel = channel_of(args.body)
+    channel, thread = channel_of(args.body), memory.thread_of(args.body)
+    # A response_url writes to the channel, whatever thread the button is in.
+    if thread and not instead and _is_told_in(args, channel, post, thread=thread):
+        return
     if args.body.get("response_url") and _has_responded(args, post, instead=instead):
         return
-    if user and not (channel and _is_told_in(args, channel, user, post)):
-        args.client.chat_postMessage(channel=user, **post.arguments())
+    if user and not _is_told_in(args, channel, post):
+        tell_directly(args, post)
 
 
 def tell_directly(args: Args, post: messages.Post) -> None:
@@ -130,10 +135,14 @@ def tell_directly(args: Args, post: messages.Post) -> None:
 
 
 def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None:
+    """Answer with a message; it is the last way, so a refusal is only logged."""
     about = _about_group(args.body)
-    args.client.chat_postMessage(
-        channel=channel, metadata=about, **more, **post.arguments()
-    )
+    try:
+        args.client.chat_postMessage(
+            channel=channel, metadata=about, **more, **post.arguments()
+        )
+    except SlackApiError as error:
+        logger.warning("An answer was not shown: %s", error.response.get("error"))
 
 
 def is_on_home(body: Mapping[str, Any]) -> bool:
@@ -171,7 +180,7 @@ def open_view(args: Args, view: View) -> None:
     is_above = (args.body.get("view") or {}).get("type") == "modal"
     show = args.client.views_push if is_above else args.client.views_open
     try:
-        show(trigger_id=args.body["trigger_id"], view=view)
+        show(trigger_id=args.body["trigger_id"], view=in_place(args.body, view))
     except SlackApiError as error:
         code = error.response.get("error")
         if code == "expired_trigger_id":
@@ -208,13 +217,14 @@ def _replace_waiting(args: Args, view: View) -> None:
         tell(args, messages.sentence(_CLOSED))
 
 
-def update_view(args: Args, view: View | dict[str, Any]) -> bool:
+def update_view(args: Args, view: AnyView) -> bool:
     """Show another view in the modal that was used; say whether it is still there.
 
     What was typed is saved by then, so a modal that is gone is no error.
     """
+    shown = in_place(args.body, view)
     try:
-        args.client.views_update(view_id=args.body["view"]["id"], view=view)
+        args.client.views_update(view_id=args.body["view"]["id"], view=shown)
     except SlackApiError as error:
         code = error.response.get("error")
         if code not in {"not_found", "hash_conflict", "unknown_method"}:
@@ -257,41 +267,44 @@ def channel_of(body: Mapping[str, Any]) -> str | None:
 def is_private(args: Args) -> bool:
     """Whether the message that was used is read by this person alone."""
     is_direct = (channel_of(args.body) or "").startswith("D")
-    if is_on_home(args.body):
-        return True
-    return is_direct or bool((args.body.get("container") or {}).get("is_ephemeral"))
+    is_ephemeral = (args.body.get("container") or {}).get("is_ephemeral")
+    return is_direct or is_on_home(args.body) or bool(is_ephemeral)
 
 
-def _is_told_in(args: Args, channel: str, user: str, post: messages.Post) -> bool:
+def in_place(body: Mapping[str, Any], view: AnyView) -> AnyView:
+    """Let a modal remember where it began, or the one before: channel, thread, Home."""
+    shown = view.to_dict() if isinstance(view, View) else view
+    kept = memory.placed(shown.get("private_metadata"), body, channel_of(body))
+    return shown | {"private_metadata": kept} if kept else view
+
+
+def _is_told_in(
+    args: Args, channel: str | None, post: messages.Post, *, thread: str | None = None
+) -> bool:
+    """Say it to the person alone in a channel; in a direct message there is no such."""
+    user = args.body.get("user_id") or (args.body.get("user") or {}).get("id")
+    if not channel or not user or channel.startswith("D"):
+        return False
     try:
-        args.client.chat_postEphemeral(channel=channel, user=user, **post.content())
+        args.client.chat_postEphemeral(
+            channel=channel, user=user, thread_ts=thread, **post.content()
+        )
     except SlackApiError as error:
         code = error.response.get("error")
-        logger.info("No ephemeral answer (%s); answering directly.", code)
+        logger.info("No ephemeral answer (%s); answering another way.", code)
         return False
     return True
 
 
 def _meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
     """Return what a view of ours remembers."""
-    meta = (body.get("view") or {}).get("private_metadata") or "{}"
-    try:
-        said = json.loads(meta)
-    except ValueError:
-        return {}
-    return said if isinstance(said, dict) else {}
+    return memory.read((body.get("view") or {}).get("private_metadata"))
 
 
 def _from_home(body: Mapping[str, Any], meta: str | None) -> str:
     """Return a modal's memory with the group, and that it was opened from Home."""
-    try:
-        known = json.loads(meta or "{}")
-    except ValueError:
-        return str(meta)
-    if not isinstance(known, dict):
-        return str(meta)
-    kept = {"g": group_of(body), "c": channel_of(body)} | known | {"h": 1}
-    return json.dumps(kept, separators=(",", ":"), ensure_ascii=False)
+    kept = {"g": group_of(body), "c": channel_of(body)}
+    return memory.keep(meta, kept | memory.read(meta) | {"h": 1})
 
 
 def _about_group(body: Mapping[str, Any]) -> dict[str, Any] | None:
@@ -332,21 +345,10 @@ def _is_told_on_screen(args: Args, post: messages.Post, *, instead: bool) -> boo
 def _tell_where_asked(args: Args, post: messages.Post) -> None:
     """Answer where somebody wrote to the bot; among others, to them alone."""
     place = args.body["answer_in"]
-    channel, user = place.get("channel"), str(args.body.get("user_id"))
-    thread = place.get("thread_ts")
-    if not channel:
-        tell_directly(args, post)
-        return
+    channel, thread = str(place.get("channel") or ""), place.get("thread_ts")
     if channel.startswith("D"):
         _post(args, post, channel=channel, thread_ts=thread)
-        return
-    try:
-        args.client.chat_postEphemeral(
-            channel=channel, user=user, thread_ts=thread, **post.content()
-        )
-    except SlackApiError as error:
-        code = error.response.get("error")
-        logger.info("No ephemeral answer (%s); answering directly.", code)
+    elif not _is_told_in(args, channel, post, thread=thread):
         tell_directly(args, post)
 
 

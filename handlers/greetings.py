@@ -3,21 +3,25 @@
 import copy
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from slack_bolt import Args
 
 from bot.deps import Deps
-from bot.domain.greetings import wanted
 from bot.domain.sigs import Sig
 from bot.services import home, members
 from bot.services.members import Origin
 from handlers.callers import origin_of, profile_of
 from handlers.errors import guarded, tell
 from handlers.listeners import Listeners
-from templates.home import answers, buttons
+from templates import help as helps
+from templates.home import answers, buttons, short
+from templates.wishes import Commands, Wish, wanted
 
 _MOST = 20
+# These commands have no form of their own to open.
+_OPEN = ("/sig", "/meeting", "/whitepaper")
 # A file, an edit, a deletion, somebody who joined: nothing was said to the bot.
 _NO_NEWS = ("subtype", "edited", "hidden")
 
@@ -27,6 +31,10 @@ def register(listeners: Listeners, deps: Deps) -> None:
     on = _Greetings(deps, listeners)
     listeners.event("app_mention", then=on.mentioned)
     listeners.event("message", then=on.written)
+    for command in _OPEN:
+        listeners.word(command, "", then=on.begun)
+        listeners.otherwise(command, then=partial(on.asked, command))
+    listeners.action(helps.ALL, then=on.every_command)
     for at in range(_MOST):
         listeners.action(f"{answers.IN_GROUP}_{at}", then=on.group_pressed)
 
@@ -44,6 +52,24 @@ class _Greetings:
         if args.body["event"].get("channel_type") == "im":
             self._hear(args, args.body["event"])
 
+    def begun(self, args: Args, _: str) -> None:
+        """Show the same few lines to whoever types a command alone."""
+        args.body["text"] = ""
+        self._answer(args)
+
+    def asked(self, command: str, args: Args, typed: str) -> None:
+        """Answer a sentence behind a command; a single word is a slip."""
+        first, _, more = typed.partition(" ")
+        if more and wanted(typed, self._words()):
+            args.body["text"] = typed
+            self._answer(args)
+        else:
+            tell(args, helps.unknown(command, first))
+
+    def every_command(self, args: Args) -> None:
+        command = self.listeners.commands[args.body["actions"][0]["value"]]
+        tell(args, helps.show(command.name, command.rights(args)))
+
     def _hear(self, args: Args, event: Mapping[str, Any]) -> None:
         """Answer what a person wrote, once; edits, files and bots are left alone."""
         user, identity = event.get("user"), self.deps.identity
@@ -52,7 +78,7 @@ class _Greetings:
             return
         channel, team = str(event["channel"]), args.body.get("team_id")
         key = f"{team}:{channel}:{event['ts']}"
-        if not home.is_first(self.deps.db, self.deps.clock, key=key):
+        if not home.is_first(*self.deps.given, key=key):
             return
         home_team = event.get("user_team") or event.get("team")
         later = copy.copy(args)
@@ -88,35 +114,40 @@ class _Greetings:
     def _answer_in(self, args: Args, sig: Sig, text: str) -> None:
         origin = replace(origin_of(args, self.deps), sig_id=sig.id)
         who = members.find(self.deps.db, origin)
+        wishes = wanted(text, self._words())
+        is_clear = len(wishes) == 1 and not wishes[0].asks_first
+        asks = wishes[0] if is_clear else None
         if who is None or not who.has_seen_notice:
-            self._invite(args, origin, sig)
+            self._invite(args, origin, sig, asks)
             return
         members.require_access(self.deps.clock, who)
-        known = {name: each.words for name, each in self.listeners.commands.items()}
-        asks = wanted(text, known)
+        if not wishes:
+            mine = home.read(*self.deps.given, caller=who, places={})
+            tell(args, short.screen(mine))
+            return
         if asks is None:
-            tell(args, answers.hello(sig))
+            tell(args, answers.understood(sig, wishes))
             return
         place = args.body.get("answer_in") or {}
         asked = {
             "command": asks.command,
-            "text": asks.text,
+            "text": asks.about,
             "answer_in": place | {"g": sig.id},
         }
         if "response_url" in args.body:  # the answer belongs where it was pressed
-            asked = {"command": asks.command, "text": asks.text}
+            asked = {"command": asks.command, "text": asks.about}
             asked["response_url"] = args.body["response_url"]
         self.listeners.again(args, asked, channel=sig.channel_id)
 
-    def _invite(self, args: Args, origin: Origin, sig: Sig) -> None:
+    def _words(self) -> Commands:
+        return {name: each.words for name, each in self.listeners.commands.items()}
+
+    def _invite(self, args: Args, origin: Origin, sig: Sig, asks: Wish | None) -> None:
         """Let somebody come in who may; a guest hears politely why they cannot."""
         found = members.arrival(self.deps.db, origin)
         if found.is_new:
             members.require_welcome(profile_of(args, origin))
-        said = answers.come_in(
-            sig, shows_notice=found.shows_notice, asks_cluster=found.asks_cluster
-        )
-        tell(args, said)
+        tell(args, answers.come_in(sig, asks_cluster=found.asks_cluster, asks=asks))
 
     def _turn_away(self, args: Args, origin: Origin) -> None:
         """Say how to get into a group; a guest hears who can invite them."""

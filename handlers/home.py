@@ -13,11 +13,10 @@ from bot.services.members import Origin
 from handlers.callers import caller, origin_of
 from handlers.errors import is_on_home, tell, tell_directly
 from handlers.listeners import Listeners
-from templates.home import answers, buttons
+from templates.home import answers, buttons, short
 from templates.messages import paragraph
 
 _NOT_IN = "You are not in this group any more."
-_STARTED = "You are in. My *Home* tab shows your things from now on."
 # What tells where the answer to a press belongs.
 _PRESSED = ("view", "container", "message", "response_url")
 
@@ -32,6 +31,7 @@ def register(listeners: Listeners, deps: Deps) -> None:
     listeners.action(buttons.AFTER, then=on.turn)
     listeners.action(buttons.START, then=on.start)
     listeners.action(buttons.HELP, then=on.help)
+    listeners.action(buttons.MORE, then=on.more)
     for action_id in buttons.COMMANDS:
         listeners.action(action_id, then=on.command)
 
@@ -74,24 +74,32 @@ class _Home:
             raise NotAllowedError(_NOT_IN)
 
     def start(self, args: Args) -> None:
-        sig_id, _ = buttons.read(args.body["actions"][0]["value"])
-        caller(args, self.deps, sig_id=sig_id)  # who is new is welcomed first
+        sig_id, asked = buttons.read(args.body["actions"][0]["value"])
+        who = caller(args, self.deps, sig_id=sig_id)  # who is new is welcomed first
+        if asked:
+            self.command(args)
+            return
         self.show(args, "")
         if not is_on_home(args.body):
-            tell(args, paragraph(_STARTED))
+            mine = home.read(self.deps.db, self.deps.clock, caller=who, places={})
+            tell(args, short.screen(mine))
 
     def help(self, args: Args) -> None:
         sig_id, _ = buttons.read(args.body["actions"][0]["value"])
         who = caller(args, self.deps, sig_id=sig_id)
         tell(args, answers.hello(who.sig, with_commands=True))
 
+    def more(self, args: Args) -> None:
+        sig_id, _ = buttons.read(args.body["actions"][0]["value"])
+        tell(args, answers.hello(caller(args, self.deps, sig_id=sig_id).sig))
+
     def command(self, args: Args) -> None:
         action = args.body["actions"][0]
         sig_id, about = buttons.read(action["value"])
         who = caller(args, self.deps, sig_id=sig_id)
-        command, text = buttons.COMMANDS[action["action_id"]]
+        said = " ".join((*buttons.COMMANDS.get(action["action_id"], ()), about)).split()
         asked = {name: args.body[name] for name in _PRESSED if name in args.body}
-        asked |= {"command": command, "text": f"{text} {about}".strip()}
+        asked |= {"command": said[0], "text": " ".join(said[1:])}
         asked["type"] = args.body["type"]
         self.listeners.again(args, asked, channel=who.sig.channel_id)
 

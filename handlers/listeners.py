@@ -2,11 +2,12 @@
 
 import copy
 import logging
+import re
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from slack_bolt import App, Args
+from slack_bolt import App, Args, BoltResponse
 
 from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Permission
@@ -16,6 +17,7 @@ from handlers.errors import (
     Work,
     channel_of,
     guarded,
+    in_place,
     is_on_home,
     readable,
     tell,
@@ -37,8 +39,9 @@ _ASKED_BY_SHORTCUT = ("callback_id", "message")
 _OF_NOW = ("user", "user_id", "team", "team_id", "trigger_id", "waiting_view")
 
 
+ANYTHING = re.compile(r".*", re.DOTALL)
 # After these words any text is something to look for.
-_TAKES_ANY_TEXT = {"search"}
+_TAKES_ANY_TEXT = {"search", "find"}
 
 
 def _asks_help(word: str, rest: str) -> bool:
@@ -54,7 +57,7 @@ class Command:
     words: dict[str, Answer] = field(default_factory=dict)
     otherwise: Answer | None = None
 
-    def run(self, args: Args) -> None:
+    def __call__(self, args: Args) -> None:
         """Do what the typed word asks; an unknown word is answered by the help."""
         typed = decode_slack(str(args.body.get("text") or "")).strip()
         word, _, rest = typed.partition(" ")
@@ -64,7 +67,7 @@ class Command:
         elif word.lower() in self.words:
             self.words[word.lower()](args, rest.strip())
         elif word.lower() in {"", "help"}:
-            tell(args, helps.show(self.name, self.rights(args)))
+            tell(args, helps.short(self.name, self.rights(args)))
         elif self.otherwise is not None:
             self.otherwise(args, typed)
         else:
@@ -85,7 +88,8 @@ class Listeners:
     """What features bind their work with.
 
     ``then`` runs after the acknowledgement, in the pool; ``take`` runs before it,
-    commits, and acknowledges itself. All names that were bound are remembered.
+    commits, and acknowledges itself. Bolt has one listener of each kind, which finds
+    the work by its name: it would ask hundreds of listeners in turn at each request.
     """
 
     app: App
@@ -93,12 +97,33 @@ class Listeners:
     commands: dict[str, Command] = field(default_factory=dict)
     actions: dict[str, Work] = field(default_factory=dict)
     shortcuts: dict[str, Work] = field(default_factory=dict)
-    views: list[str] = field(default_factory=list)
-    menus: list[str] = field(default_factory=list)
-    events: list[str] = field(default_factory=list)
+    views: dict[str, Work] = field(default_factory=dict)
+    followed: dict[str, Work] = field(default_factory=dict)
+    menus: dict[str, Work] = field(default_factory=dict)
     welcomes: list[Welcome] = field(default_factory=list)
     homes: list[Home] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
+
+    def __post_init__(self) -> None:
+        """Take from Bolt whatever is bound under a name."""
+        app, command = self.app, self._welcoming(_each(self.commands))
+        app.command(ANYTHING, _one_of(self.commands))(
+            ack=_acknowledge, lazy=[guarded(command)]
+        )
+        press = guarded(readable(self._welcoming(_each(self.actions))))
+        app.action(ANYTHING, _one_of(self.actions))(
+            ack=_acknowledge, lazy=[self._on_screen(press)]
+        )
+        shortcut = guarded(self._welcoming(_each(self.shortcuts)))
+        app.shortcut(ANYTHING, _one_of(self.shortcuts))(
+            ack=_acknowledge, lazy=[shortcut]
+        )
+        app.view(ANYTHING, _one_of(self.views))(
+            ack=_with_args(_each(self.views)), lazy=[_each(self.followed)]
+        )
+        app.options(ANYTHING, _one_of(self.menus))(
+            ack=_with_args(_each(self.menus)), lazy=[]
+        )
 
     def newcomers(self, *, then: Welcome) -> None:
         """Bind what happens when somebody has to come into the group first."""
@@ -122,7 +147,7 @@ class Listeners:
         later = copy.copy(args)
         later.body = body
         if command := self.commands.get(str(body.get("command"))):
-            command.run(later)
+            command(later)
         for action in body.get("actions") or ():
             if work := self.actions.get(str(action.get("action_id"))):
                 work(later)
@@ -144,29 +169,23 @@ class Listeners:
     def action(self, action_id: str, *, then: Work) -> None:
         """Bind a button or another element."""
         self.actions[action_id] = then
-        lazy = [self._on_screen(guarded(readable(self._welcoming(then))))]
-        self.app.action(action_id)(ack=_acknowledge, lazy=lazy)
 
     def shortcut(self, callback_id: str, *, then: Work) -> None:
         """Bind a shortcut, of a message or of the whole workspace."""
         self.shortcuts[callback_id] = then
-        lazy = [guarded(self._welcoming(then))]
-        self.app.shortcut(callback_id)(ack=_acknowledge, lazy=lazy)
 
     def view(self, callback_id: str, *, take: Work, then: Work | None = None) -> None:
         """Bind the submission of a modal."""
-        self.views.append(callback_id)
-        lazy = [self._on_screen(guarded(then))] if then else []
-        self.app.view(callback_id)(ack=_with_args(take), lazy=lazy)
+        self.views[callback_id] = take
+        if then:
+            self.followed[callback_id] = self._on_screen(guarded(then))
 
     def options(self, action_id: str, *, take: Work) -> None:
         """Bind a menu whose options depend on what is typed; ``take`` acknowledges."""
-        self.menus.append(action_id)
-        self.app.options(action_id)(ack=_with_args(take), lazy=[])
+        self.menus[action_id] = take
 
     def event(self, name: str, *, then: Work) -> None:
         """Bind an event; Slack may deliver it again, so ``then`` must not mind."""
-        self.events.append(name)
         self.app.event(name)(ack=_acknowledge, lazy=[_logged(then)])
 
     def file(
@@ -182,12 +201,7 @@ class Listeners:
             self.files.insert(0, FileKind(command, is_it, then))
 
     def _command(self, name: str) -> Command:
-        if name not in self.commands:
-            command = self.commands[name] = Command(name, self.rights)
-            self.app.command(name)(
-                ack=_acknowledge, lazy=[guarded(self._welcoming(command.run))]
-            )
-        return self.commands[name]
+        return self.commands.setdefault(name, Command(name, self.rights))
 
     def _on_screen(self, work: Work) -> Work:
         """After a press on Home, or a form from there, show on Home what came of it."""
@@ -222,12 +236,43 @@ def asked(args: Args) -> dict[str, Any]:
     return {name: args.body[name] for name in names if name in args.body}
 
 
+def _name(body: Mapping[str, Any]) -> str:
+    """Return the name under which the work for a request is bound."""
+    (asked, *_) = body.get("actions") or [body]
+    names = (asked.get(name) for name in ("command", "action_id", "callback_id"))
+    return str(next(filter(None, names), None) or body["view"]["callback_id"])
+
+
+def _one_of(works: Mapping[str, Work]) -> list[Callable[..., bool]]:
+    return [lambda body: _name(body) in works]
+
+
+def _each(works: Mapping[str, Work]) -> Work:
+    """Return what does the work of a request, if there is any."""
+
+    def run(args: Args) -> None:
+        if work := works.get(_name(args.body)):
+            work(args)
+
+    return run
+
+
 def _acknowledge(args: Args) -> None:
     args.ack()
 
 
 def _with_args(take: Work) -> Callable[[Args], None]:
+    """Wrap work that acknowledges; the next step of a form knows the thread too."""
+
     def run(args: Args) -> None:
+        ack = args.ack
+
+        def acknowledge(**answer: Any) -> BoltResponse:
+            if "view" in answer:
+                answer["view"] = in_place(args.body, answer["view"])
+            return ack(**answer)
+
+        args.ack = acknowledge  # type: ignore[assignment]  # called the same way
         take(args)
 
     return run

@@ -1,216 +1,142 @@
 """`/sig offer` and `/sig match`: needs and offers that fit."""
 
-import uuid
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from slack_bolt import Args
+from slack_sdk.models.views import View
 
 from bot.deps import Deps
 from bot.domain.contact_details import fingerprint
-from bot.domain.matching import Match, Statement
+from bot.domain.matching import Statement
 from bot.services import matching
-from bot.services.members import Caller
-from handlers.callers import caller, known_caller
-from handlers.errors import channel_of, open_view, tell
+from handlers.asking import Ask, Asking, Options
 from handlers.listeners import Listeners
 from templates import help as helps
 from templates.matching import asking, form, lists
 from templates.matching.form import Filled, Form
 from templates.matching.lists import Place
+from templates.messages import Post
 
 COMMAND = "/sig"
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Matching(deps)
-    listeners.word(COMMAND, "offer", then=on.offer)
-    listeners.word(COMMAND, "match", then=on.match)
-    listeners.view(form.OFFER_FORM, take=on.take_form, then=on.confirm)
-    listeners.options(form.PRACTICE_SEARCH, take=on.take_search)
-    for action_id in (*lists.SHOW.values(), lists.BEFORE, lists.AFTER):
-        listeners.action(action_id, then=on.show_pressed)
-    listeners.action(lists.NEW, then=on.new_pressed)
-    listeners.action(lists.EDIT, then=on.edit_pressed)
-    listeners.action(lists.CLOSE, then=on.close_pressed)
-    listeners.action(lists.REOPEN, then=on.reopen_pressed)
-    listeners.action(lists.MATCH_BEFORE, then=on.match_page_pressed)
-    listeners.action(lists.MATCH_AFTER, then=on.match_page_pressed)
-    listeners.action(lists.INTRODUCE, then=on.introduce_pressed)
-    listeners.action(asking.YES, then=on.yes_pressed)
-    listeners.action(asking.NO, then=on.no_pressed)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "offer", then=_offer)
+    on.word(COMMAND, "match", then=lambda ask, _: _matches(ask))
+    on.form(form.OFFER_FORM, take=_take, whole=_whole)
+    on.options(form.PRACTICE_SEARCH, take=_search)
+    on.action(*lists.SHOW.values(), lists.BEFORE, lists.AFTER, then=_turn)
+    on.action(lists.NEW, then=_open)
+    on.action(lists.EDIT, then=_edit)
+    on.action(lists.CLOSE, then=_close)
+    on.action(lists.REOPEN, then=_reopen)
+    on.action(lists.MATCH_BEFORE, lists.MATCH_AFTER, then=_turn_matches)
+    on.action(lists.INTRODUCE, then=_introduce)
+    on.action(asking.YES, asking.NO, then=_answer)
 
 
-@dataclass(frozen=True, slots=True)
-class _Matching:
-    deps: Deps
+def _offer(ask: Ask, rest: str) -> None:
+    match rest.lower():
+        case "" | "new":
+            _open(ask)
+        case "list":
+            ask.tell(_list(ask, Place()))
+        case _:
+            ask.tell(helps.unknown(COMMAND, f"offer {rest}"))
 
-    def offer(self, args: Args, rest: str) -> None:
-        match rest.lower():
-            case "" | "new":
-                self._open(args, caller(args, self.deps))
-            case "list":
-                self._list(args, caller(args, self.deps), Place(), instead=False)
-            case _:
-                tell(args, helps.unknown(COMMAND, f"offer {rest}"))
 
-    def match(self, args: Args, _: str) -> None:
-        who = caller(args, self.deps)
-        tell(args, lists.matches(self._matches(who)))
+def _open(ask: Ask) -> None:
+    choices = ask.read(matching.choices)
+    about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id)
+    filled = Filled(statement=Statement(until=choices.until))
+    ask.open(form.view(about, filled, choices.themes))
 
-    def take_form(self, args: Args) -> None:
-        view = args.body["view"]
-        who, about = known_caller(args, self.deps), form.read_form(view)
-        filled = form.read_filled(view)
-        saved = self._save(who, about, filled.statement)
-        if saved.offer is not None:
-            args.context["offer"] = saved.offer
-            args.ack()
-            return
-        if saved.newer is not None:
-            about = replace(about, version=saved.newer.version)
-        if saved.warned:
-            about = replace(about, confirmed=fingerprint(filled.statement.text))
-        choices = matching.choices(self.deps.db, self.deps.clock, caller=who)
-        again = form.view(
-            about, filled, choices.themes, warned=saved.warned, newer=saved.newer
+
+def _edit(ask: Ask) -> None:
+    offer = ask.read(matching.editable, offer_id=lists.read_row(ask.value)[0])
+    about = Form(sig_id=ask.who.sig.id, offer_id=offer.id, version=offer.version)
+    themes = ask.read(matching.choices).themes
+    ask.open(form.view(about, form.filled_with(offer), themes))
+
+
+def _whole(ask: Ask) -> View:
+    about, filled = form.read_form(ask.view), form.read_filled(ask.view)
+    if about.offer_id is not None and not filled.practice:
+        offer = ask.read(matching.editable, offer_id=about.offer_id)
+        filled = replace(filled, practice=form.filled_with(offer).practice)
+    return form.view(about, filled, ask.read(matching.choices).themes)
+
+
+def _take(ask: Ask) -> Post | View:
+    about, filled = form.read_form(ask.view), form.read_filled(ask.view)
+    said, confirmed = filled.statement, about.confirmed
+    if about.offer_id is None:
+        saved = ask.save(
+            matching.state, nonce=about.nonce, statement=said, confirmed=confirmed
         )
-        args.ack(response_action="update", view=again)
-
-    def confirm(self, args: Args) -> None:
-        offer = args.context.get("offer")
-        if offer is not None:  # else the form was sent back
-            self.deps.wake()
-            tell(args, lists.saved(offer))
-
-    def take_search(self, args: Args) -> None:
-        found = matching.practices_to_choose(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            typed=str(args.body.get("value") or ""),
-        )
-        args.ack(options=form.practice_options(found))
-
-    def show_pressed(self, args: Args) -> None:
-        place = lists.read_place(_value(args))
-        self._list(args, caller(args, self.deps), place)
-
-    def new_pressed(self, args: Args) -> None:
-        self._open(args, caller(args, self.deps))
-
-    def edit_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        offer_id, _ = lists.read_row(_value(args))
-        offer = matching.editable(
-            self.deps.db, self.deps.clock, caller=who, offer_id=offer_id
-        )
-        choices = matching.choices(self.deps.db, self.deps.clock, caller=who)
-        about = replace(_form(args, who), offer_id=offer.id, version=offer.version)
-        open_view(args, form.view(about, form.filled_with(offer), choices.themes))
-
-    def close_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        offer_id, place = lists.read_row(_value(args))
-        offer = matching.close(
-            self.deps.db, self.deps.clock, caller=who, offer_id=offer_id
-        )
-        self.deps.wake()
-        self._list(args, who, place, said=lists.closed(offer))
-
-    def reopen_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        offer_id, place = lists.read_row(_value(args))
-        offer = matching.reopen(
-            self.deps.db, self.deps.clock, caller=who, offer_id=offer_id
-        )
-        self.deps.wake()
-        self._list(args, who, place, said=lists.reopened(offer))
-
-    def match_page_pressed(self, args: Args) -> None:
-        found = self._matches(caller(args, self.deps))
-        tell(args, lists.matches(found, offset=int(_value(args))), instead=True)
-
-    def introduce_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        need_id, offer_id, offset = lists.read_pair(_value(args))
-        match = matching.propose(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            need_id=need_id,
-            offer_id=offer_id,
-        )
-        self.deps.wake()
-        found, said = self._matches(who), lists.asked(match)
-        tell(args, lists.matches(found, offset=offset, said=said), instead=True)
-
-    def yes_pressed(self, args: Args) -> None:
-        self._answer(args, yes=True)
-
-    def no_pressed(self, args: Args) -> None:
-        self._answer(args, yes=False)
-
-    def _answer(self, args: Args, *, yes: bool) -> None:
-        introduction_id, sig_id = asking.read_answer(_value(args))
-        asked = matching.answer(
-            self.deps.db,
-            self.deps.clock,
-            caller=caller(args, self.deps, sig_id=sig_id),
-            introduction_id=introduction_id,
-            yes=yes,
-        )
-        self.deps.wake()
-        tell(args, asking.request(asked), instead=True)
-
-    def _open(self, args: Args, who: Caller) -> None:
-        choices = matching.choices(self.deps.db, self.deps.clock, caller=who)
-        filled = Filled(statement=Statement(until=choices.until))
-        open_view(args, form.view(_form(args, who), filled, choices.themes))
-
-    def _save(self, who: Caller, about: Form, statement: Statement) -> matching.Saved:
-        if about.offer_id is None:
-            return matching.state(
-                self.deps.db,
-                self.deps.clock,
-                caller=who,
-                nonce=about.nonce,
-                statement=statement,
-                confirmed=about.confirmed,
-            )
-        return matching.change(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
+    else:
+        saved = ask.save(
+            matching.change,
             offer_id=about.offer_id,
             version=about.version,
-            statement=statement,
-            confirmed=about.confirmed,
+            statement=said,
+            confirmed=confirmed,
         )
-
-    def _list(
-        self,
-        args: Args,
-        who: Caller,
-        place: Place,
-        *,
-        said: str = "",
-        instead: bool = True,
-    ) -> None:
-        lines = matching.listed(
-            self.deps.db, self.deps.clock, caller=who, shown=place.shown
-        )
-        tell(args, lists.listing(lines, place, said=said), instead=instead)
-
-    def _matches(self, who: Caller) -> tuple[Match, ...]:
-        return matching.matches(self.deps.db, self.deps.clock, caller=who)
+    if saved.offer is not None:
+        return lists.saved(saved.offer)
+    if saved.newer is not None:
+        about = replace(about, version=saved.newer.version)
+    if saved.warned:
+        about = replace(about, confirmed=fingerprint(said.text))
+    themes = ask.read(matching.choices).themes
+    return form.view(about, filled, themes, warned=saved.warned, newer=saved.newer)
 
 
-def _form(args: Args, who: Caller) -> Form:
-    return Form(
-        nonce=uuid.uuid4().hex, sig_id=who.sig.id, channel=channel_of(args.body)
+def _search(ask: Ask, typed: str) -> Options:
+    return form.practice_options(ask.read(matching.practices_to_choose, typed=typed))
+
+
+def _list(ask: Ask, place: Place, *, said: str = "") -> Post:
+    return lists.listing(ask.read(matching.listed, shown=place.shown), place, said=said)
+
+
+def _turn(ask: Ask) -> None:
+    ask.tell(_list(ask, lists.read_place(ask.value)), instead=True)
+
+
+def _close(ask: Ask) -> None:
+    offer_id, place = lists.read_row(ask.value)
+    said = lists.closed(ask.save(matching.close, offer_id=offer_id))
+    ask.tell(_list(ask, place, said=said), instead=True)
+
+
+def _reopen(ask: Ask) -> None:
+    offer_id, place = lists.read_row(ask.value)
+    said = lists.reopened(ask.save(matching.reopen, offer_id=offer_id))
+    ask.tell(_list(ask, place, said=said), instead=True)
+
+
+def _matches(ask: Ask) -> None:
+    ask.tell(lists.matches(ask.read(matching.matches)))
+
+
+def _turn_matches(ask: Ask) -> None:
+    found = ask.read(matching.matches)
+    ask.tell(lists.matches(found, offset=int(ask.value)), instead=True)
+
+
+def _introduce(ask: Ask) -> None:
+    need_id, offer_id, offset = lists.read_pair(ask.value)
+    match = ask.save(matching.propose, need_id=need_id, offer_id=offer_id)
+    found, said = ask.read(matching.matches), lists.asked(match)
+    ask.tell(lists.matches(found, offset=offset, said=said), instead=True)
+
+
+def _answer(ask: Ask) -> None:
+    introduction_id, sig_id = asking.read_answer(ask.value)
+    yes = ask.pressed == asking.YES
+    asked = ask.of(sig_id).save(
+        matching.answer, introduction_id=introduction_id, yes=yes
     )
-
-
-def _value(args: Args) -> str:
-    return str(args.body["actions"][0]["value"])
+    ask.tell(asking.request(asked), instead=True)

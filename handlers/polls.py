@@ -1,227 +1,158 @@
 """`/meeting poll`: asking for a date, answering, and the chair's choice."""
 
 import uuid
-from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from slack_bolt import Args
+from slack_sdk.models.views import View
 
 from bot.deps import Deps
 from bot.domain.polls import Board, Draft, Poll
-from bot.domain.registers.typed import Values
 from bot.services import polls
-from bot.services.members import Caller
-from handlers.callers import caller, known_caller
-from handlers.errors import channel_of, is_private, open_view, tell, update_view
+from bot.services.work import UseCase
+from handlers.asking import Ask, Asking
+from handlers.errors import update_view
 from handlers.listeners import Listeners
 from templates import pages
+from templates.messages import Post
 from templates.polls import cards, form, words
 from templates.polls.form import Form
 
 COMMAND = "/meeting"
+_LEADS = {words.CLOSE: polls.close, words.CANCEL: polls.cancel}
+_FORMS = {words.DEADLINE: form.deadline, words.ZONE: form.zone}
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Polls(deps)
-    listeners.word(COMMAND, "poll", then=on.typed)
-    listeners.view(form.NEW, take=on.take_new, then=on.confirm_new)
-    listeners.view(form.BALLOT, take=on.take_ballot, then=on.confirm_ballot)
-    listeners.view(form.NEW_DEADLINE, take=on.take_deadline, then=on.confirm_change)
-    listeners.view(form.NEW_ZONE, take=on.take_zone, then=on.confirm_change)
-    listeners.action(form.SUGGEST, then=on.suggest_pressed)
-    listeners.action(form.MORE, then=on.more_pressed)
-    listeners.action(words.ANSWER, then=on.answer_pressed)
-    listeners.action(words.SHOW, then=on.show_pressed)
-    listeners.action(words.CLOSE, then=on.close_pressed)
-    listeners.action(words.CANCEL, then=on.cancel_pressed)
-    listeners.action(words.DECIDE, then=on.decide_pressed)
-    listeners.action(words.DEADLINE, then=on.deadline_pressed)
-    listeners.action(words.ZONE, then=on.zone_pressed)
-    listeners.action(f"{cards.FEATURE}_{pages.BEFORE}", then=on.page_pressed)
-    listeners.action(f"{cards.FEATURE}_{pages.AFTER}", then=on.page_pressed)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "poll", then=_typed)
+    on.form(form.NEW, take=_take_new, whole=_whole)
+    on.form(form.BALLOT, take=_take_ballot)
+    on.form(form.NEW_DEADLINE, form.NEW_ZONE, take=_take_change)
+    on.action(form.SUGGEST, form.MORE, then=_redraw)
+    on.action(words.ANSWER, then=_open_ballot)
+    on.action(words.SHOW, then=_show)
+    on.action(*_LEADS, then=_lead)
+    on.action(words.DECIDE, then=_decide)
+    on.action(*_FORMS, then=_open_change)
+    on.action(
+        *pages.turns(cards.FEATURE),
+        then=lambda ask: _list(ask, offset=int(ask.value), instead=True),
+    )
 
 
-@dataclass(frozen=True, slots=True)
-class _Polls:
-    deps: Deps
-
-    def typed(self, args: Args, text: str) -> None:
-        match text.lower():
-            case "" | "new":
-                self._open(args, caller(args, self.deps))
-            case "list":
-                self._list(args, caller(args, self.deps))
-            case _:
-                who = caller(args, self.deps)
-                db, clock = self.deps.db, self.deps.clock
-                board = polls.numbered(db, clock, caller=who, text=text)
-                tell(args, cards.card(board))
-
-    def take_new(self, args: Args) -> None:
-        sent = form.read(args.body["view"])
-        args.context["poll"] = polls.open_poll(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            nonce=sent.about.nonce,
-            values=sent.values,
-        )
-        args.ack()
-
-    def confirm_new(self, args: Args) -> None:
-        if poll := args.context.get("poll"):  # else the form was sent back
-            self.deps.wake()
-            tell(args, cards.opened(poll))
-
-    def take_ballot(self, args: Args) -> None:
-        sent = form.read(args.body["view"])
-        done = polls.answer(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            poll_id=sent.about.poll_id,
-            zone=sent.about.zone,
-            answers=sent.answers,
-        )
-        if done.is_saved:
-            args.context["poll"] = done.sheet.poll
-            args.ack()
-        else:
-            about = replace(sent.about, zone=done.sheet.poll.zone)
-            again = form.ballot(about, done.sheet, moved=True)
-            args.ack(response_action="update", view=again)
-
-    def confirm_ballot(self, args: Args) -> None:
-        if poll := args.context.get("poll"):  # else the form was sent back
-            self.deps.wake()
-            tell(args, cards.answered(poll))
-
-    def take_deadline(self, args: Args) -> None:
-        self._take_change(args, polls.extend)
-
-    def take_zone(self, args: Args) -> None:
-        self._take_change(args, polls.correct_zone)
-
-    def confirm_change(self, args: Args) -> None:
-        if board := args.context.get("board"):  # else the form was sent back
-            self.deps.wake()
-            tell(args, cards.card(board))
-
-    def suggest_pressed(self, args: Args) -> None:
-        self._redraw(args, polls.suggest)
-
-    def more_pressed(self, args: Args) -> None:
-        self._redraw(args, polls.more)
-
-    def answer_pressed(self, args: Args) -> None:
-        who, poll_id, _ = self._pressed(args)
-        sheet = polls.sheet(self.deps.db, self.deps.clock, caller=who, poll_id=poll_id)
-        open_view(args, form.ballot(_about(args, sheet.poll, who), sheet))
-
-    def show_pressed(self, args: Args) -> None:
-        who, poll_id, _ = self._pressed(args)
-        db, clock = self.deps.db, self.deps.clock
-        tell(args, cards.card(polls.shown(db, clock, caller=who, poll_id=poll_id)))
-
-    def close_pressed(self, args: Args) -> None:
-        self._lead(args, polls.close)
-
-    def cancel_pressed(self, args: Args) -> None:
-        self._lead(args, polls.cancel)
-
-    def decide_pressed(self, args: Args) -> None:
-        who, poll_id, slot_id = self._pressed(args)
-        board = polls.decide(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            poll_id=poll_id,
-            slot_id=slot_id,
-        )
-        self._show(args, board)
-
-    def deadline_pressed(self, args: Args) -> None:
-        who, poll = self._to_change(args)
-        open_view(args, form.deadline(_about(args, poll, who), poll))
-
-    def zone_pressed(self, args: Args) -> None:
-        who, poll = self._to_change(args)
-        open_view(args, form.zone(_about(args, poll, who), poll))
-
-    def page_pressed(self, args: Args) -> None:
-        offset = int(args.body["actions"][0]["value"])
-        self._list(args, caller(args, self.deps), offset=offset, instead=True)
-
-    def _open(self, args: Args, who: Caller) -> None:
-        draft = polls.blank(self.deps.db, self.deps.clock, caller=who)
-        about = Form(
-            sig_id=who.sig.id,
-            channel=channel_of(args.body),
-            nonce=uuid.uuid4().hex,
-            shown=draft.shown,
-        )
-        open_view(args, form.new(about, draft))
-
-    def _list(
-        self, args: Args, who: Caller, *, offset: int = 0, instead: bool = False
-    ) -> None:
-        found = polls.listed(self.deps.db, self.deps.clock, caller=who)
-        post = cards.listing(found, sig_id=who.sig.id, offset=offset)
-        tell(args, post, instead=instead)
-
-    def _redraw(self, args: Args, change: Callable[..., Draft]) -> None:
-        """Show the form with other fields; what was typed stays in it."""
-        sent = form.read(args.body["view"])
-        draft = change(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            values=sent.values,
-            shown=sent.about.shown,
-        )
-        draft = replace(draft, generation=draft.generation + sent.about.generation)
-        about = replace(sent.about, shown=draft.shown, generation=draft.generation)
-        update_view(args, form.new(about, draft))
-
-    def _take_change(self, args: Args, change: Callable[..., Board]) -> None:
-        sent = form.read(args.body["view"])
-        values: Values = sent.values
-        args.context["board"] = change(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            poll_id=sent.about.poll_id,
-            version=sent.about.version,
-            values=values,
-        )
-        args.ack()
-
-    def _lead(self, args: Args, step: Callable[..., Board]) -> None:
-        who, poll_id, _ = self._pressed(args)
-        board = step(self.deps.db, self.deps.clock, caller=who, poll_id=poll_id)
-        self._show(args, board)
-
-    def _show(self, args: Args, board: Board) -> None:
-        self.deps.wake()
-        tell(args, cards.card(board), instead=is_private(args))
-
-    def _to_change(self, args: Args) -> tuple[Caller, Poll]:
-        who, poll_id, _ = self._pressed(args)
-        db, clock = self.deps.db, self.deps.clock
-        return who, polls.to_change(db, clock, caller=who, poll_id=poll_id)
-
-    def _pressed(self, args: Args) -> tuple[Caller, int, int]:
-        """Return who pressed a button, and the ids of poll and time it carries."""
-        carried = str(args.body["actions"][0]["value"])
-        poll_id, sig_id, slot_id = words.read_value(carried)
-        return caller(args, self.deps, sig_id=sig_id), poll_id, slot_id
+def _typed(ask: Ask, text: str) -> None:
+    match text.lower():
+        case "" | "new":
+            _open_new(ask)
+        case "list":
+            _list(ask)
+        case _:
+            ask.tell(cards.card(ask.read(polls.numbered, text=text)))
 
 
-def _about(args: Args, poll: Poll, who: Caller) -> Form:
+def _list(ask: Ask, *, offset: int = 0, instead: bool = False) -> None:
+    found = ask.read(polls.listed)
+    post = cards.listing(found, sig_id=ask.who.sig.id, offset=offset)
+    ask.tell(post, instead=instead)
+
+
+def _open_new(ask: Ask) -> None:
+    draft = ask.read(polls.blank)
+    about = Form(
+        sig_id=ask.who.sig.id,
+        nonce=uuid.uuid4().hex,
+        generation=draft.generation,
+    )
+    ask.open(form.short(about, draft))
+
+
+def _redraw(ask: Ask) -> None:
+    """Show the form with other fields; what was typed stays in it."""
+    does = polls.suggest if ask.pressed == form.SUGGEST else polls.more
+    update_view(ask.args, _whole(ask, does))
+
+
+def _whole(ask: Ask, does: UseCase[..., Draft] = polls.more) -> View:
+    sent = form.read(ask.view)
+    draft = ask.read(does, values=sent.values, shown=sent.about.shown)
+    draft = replace(draft, generation=draft.generation + sent.about.generation)
+    about = replace(sent.about, shown=draft.shown, generation=draft.generation)
+    return form.new(about, draft)
+
+
+def _take_new(ask: Ask) -> Post:
+    sent = form.read(ask.view)
+    poll = ask.save(polls.open_poll, nonce=sent.about.nonce, values=sent.values)
+    return cards.opened(poll)
+
+
+def _open_ballot(ask: Ask) -> None:
+    ask, poll_id, _ = _pressed(ask)
+    sheet = ask.read(polls.sheet, poll_id=poll_id)
+    ask.open(form.ballot(_about(ask, sheet.poll), sheet))
+
+
+def _take_ballot(ask: Ask) -> Post | View:
+    sent = form.read(ask.view)
+    done = ask.save(
+        polls.answer,
+        poll_id=sent.about.poll_id,
+        zone=sent.about.zone,
+        answers=sent.answers,
+    )
+    if done.is_saved:
+        return cards.answered(done.sheet.poll)
+    about = replace(sent.about, zone=done.sheet.poll.zone)
+    return form.ballot(about, done.sheet, moved=True)
+
+
+def _show(ask: Ask) -> None:
+    ask, poll_id, _ = _pressed(ask)
+    ask.tell(cards.card(ask.read(polls.shown, poll_id=poll_id)))
+
+
+def _lead(ask: Ask) -> None:
+    does = _LEADS[ask.pressed]
+    ask, poll_id, _ = _pressed(ask)
+    _again(ask, ask.save(does, poll_id=poll_id))
+
+
+def _decide(ask: Ask) -> None:
+    ask, poll_id, slot_id = _pressed(ask)
+    _again(ask, ask.save(polls.decide, poll_id=poll_id, slot_id=slot_id))
+
+
+def _again(ask: Ask, board: Board) -> None:
+    ask.tell(cards.card(board), instead=ask.is_private)
+
+
+def _open_change(ask: Ask) -> None:
+    ask, poll_id, _ = _pressed(ask)
+    poll = ask.read(polls.to_change, poll_id=poll_id)
+    ask.open(_FORMS[ask.pressed](_about(ask, poll), poll))
+
+
+def _take_change(ask: Ask) -> Post:
+    """Save another deadline or zone, as the form says."""
+    sent = form.read(ask.view)
+    does = polls.extend if ask.form == form.NEW_DEADLINE else polls.correct_zone
+    about = sent.about
+    board = ask.save(
+        does, poll_id=about.poll_id, version=about.version, values=sent.values
+    )
+    return cards.card(board)
+
+
+def _pressed(ask: Ask) -> tuple[Ask, int, int]:
+    """Return the request of the poll's group, and the ids of poll and time."""
+    poll_id, sig_id, slot_id = words.read_value(ask.value)
+    return ask.of(sig_id), poll_id, slot_id
+
+
+def _about(ask: Ask, poll: Poll) -> Form:
     return Form(
-        sig_id=who.sig.id,
-        channel=channel_of(args.body),
+        sig_id=ask.who.sig.id,
         poll_id=poll.id,
         version=poll.version,
         zone=poll.zone,

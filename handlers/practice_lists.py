@@ -1,106 +1,72 @@
 """`/practice list`, `export` and `suggest`: by filters, as a file, for a meeting."""
 
-from dataclasses import dataclass
-
-from slack_bolt import Args
+from collections.abc import Iterable
+from functools import partial
 
 from bot.deps import Deps
 from bot.services import practices
-from bot.services.practices import Chosen
-from bot.slack_files import Parcel
-from handlers.callers import caller
-from handlers.errors import guarded, tell
+from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
+from handlers.on_practices import COMMAND
+from templates.messages import Post
 from templates.practices import files
 from templates.practices import listing as views
-from templates.practices.files import Format
-
-COMMAND = "/practice"
+from templates.reports import File
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Lists(deps)
-    listeners.word(COMMAND, "list", then=on.list)
-    listeners.word(COMMAND, "export", then=on.export)
-    listeners.word(COMMAND, "suggest", then=on.suggest)
-    listeners.action(views.BEFORE, then=on.page_pressed)
-    listeners.action(views.AFTER, then=on.page_pressed)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "list", then=lambda ask, filters: ask.tell(_list(ask, filters)))
+    on.word(COMMAND, "export", then=_export)
+    on.word(COMMAND, "suggest", then=_suggest)
+    on.action(views.BEFORE, views.AFTER, then=_turn)
 
 
-@dataclass(frozen=True, slots=True)
-class _Lists:
-    deps: Deps
+def _turn(ask: Ask) -> None:
+    ask.tell(_list(ask, *views.read_place(ask.value)), instead=True)
 
-    def list(self, args: Args, filters: str) -> None:
-        self._show(args, filters)
 
-    def page_pressed(self, args: Args) -> None:
-        filters, offset = views.read_place(args.body["actions"][0]["value"])
-        self._show(args, filters, offset=offset, instead=True)
+def _list(ask: Ask, filters: str, offset: int = 0) -> Post:
+    found = ask.read(practices.chosen, filters=filters)
+    return views.listing(
+        found.practices,
+        found.filters,
+        total=found.total,
+        themes=found.themes,
+        offset=offset,
+    )
 
-    def _show(
-        self, args: Args, filters: str, *, offset: int = 0, instead: bool = False
-    ) -> None:
-        who = caller(args, self.deps)
-        found = practices.chosen(
-            self.deps.db, self.deps.clock, caller=who, filters=filters
-        )
-        post = views.listing(
+
+def _suggest(ask: Ask, _: str) -> None:
+    found = ask.read(practices.suggested)
+    ask.tell(views.suggestion(found.practice, waiting=found.waiting))
+
+
+def _export(ask: Ask, asked: str) -> None:
+    typed, _, filters = asked.partition(" ")
+    kind, sig = files.read_format(typed), ask.who.sig
+    if kind is None:
+        ask.tell(files.which(typed))
+        return
+    found = ask.read(practices.export, filters=filters)
+    count = len(found.practices)
+    ask.tell(files.coming(kind, count))
+
+    def make() -> Iterable[File]:
+        yield files.file_of(
+            kind,
             found.practices,
-            found.filters,
-            total=found.total,
+            group=sig.name,
+            filters=found.filters,
             themes=found.themes,
-            offset=offset,
+            referred=practices.referred(ask.deps.db, sig.id, found.practices),
         )
-        tell(args, post, instead=instead)
 
-    def suggest(self, args: Args, _: str) -> None:
-        who = caller(args, self.deps)
-        found = practices.suggested(self.deps.db, self.deps.clock, caller=who)
-        tell(args, views.suggestion(found.practice, waiting=found.waiting))
-
-    def export(self, args: Args, asked: str) -> None:
-        typed, _, filters = asked.partition(" ")
-        kind = files.read_format(typed)
-        who = caller(args, self.deps)
-        if kind is None:
-            tell(args, files.which(typed))
-            return
-        found = practices.export(
-            self.deps.db, self.deps.clock, caller=who, filters=filters
-        )
-        tell(args, files.coming(kind, len(found.practices)))
-        parcel = Parcel(args.client, str(args.body["user_id"]))
-        work = _Sending(found, kind, who.sig.name, parcel)
-        self.deps.slow.submit(guarded(work.run), args)
-
-
-@dataclass(frozen=True, slots=True)
-class _Sending:
-    """One file: slow, so it is made in the small pool."""
-
-    found: Chosen
-    kind: Format
-    group: str
-    parcel: Parcel
-
-    def run(self, args: Args) -> None:
-        if self.parcel.open(files.making(self.kind, len(self.found.practices))):
-            guarded(self._make, failed=self._failed)(args)
-        else:
-            tell(args, files.no_direct_message())
-
-    def _make(self, _: Args) -> None:
-        made = files.file_of(
-            self.kind,
-            self.found.practices,
-            group=self.group,
-            filters=self.found.filters,
-            themes=self.found.themes,
-        )
-        upload = self.parcel.upload([made])
-        self.parcel.show(files.delivered(self.kind, len(self.found.practices), upload))
-
-    def _failed(self, _: Args, sentence: str) -> None:
-        self.parcel.show(files.not_made(sentence))
+    ask.send_files(
+        make,
+        making=files.making(kind, count),
+        delivered=partial(files.delivered, kind, count),
+        not_made=files.not_made,
+        nowhere=files.no_direct_message(),
+    )

@@ -1,23 +1,20 @@
 """`/whitepaper recommend`: propose, ask the clusters, decide."""
 
-import uuid
-from dataclasses import dataclass
 from functools import partial
 
-from slack_bolt import Args
+from slack_sdk.models.views import View
 
 from bot.deps import Deps
-from bot.domain.consensus import Answer, Outcome, Proposed, Ruling, Stance, Standing
+from bot.domain.consensus import Answer, Proposed, Ruling, Stance, Standing
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.references import Kind, is_reference
-from bot.services.members import Caller
 from bot.services.recommendations import proposing, rounds, ruling
-from handlers.callers import caller, known_caller
-from handlers.errors import channel_of, is_private, open_view, tell
+from handlers.asking import Ask, Asking
+from handlers.errors import AnyView
 from handlers.listeners import Listeners
-from templates import forms as fields
-from templates import pages
+from templates import growing, pages
 from templates.forms import About
+from templates.messages import Post
 from templates.recommendations import cards, forms
 
 COMMAND = "/whitepaper"
@@ -27,230 +24,165 @@ _RULINGS = {
     cards.MERGE: RecommendationStatus.MERGED,
     cards.SUPERSEDE: RecommendationStatus.SUPERSEDED,
 }
+_STANCES = {cards.SAY[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)}
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Recommendations(deps)
-    listeners.word(COMMAND, "recommend", then=on.by_text)
-    listeners.word(COMMAND, "recommendations", then=on.list)
-    for name in (pages.BEFORE, pages.AFTER):
-        listeners.action(f"{cards.FEATURE}_{name}", then=on.page_pressed)
-    listeners.action(cards.SHOW, then=on.show_pressed)
-    listeners.action(cards.OPEN, then=on.open_pressed)
-    listeners.action(cards.EDIT, then=on.open_edit)
-    listeners.action(cards.ASK, then=on.open_round)
-    listeners.action(cards.END, then=on.end)
-    listeners.action(cards.REOPEN, then=on.reopen)
-    for stance in (Stance.SUPPORT, Stance.LIVE_WITH):
-        listeners.action(cards.SAY[stance], then=partial(on.say, stance))
-    listeners.action(cards.SAY[Stance.OBJECT], then=on.open_objection)
-    for action_id, status in _RULINGS.items():
-        listeners.action(action_id, then=partial(on.open_ruling, status))
-        take = partial(on.take_ruling, status)
-        listeners.view(forms.RULING[status], take=take, then=on.show_taken)
-    listeners.view(forms.WORDS, take=on.take_words, then=on.thank)
-    listeners.view(forms.ROUND, take=on.take_round, then=on.show_taken)
-    listeners.view(forms.OBJECTION, take=on.take_objection, then=on.confirm)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "recommend", then=_by_text)
+    on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
+    on.action(*pages.turns(cards.FEATURE), then=_turn)
+    on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
+    on.action(cards.OPEN, then=_open)
+    on.action(cards.EDIT, then=_edit)
+    on.action(cards.ASK, then=_ask)
+    on.action(cards.END, then=_end)
+    on.action(cards.REOPEN, then=_reopen)
+    on.action(*_STANCES, then=_say)
+    on.action(cards.SAY[Stance.OBJECT], then=_object)
+    on.action(*_RULINGS, then=_rule)
+    on.form(forms.WORDS, take=_take_words, whole=_whole_words)
+    on.form(forms.ROUND, take=_take_round)
+    on.form(forms.OBJECTION, take=_take_objection)
+    for status, name in forms.RULING.items():
+        on.form(name, take=partial(_take_ruling, status))
 
 
-@dataclass(frozen=True, slots=True)
-class _Recommendations:
-    deps: Deps
-
-    def by_text(self, args: Args, text: str) -> None:
-        who = caller(args, self.deps)
-        if is_reference(text, Kind.RECOMMENDATION):
-            tell(args, cards.card(self._shown(who, text)))
-            return
-        found = proposing.form(self.deps.db, self.deps.clock, caller=who)
-        about = About(nonce=uuid.uuid4().hex, channel=channel_of(args.body))
-        view = forms.words_form(about, found.themes, None, sig_id=who.sig.id)
-        open_view(args, view)
-
-    def list(self, args: Args, _: str) -> None:
-        who = caller(args, self.deps)
-        found = proposing.listed(self.deps.db, self.deps.clock, caller=who)
-        tell(args, cards.listing(found))
-
-    def page_pressed(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        found = proposing.listed(self.deps.db, self.deps.clock, caller=who)
-        offset = int(args.body["actions"][0]["value"])
-        tell(args, cards.listing(found, offset=offset), instead=True)
-
-    def show_pressed(self, args: Args) -> None:
-        number = args.body["actions"][0]["value"]
-        found = self._shown(caller(args, self.deps), number)
-        tell(args, cards.card(found))
-
-    def open_pressed(self, args: Args) -> None:
-        who, number = self._asked(args)
-        tell(args, cards.card(self._shown(who, number)))
-
-    def open_edit(self, args: Args) -> None:
-        who, number = self._asked(args)
-        found = proposing.form(self.deps.db, self.deps.clock, caller=who, number=number)
-        proposed = found.proposed
-        if proposed is not None:
-            about = _about(args, proposed)
-            sig_id = proposed.sig_id
-            view = forms.words_form(about, found.themes, proposed, sig_id=sig_id)
-            open_view(args, view)
-
-    def take_words(self, args: Args) -> None:
-        view = args.body["view"]
-        who, about = known_caller(args, self.deps), fields.read_about(view)
-        if about.record_id:
-            self._take_edit(args, who, about)
-            return
-        args.context["standing"] = proposing.propose(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            nonce=about.nonce,
-            typed=fields.read_typed(view),
-        )
-        args.ack()
-
-    def _take_edit(self, args: Args, who: Caller, about: About) -> None:
-        view = args.body["view"]
-        found = proposing.edit(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            number=about.record_id,
-            version=about.version,
-            typed=fields.read_typed(view),
-            seen=forms.read_seen(view),
-        )
-        if found.is_done:
-            args.context["standing"] = found.standing
-            args.ack()
-        else:
-            args.ack(response_action="update", view=forms.words_again(view, found))
-
-    def thank(self, args: Args) -> None:
-        if found := args.context.get("standing"):
-            tell(args, cards.proposed(found))
-
-    def open_round(self, args: Args) -> None:
-        who, number = self._asked(args)
-        found = self._shown(who, number).proposed
-        open_view(args, forms.round_form(_about(args, found), found))
-
-    def take_round(self, args: Args) -> None:
-        view = args.body["view"]
-        about, typed = fields.read_about(view), fields.read_typed(view)
-        found = rounds.open_round(
-            self.deps.db,
-            self.deps.clock,
-            caller=known_caller(args, self.deps),
-            number=about.record_id,
-            version=about.version,
-            typed=typed,
-            seen=forms.read_seen(view),
-        )
-        if found.is_done:
-            args.context["standing"] = found.standing
-            args.ack()
-            return
-        now, day = found.standing.proposed, str(typed["closes_on"])
-        again = forms.round_form(_about(args, now), now, day=day, outdated=found)
-        view = forms.in_place_of(args.body["view"], again)
-        args.ack(response_action="update", view=view)
-
-    def show_taken(self, args: Args) -> None:
-        if found := args.context.get("standing"):
-            self.deps.wake()
-            tell(args, cards.card(found))
-
-    def say(self, stance: Stance, args: Args) -> None:
-        who, number = self._asked(args)
-        seen = cards.read_seen(args.body["actions"][0]["value"])
-        found = self._say(who, number, Answer(stance=stance, seen=seen))
-        tell(args, cards.answered(found))
-
-    def open_objection(self, args: Args) -> None:
-        who, number = self._asked(args)
-        found = self._shown(who, number).proposed
-        open_view(args, forms.objection_form(_about(args, found), found))
-
-    def take_objection(self, args: Args) -> None:
-        view = args.body["view"]
-        who, about = known_caller(args, self.deps), fields.read_about(view)
-        answer = forms.read_objection(view)
-        found = self._say(who, about.record_id, answer)
-        if found.is_done:
-            args.context["outcome"] = found
-            args.ack()
-            return
-        now = found.standing.proposed
-        again = forms.objection_form(
-            _about(args, now), now, given=answer, outdated=found
-        )
-        view = forms.in_place_of(args.body["view"], again)
-        args.ack(response_action="update", view=view)
-
-    def confirm(self, args: Args) -> None:
-        if found := args.context.get("outcome"):
-            tell(args, cards.answered(found))
-
-    def end(self, args: Args) -> None:
-        who, number = self._asked(args)
-        found = rounds.end(self.deps.db, self.deps.clock, caller=who, number=number)
-        self.deps.wake()
-        tell(args, cards.card(found), instead=is_private(args))
-
-    def open_ruling(self, status: RecommendationStatus, args: Args) -> None:
-        who, number = self._asked(args)
-        found = self._shown(who, number).proposed
-        open_view(args, forms.ruling_form(_about(args, found), found, status))
-
-    def take_ruling(self, status: RecommendationStatus, args: Args) -> None:
-        view = args.body["view"]
-        who, about = known_caller(args, self.deps), fields.read_about(view)
-        wanted = forms.read_ruling(view, status)
-        found = self._rule(who, about.record_id, wanted)
-        if found.is_done:
-            args.context["standing"] = found.standing
-            args.ack()
-            return
-        now = found.standing.proposed
-        again = forms.ruling_form(
-            _about(args, now), now, status, given=wanted, outdated=found
-        )
-        view = forms.in_place_of(args.body["view"], again)
-        args.ack(response_action="update", view=view)
-
-    def reopen(self, args: Args) -> None:
-        who, number = self._asked(args)
-        found = self._shown(who, number).proposed
-        wanted = Ruling(status=RecommendationStatus.PROPOSED, version=found.version)
-        now = self._rule(who, number, wanted).standing
-        tell(args, cards.card(now), instead=is_private(args))
-
-    def _shown(self, who: Caller, name: str | int) -> Standing:
-        return proposing.shown(self.deps.db, self.deps.clock, caller=who, text=name)
-
-    def _say(self, who: Caller, number: int, answer: Answer) -> Outcome:
-        return rounds.say(
-            self.deps.db, self.deps.clock, caller=who, number=number, answer=answer
-        )
-
-    def _rule(self, who: Caller, number: int, wanted: Ruling) -> Outcome:
-        return ruling.rule(
-            self.deps.db, self.deps.clock, caller=who, number=number, ruling=wanted
-        )
-
-    def _asked(self, args: Args) -> tuple[Caller, int]:
-        number, group = cards.read_number(args.body["actions"][0]["value"])
-        return caller(args, self.deps, sig_id=group), number
+def _by_text(ask: Ask, text: str) -> None:
+    if is_reference(text, Kind.RECOMMENDATION):
+        _show(ask, text)
+        return
+    themes = ask.read(proposing.form).themes
+    ask.open(forms.words_form(ask.new(), themes, None, sig_id=ask.who.sig.id))
 
 
-def _about(args: Args, found: Proposed) -> About:
-    return About(
-        channel=channel_of(args.body),
-        record_id=found.recommendation.number,
-        version=found.version,
+def _list(ask: Ask) -> None:
+    ask.tell(cards.listing(ask.read(proposing.listed)))
+
+
+def _turn(ask: Ask) -> None:
+    found = ask.read(proposing.listed)
+    ask.tell(cards.listing(found, offset=int(ask.value)), instead=True)
+
+
+def _show(ask: Ask, name: str) -> None:
+    ask.tell(cards.card(ask.read(proposing.shown, text=name)))
+
+
+def _open(ask: Ask) -> None:
+    _, found = _pressed(ask)
+    ask.tell(cards.card(found))
+
+
+def _edit(ask: Ask) -> None:
+    number, sig_id = cards.read_number(ask.value)
+    found = ask.of(sig_id).read(proposing.form, number=number)
+    if (proposed := found.proposed) is not None:
+        about = _about(ask, proposed)
+        ask.open(forms.words_form(about, found.themes, proposed, sig_id=sig_id))
+
+
+def _whole_words(ask: Ask) -> View:
+    number, sig_id = ask.about.record_id or None, ask.who.sig.id
+    found = ask.read(proposing.form, number=number)
+    view = forms.words_form(ask.about, found.themes, found.proposed, sig_id=sig_id)
+    return growing.remembering(view, ask.view)
+
+
+def _take_words(ask: Ask) -> Post | AnyView:
+    about, typed = ask.about, ask.typed
+    if not about.record_id:
+        made = ask.save(proposing.propose, nonce=about.nonce, typed=typed)
+        return cards.proposed(made)
+    found = ask.save(
+        proposing.edit,
+        number=about.record_id,
+        version=about.version,
+        typed=typed,
+        seen=forms.read_seen(ask.view),
     )
+    if found.is_done:
+        return cards.proposed(found.standing)
+    return forms.words_again(ask.view, found)
+
+
+def _ask(ask: Ask) -> None:
+    _, found = _pressed(ask)
+    ask.open(forms.round_form(_about(ask, found.proposed), found.proposed))
+
+
+def _take_round(ask: Ask) -> Post | View:
+    found = ask.save(
+        rounds.open_round,
+        number=ask.about.record_id,
+        version=ask.about.version,
+        typed=ask.typed,
+        seen=forms.read_seen(ask.view),
+    )
+    if found.is_done:
+        return cards.card(found.standing)
+    now, day = found.standing.proposed, str(ask.typed["closes_on"])
+    return forms.round_form(_about(ask, now), now, day=day, outdated=found)
+
+
+def _say(ask: Ask) -> None:
+    number, sig_id = cards.read_number(ask.value)
+    answer = Answer(stance=_STANCES[ask.pressed], seen=cards.read_seen(ask.value))
+    said = ask.of(sig_id).read(rounds.say, number=number, answer=answer)
+    ask.tell(cards.answered(said))
+
+
+def _object(ask: Ask) -> None:
+    _, found = _pressed(ask)
+    ask.open(forms.objection_form(_about(ask, found.proposed), found.proposed))
+
+
+def _take_objection(ask: Ask) -> Post | View:
+    answer = forms.read_objection(ask.view)
+    found = ask.read(rounds.say, number=ask.about.record_id, answer=answer)
+    if found.is_done:
+        return cards.answered(found)
+    now = found.standing.proposed
+    return forms.objection_form(_about(ask, now), now, given=answer, outdated=found)
+
+
+def _end(ask: Ask) -> None:
+    number, sig_id = cards.read_number(ask.value)
+    ended = ask.of(sig_id).save(rounds.end, number=number)
+    ask.tell(cards.card(ended), instead=ask.is_private)
+
+
+def _rule(ask: Ask) -> None:
+    _, found = _pressed(ask)
+    about, status = _about(ask, found.proposed), _RULINGS[ask.pressed]
+    ask.open(forms.ruling_form(about, found.proposed, status))
+
+
+def _take_ruling(status: RecommendationStatus, ask: Ask) -> Post | View:
+    wanted = forms.read_ruling(ask.view, status)
+    found = ask.save(ruling.rule, number=ask.about.record_id, ruling=wanted)
+    if found.is_done:
+        return cards.card(found.standing)
+    about, now = _about(ask, found.standing.proposed), found.standing.proposed
+    return forms.ruling_form(about, now, status, given=wanted, outdated=found)
+
+
+def _reopen(ask: Ask) -> None:
+    of_group, found = _pressed(ask)
+    now = found.proposed
+    wanted = Ruling(status=RecommendationStatus.PROPOSED, version=now.version)
+    number = now.recommendation.number
+    opened = of_group.save(ruling.rule, number=number, ruling=wanted)
+    ask.tell(cards.card(opened.standing), instead=ask.is_private)
+
+
+def _pressed(ask: Ask) -> tuple[Ask, Standing]:
+    """Return the recommendation of a button, and the request about its group."""
+    number, sig_id = cards.read_number(ask.value)
+    of_group = ask.of(sig_id)
+    return of_group, of_group.read(proposing.shown, text=number)
+
+
+def _about(ask: Ask, found: Proposed) -> About:
+    return ask.new(found.recommendation.number, found.version)

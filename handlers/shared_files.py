@@ -1,19 +1,24 @@
-"""A file that somebody sends to the bot alone: looked at, and given to its feature."""
+"""A file that somebody sends to the bot: looked at, and given to its feature."""
 
 import copy
+import logging
 from dataclasses import dataclass
 
 from slack_bolt import Args
 
 from bot import slack_files
 from bot.deps import Deps
+from bot.domain.permissions import Permission
 from bot.domain.whitepaper.incoming import require_size
 from bot.services import practices
+from bot.services.callers import require_permission
 from handlers.callers import caller, origin_of
-from handlers.errors import guarded
+from handlers.errors import guarded, tell
 from handlers.listeners import FileKind, Listeners
-from templates.messages import Post
+from templates.documents.exporting import is_paper
 from templates.practices import imports as views
+
+logger = logging.getLogger(__name__)
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
@@ -27,34 +32,58 @@ class _Shared:
     kinds: list[FileKind]
 
     def look(self, args: Args) -> None:
-        """Look at what somebody sends to the bot alone, not at what is in channels."""
+        """Look at what somebody sends to the bot alone.
+
+        In channels it is only asked for the names of files: an edited draft comes back
+        under the name that the bot gave it.
+        """
         event = args.body["event"]
-        file_id = str(event.get("file_id") or "")
-        if not str(event.get("channel_id") or "").startswith("D") or not file_id:
+        file_id, place = (
+            str(event.get(key) or "") for key in ("file_id", "channel_id")
+        )
+        is_alone = place.startswith("D")
+        if not file_id or event["user_id"] == args.context.bot_user_id:
+            return
+        if not is_alone and not is_paper(slack_files.name_of(args.client, file_id)):
             return
         if practices.is_first_sight(self.deps.db, self.deps.clock, file_id=file_id):
             later = copy.copy(args)
             later.body = {"user_id": event["user_id"], "file_id": file_id}
-            guarded(self._give_on, failed=_say_directly)(later)
+            if is_alone:
+                guarded(self._give_on, failed=_say_directly)(later)
+                return
+            later.body["channel_id"] = place
+            guarded(self._take_back, failed=_say_nothing)(later)
+
+    def _take_back(self, args: Args) -> None:
+        """Show whoever may take drafts back what this one would change."""
+        who = caller(args, self.deps)
+        require_permission(self.deps.clock, who, Permission.IMPORT_WHITEPAPER)
+        args.context["member"] = who
+        self._fetched(args).then(args)
 
     def _give_on(self, args: Args) -> None:
         groups = practices.groups(self.deps.db, origin_of(args, self.deps))
+        kind = self._fetched(args)
+        if len(groups) > 1:
+            tell(args, views.which_channel(groups, kind.command))
+            return
+        args.context["member"] = caller(args, self.deps, sig_id=groups[0].id)
+        kind.then(args)
+
+    def _fetched(self, args: Args) -> FileKind:
+        """Fetch the file for its feature, and return which kind it is."""
         # A draft is the largest kind; each kind has its own limit besides.
         file = slack_files.fetch(
             args.client, args.body["file_id"], require=require_size
         )
-        kind = next(each for each in self.kinds if each.is_it(file.data))
-        if len(groups) > 1:
-            _post(args, views.which_channel(groups, kind.command))
-            return
         args.context["file"] = file
-        args.context["member"] = caller(args, self.deps, sig_id=groups[0].id)
-        kind.then(args)
+        return next(each for each in self.kinds if each.is_it(file.data))
+
+
+def _say_nothing(_: Args, sentence: str) -> None:
+    logger.info("A file in a channel was left alone: %s", sentence)
 
 
 def _say_directly(args: Args, sentence: str) -> None:
-    _post(args, views.not_read(sentence))
-
-
-def _post(args: Args, post: Post) -> None:
-    args.client.chat_postMessage(channel=args.body["user_id"], **post.arguments())
+    tell(args, views.not_read(sentence))

@@ -1,16 +1,13 @@
 """`/sig merge`: mergers, splits, renamings, replacements of clusters."""
 
-import uuid
-from dataclasses import dataclass
-
-from slack_bolt import Args
+from slack_sdk.models.views import View
 
 from bot.deps import Deps
 from bot.domain.successions import Plan, Preview
 from bot.services import successions
-from handlers.callers import caller, known_caller
-from handlers.errors import channel_of, open_view, tell, update_view
+from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
+from templates.messages import Post
 from templates.successions import form
 from templates.successions import messages as views
 
@@ -19,101 +16,68 @@ COMMAND = "/sig"
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Successions(deps)
-    listeners.word(COMMAND, "merge", then=on.merge)
-    listeners.view(form.STEP_1, take=on.take_step_1)
-    listeners.view(form.STEP_2, take=on.take_step_2, then=on.confirm)
-    listeners.action(form.BACK, then=on.go_back)
-    listeners.action(views.UNDO, then=on.undo)
-    listeners.action(views.BEFORE, then=on.turn_page)
-    listeners.action(views.AFTER, then=on.turn_page)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "merge", then=_merge)
+    on.form(form.STEP_1, take=_preview, whole=_whole)
+    on.form(form.STEP_2, take=_commit)
+    on.action(form.BACK, then=_go_back)
+    on.action(views.UNDO, then=_undo)
+    on.action(views.BEFORE, views.AFTER, then=_turn)
 
 
-@dataclass(frozen=True, slots=True)
-class _Successions:
-    deps: Deps
+def _merge(ask: Ask, rest: str) -> None:
+    if rest.lower() == "list":
+        ask.tell(_list(ask))
+    elif rest:
+        ask.tell(views.usage())
+    else:
+        _open(ask)
 
-    def merge(self, args: Args, rest: str) -> None:
-        if rest.lower() == "list":
-            self._list(args)
-        elif rest:
-            tell(args, views.usage())
-        else:
-            self._open(args)
 
-    def take_step_1(self, args: Args) -> None:
-        who, about = known_caller(args, self.deps), form.read(args.body["view"])
-        preview = successions.preview(
-            self.deps.db, self.deps.clock, caller=who, plan=about.plan
-        )
-        args.ack(response_action="update", view=form.step_2(about, preview))
+def _open(ask: Ask) -> None:
+    choices = ask.read(successions.choices)
+    if not choices.clusters:
+        ask.tell(views.no_clusters())
+        return
+    plan = Plan(effective_on=choices.today)
+    about = form.Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id, plan=plan)
+    ask.open(form.step_1(about, choices.clusters))
 
-    def take_step_2(self, args: Args) -> None:
-        who, about = known_caller(args, self.deps), form.read(args.body["view"])
-        made = successions.commit(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            plan=about.plan,
-            nonce=about.nonce,
-            digest=about.digest,
-        )
-        if isinstance(made, Preview):
-            view = form.step_2(about, made, is_changed=True)
-            args.ack(response_action="update", view=view)
-        else:
-            args.context["succession_id"] = made.id
-            args.ack()
 
-    def confirm(self, args: Args) -> None:
-        succession_id = args.context.get("succession_id")
-        if succession_id is None:
-            return  # the form was sent back
-        self.deps.wake()
-        who = known_caller(args, self.deps)
-        made = successions.read(
-            self.deps.db, self.deps.clock, caller=who, succession_id=succession_id
-        )
-        tell(args, views.confirmation(made, sig_id=who.sig.id))
+def _preview(ask: Ask) -> View:
+    about = form.read(ask.view)
+    return form.step_2(about, ask.read(successions.preview, plan=about.plan))
 
-    def go_back(self, args: Args) -> None:
-        who, about = caller(args, self.deps), form.read(args.body["view"])
-        clusters = successions.choices(self.deps.db, self.deps.clock, caller=who)
-        update_view(args, form.step_1(about, clusters.clusters))
 
-    def undo(self, args: Args) -> None:
-        sig_id, succession_id = views.read_pressed(args.body["actions"][0]["value"])
-        undone = successions.undo(
-            self.deps.db,
-            self.deps.clock,
-            caller=caller(args, self.deps, sig_id=sig_id),
-            succession_id=succession_id,
-        )
-        self.deps.wake()
-        tell(args, views.undone(undone), instead=True)
+def _commit(ask: Ask) -> Post | View:
+    about = form.read(ask.view)
+    plan, nonce, digest = about.plan, about.nonce, about.digest
+    made = ask.save(successions.commit, plan=plan, nonce=nonce, digest=digest)
+    if isinstance(made, Preview):
+        return form.step_2(about, made, is_changed=True)
+    return views.confirmation(made, sig_id=ask.who.sig.id)
 
-    def turn_page(self, args: Args) -> None:
-        sig_id, offset = views.read_pressed(args.body["actions"][0]["value"])
-        self._list(args, sig_id=sig_id, offset=offset)
 
-    def _list(self, args: Args, *, sig_id: int | None = None, offset: int = 0) -> None:
-        who = caller(args, self.deps, sig_id=sig_id)
-        page = successions.listed(
-            self.deps.db, self.deps.clock, caller=who, limit=views.PAGE, offset=offset
-        )
-        post = views.listing(page, sig_id=who.sig.id)
-        tell(args, post, instead=sig_id is not None)
+def _go_back(ask: Ask) -> None:
+    ask.change(_whole(ask))
 
-    def _open(self, args: Args) -> None:
-        who = caller(args, self.deps)
-        choices = successions.choices(self.deps.db, self.deps.clock, caller=who)
-        if not choices.clusters:
-            tell(args, views.no_clusters())
-            return
-        about = form.Form(
-            nonce=uuid.uuid4().hex,
-            sig_id=who.sig.id,
-            channel=channel_of(args.body),
-            plan=Plan(effective_on=choices.today),
-        )
-        open_view(args, form.step_1(about, choices.clusters))
+
+def _whole(ask: Ask) -> View:
+    clusters = ask.read(successions.choices).clusters
+    return form.step_1(form.read(ask.view), clusters)
+
+
+def _undo(ask: Ask) -> None:
+    sig_id, succession_id = views.read_pressed(ask.value)
+    undone = ask.of(sig_id).save(successions.undo, succession_id=succession_id)
+    ask.tell(views.undone(undone), instead=True)
+
+
+def _turn(ask: Ask) -> None:
+    sig_id, offset = views.read_pressed(ask.value)
+    ask.tell(_list(ask.of(sig_id), offset), instead=True)
+
+
+def _list(ask: Ask, offset: int = 0) -> Post:
+    page = ask.read(successions.listed, limit=views.PAGE, offset=offset)
+    return views.listing(page, sig_id=ask.who.sig.id)

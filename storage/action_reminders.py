@@ -4,7 +4,6 @@ And who wants no weekly summary.
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
@@ -15,30 +14,12 @@ from bot.domain.actions.reminders import ACTIVE, Task
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind, MessageState
 from storage import outbox
-from storage.statements import insert
+from storage.mapping import record_of
+from storage.planning import Plan, compared, still_waiting
+from storage.statements import put
 from storage.tables import ActionItemRow, DigestPauseRow, OutboxRow
 
-_PLANNED_ANEW = "it was planned anew"
-_UNSENT = (MessageState.PENDING, MessageState.CANCELLED, MessageState.MISSED)
 _SENT = (MessageState.SENT, MessageState.CLAIMED)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Plan:
-    """What has to change so that exactly what is wanted waits to be sent.
-
-    ``new`` is missing, ``gone`` are the ids of rows that nobody wants any more,
-    ``changes`` what becomes of the others.
-    """
-
-    new: tuple[Message, ...] = ()
-    gone: tuple[int, ...] = ()
-    changes: Mapping[int, Mapping[str, Any]]
-
-    @property
-    def is_empty(self) -> bool:
-        """Whether everything is as it should be."""
-        return not (self.new or self.gone or self.changes)
 
 
 def tasks(
@@ -69,7 +50,7 @@ def tasks(
         is_theirs = col(ActionItemRow.owner_person_id) == owner.person.id
         cluster = col(ActionItemRow.owner_cluster_id) == (owner.place.cluster_id or 0)
         query = query.where(sa.or_(is_theirs, cluster))
-    return tuple(_task(row) for row in session.exec(query))
+    return tuple(record_of(Task, row) for row in session.exec(query))
 
 
 def plan(
@@ -85,33 +66,11 @@ def plan(
 
     What was begun or sent stays as it is, and what is over is left to the worker, who
     notes that it was missed. What nobody could send while it was of use waits again if
-    it is of use at another time. What is wanted for a time before ``now`` and was not
-    planned then is left out: that moment is over.
+    it is of use at another time.
     """
-    missing = {each.key: each for each in wanted}
-    gone = [
-        row.id
-        for row in _waiting(session, sig_id, kind, about)
-        if row.key not in missing and not _is_over(row, now)
-    ]
-    changes = {}
-    for row in _known(session, missing):
-        changed = _changes(row, missing.pop(row.key), now)
-        if changed:
-            changes[row.id] = changed
-    new = (each for each in missing.values() if each.due_at >= now)
-    return Plan(new=tuple(new), gone=tuple(gone), changes=changes)
-
-
-def carry_out(session: Session, found: Plan) -> None:
-    """Put right what a plan says, but for what a worker has begun meanwhile."""
-    if found.gone:
-        ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
-        _update(session, found.gone, ended, states=[MessageState.PENDING])
-    for row_id, values in sorted(found.changes.items()):
-        _update(session, [row_id], values, states=_UNSENT)
-    for message in found.new:
-        outbox.enqueue(session, message)
+    planned = still_waiting(session, sig_id, [kind], about)
+    going = (row for row in planned if row.not_after is None or row.not_after >= now)
+    return compared(session, wanted, going, change=_changes, now=now)
 
 
 def told(
@@ -147,15 +106,8 @@ def pauses(session: Session, sig_id: int) -> Mapping[int, date | None]:
 
 def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) -> None:
     """Note that somebody wants no summary until a day, or at all."""
-    statement = insert(session, DigestPauseRow).values(
-        sig_id=sig_id, person_id=person_id, until=until
-    )
-    changes = {"until": until, "updated_at": statement.excluded.updated_at}
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["sig_id", "person_id"], set_=changes
-        )
-    )
+    key = {"sig_id": sig_id, "person_id": person_id}
+    put(session, DigestPauseRow, key, {"until": until})
 
 
 def resume(session: Session, sig_id: int, person_id: int) -> None:
@@ -188,58 +140,3 @@ def _changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any
     if row.state is not MessageState.PENDING:
         return {}
     return {name: new for name, new in values.items() if getattr(row, name) != new}
-
-
-def _is_over(row: OutboxRow, now: datetime) -> bool:
-    return row.not_after is not None and row.not_after < now
-
-
-def _waiting(
-    session: Session, sig_id: int, kind: MessageKind, about: Collection[int] | None
-) -> list[OutboxRow]:
-    query = select(OutboxRow).where(
-        OutboxRow.sig_id == sig_id,
-        OutboxRow.state == MessageState.PENDING,
-        OutboxRow.kind == kind.value,
-    )
-    if about is not None:
-        query = query.where(col(OutboxRow.object_id).in_(list(about)))
-    query = query.order_by(col(OutboxRow.id))
-    return list(session.exec(query.execution_options(populate_existing=True)))
-
-
-def _known(session: Session, keys: Collection[str]) -> list[OutboxRow]:
-    if not keys:
-        return []
-    query = select(OutboxRow).where(col(OutboxRow.key).in_(list(keys)))
-    return list(session.exec(query.execution_options(populate_existing=True)))
-
-
-def _update(
-    session: Session,
-    ids: Collection[int],
-    values: Mapping[str, Any],
-    *,
-    states: Collection[MessageState],
-) -> None:
-    """Change rows that no worker holds."""
-    statement = (
-        sa.update(OutboxRow)
-        .where(col(OutboxRow.id).in_(list(ids)), col(OutboxRow.state).in_(states))
-        .values(**values)
-        .execution_options(synchronize_session=False)
-    )
-    session.connection().execute(statement)
-
-
-def _task(row: ActionItemRow) -> Task:
-    return Task(
-        id=row.id,
-        number=row.number,
-        status=row.status,
-        due_on=row.due_on,
-        snoozed_until=row.snoozed_until,
-        owner_person_id=row.owner_person_id,
-        owner_cluster_id=row.owner_cluster_id,
-        version=row.version,
-    )

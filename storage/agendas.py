@@ -8,6 +8,7 @@ from sqlmodel import Session, select
 from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.meetings import AgendaItem, Meeting
 from storage.directory import Directory, directory
+from storage.mapping import record_of, values_of
 from storage.meetings import practice_ids
 from storage.networks import network_ids
 from storage.tables import AgendaItemRow, MeetingRow
@@ -33,14 +34,7 @@ def add(
         InvalidInputError: it names somebody or something the group does not know.
     """
     values = _values(session, sig_id, item, who or directory(session, sig_id))
-    row = AgendaItemRow(
-        meeting_id=meeting.id,
-        position=item.position,
-        state=item.state,
-        proposed_by=item.proposed_by,
-        carried_from_id=item.carried_from_id,
-        **values,
-    )
+    row = AgendaItemRow(meeting_id=meeting.id, **values)
     session.add(row)
     session.flush()
     return _with(item, row)
@@ -60,7 +54,9 @@ def change(
     """
     row = _current(session, sig_id, item)
     values = _values(session, sig_id, item, who or directory(session, sig_id))
-    row.sqlmodel_update(values | {"state": item.state, "version": item.version + 1})
+    for name in ("position", "proposed_by", "carried_from_id"):
+        del values[name]
+    row.sqlmodel_update(values | {"version": item.version + 1})
     session.flush()
     return _with(item, row)
 
@@ -125,10 +121,7 @@ def _values(
         raise InvalidInputError({"practice": message})
     slugs = [item.network] if item.network else []
     networks = network_ids(session, sig_id, slugs)
-    return {
-        "kind": item.kind,
-        "title": item.title,
-        "minutes": item.minutes,
+    return values_of(item, AgendaItemRow) | {
         "presenter_person_id": person_id,
         "presenter_cluster_id": cluster_id,
         "practice_id": practices[item.practice] if item.practice else None,
@@ -137,17 +130,5 @@ def _values(
 
 
 def _with(item: AgendaItem, row: AgendaItemRow) -> AgendaItem:
-    return AgendaItem(
-        id=row.id,
-        position=row.position,
-        kind=item.kind,
-        title=item.title,
-        minutes=item.minutes,
-        presenter=item.presenter,
-        practice=item.practice,
-        network=item.network,
-        state=row.state,
-        proposed_by=row.proposed_by,
-        carried_from_id=row.carried_from_id,
-        version=row.version,
-    )
+    links = ("presenter", "practice", "network")
+    return record_of(AgendaItem, row, **{name: getattr(item, name) for name in links})

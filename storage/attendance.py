@@ -1,11 +1,10 @@
 """Who was at a meeting: stored as those who lead the group say it."""
 
-from collections.abc import Iterator
-
 from sqlmodel import Session, select
 
 from bot.domain.meetings import Attendance
-from storage.directory import Directory, directory
+from storage.directory import directory
+from storage.meeting_parts import attendance_values
 from storage.tables import AttendanceRow
 
 
@@ -22,26 +21,7 @@ def save(
     for row in session.exec(query):
         session.delete(row)
     session.flush()  # a flush inserts before it deletes
-    session.add_all(_rows(meeting_id, attendance, who))
+    for (person_id, cluster_id), values in attendance_values(attendance, who):
+        values |= {"person_id": person_id, "cluster_id": cluster_id}
+        session.add(AttendanceRow(meeting_id=meeting_id, **values))
     session.flush()
-
-
-def _rows(
-    meeting_id: int, attendance: Attendance, who: Directory
-) -> Iterator[AttendanceRow]:
-    lists = (
-        ("present", attendance.present),
-        ("apologies", attendance.apologies),
-        ("absent", attendance.absent),
-        ("present", attendance.external_present),
-    )
-    for state, keys in lists:
-        for position, key in enumerate(keys):
-            person_id, cluster_id = who.ids_of(key)
-            yield AttendanceRow(
-                meeting_id=meeting_id,
-                person_id=person_id,
-                cluster_id=cluster_id,
-                state=state,
-                position=position,
-            )

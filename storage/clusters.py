@@ -1,18 +1,18 @@
 """Clusters of a group with their profiles, and its external stakeholders."""
 
-from dataclasses import asdict, replace
-from typing import Any
+from dataclasses import replace
 
 import sqlalchemy as sa
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
 
-from bot.domain.clusters import Cluster, ExternalStakeholder, Hub, OrganisationStatus
+from bot.domain.clusters import Cluster, ExternalStakeholder, OrganisationStatus
 from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.practices import PracticeStatus
 from bot.domain.sigs import PersonState
 from storage.directory import directory, person_key
+from storage.mapping import record_of, values_of
 from storage.networks import set_cluster_networks, slugs_by_cluster
 from storage.tables import (
     ClusterRow,
@@ -21,25 +21,11 @@ from storage.tables import (
     PersonRow,
     PracticeRow,
 )
-from storage.tables.columns import without_none
 from storage.vocabulary import require_new
 
 # An alias costs a millisecond to make; a statement may use the same one each time.
 _SPONSOR = aliased(OrganisationRow)
-_WORDS = ("acronym", "city", "website", "legal_form", "nuts_version")
 _OUT = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
-_PROFILE = (
-    "members_research",
-    "members_care",
-    "members_public",
-    "members_as_of",
-    "staff_fte",
-    "established",
-    "membership_criteria",
-    "strategy_period",
-    "strategy_url",
-    "excellence_label",
-)
 
 
 def clusters(session: Session, sig_id: int) -> tuple[Cluster, ...]:
@@ -53,7 +39,7 @@ def clusters(session: Session, sig_id: int) -> tuple[Cluster, ...]:
     )
     slugs = slugs_by_cluster(session, sig_id)
     return tuple(
-        _cluster(row, organisation, networks=slugs[row.id])
+        record_of(Cluster, row, organisation, networks=slugs[row.id])
         for row, organisation in session.exec(query)
     )
 
@@ -62,6 +48,22 @@ def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
     """Return the clusters that still exist under their name, for forms to offer."""
     found = clusters(session, sig_id)
     return tuple(each for each in found if each.status is OrganisationStatus.ACTIVE)
+
+
+def regions(session: Session, sig_id: int) -> tuple[str, ...]:
+    """Return the NUTS codes of the regions where the group's clusters are."""
+    query = (
+        select(OrganisationRow.nuts)
+        .join(ClusterRow, col(ClusterRow.organisation_id) == OrganisationRow.id)
+        .where(
+            ClusterRow.sig_id == sig_id,
+            OrganisationRow.status == OrganisationStatus.ACTIVE,
+            col(OrganisationRow.nuts).is_not(None),
+        )
+        .distinct()
+        .order_by(col(OrganisationRow.nuts))
+    )
+    return tuple(nuts for nuts in session.exec(query) if nuts)
 
 
 def lock(session: Session, sig_id: int, cluster_id: int) -> Cluster:
@@ -154,14 +156,11 @@ def add_cluster(session: Session, sig_id: int, cluster: Cluster) -> Cluster:
     """
     query = select(OrganisationRow.key).where(OrganisationRow.sig_id == sig_id)
     require_new(cluster.key, set(session.exec(query)))
-    organisation = OrganisationRow(
-        sig_id=sig_id, key=cluster.key, **_of_organisation(cluster)
-    )
+    organisation = OrganisationRow(sig_id=sig_id, **values_of(cluster, OrganisationRow))
     session.add(organisation)
     session.flush()
-    row = ClusterRow(
-        sig_id=sig_id, organisation_id=organisation.id, **_of_profile(cluster)
-    )
+    profile = values_of(cluster, ClusterRow)
+    row = ClusterRow(sig_id=sig_id, organisation_id=organisation.id, **profile)
     session.add(row)
     session.flush()
     set_cluster_networks(session, sig_id, cluster_id=row.id, slugs=cluster.networks)
@@ -180,63 +179,10 @@ def update_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
         .where(ClusterRow.sig_id == sig_id, OrganisationRow.key == cluster.key)
     )
     row, organisation = session.exec(query).one()
-    organisation.sqlmodel_update(_of_organisation(cluster))
-    row.sqlmodel_update(_of_profile(cluster) | {"version": row.version + 1})
+    organisation.sqlmodel_update(values_of(cluster, OrganisationRow))
+    row.sqlmodel_update(values_of(cluster, ClusterRow) | {"version": row.version + 1})
     session.flush()
     set_cluster_networks(session, sig_id, cluster_id=row.id, slugs=cluster.networks)
-
-
-def _of_organisation(cluster: Cluster) -> dict[str, Any]:
-    return {
-        "name": cluster.name,
-        "name_original": cluster.name_original,
-        "language": cluster.language,
-        "kind": cluster.kind,
-        "country": cluster.country,
-        "nuts": cluster.nuts,
-        "nuts_name": cluster.nuts_name,
-        "status": cluster.status,
-        **{name: getattr(cluster, name) for name in _WORDS},
-    }
-
-
-def _of_profile(cluster: Cluster) -> dict[str, Any]:
-    return {
-        "scope": cluster.scope,
-        "members_total": cluster.members_total,
-        "members_companies": cluster.members_companies,
-        "zone": cluster.zone,
-        "s3_priorities": list(cluster.s3_priorities),
-        **{name: getattr(cluster, name) for name in _PROFILE},
-        "hubs": [without_none(asdict(hub)) for hub in cluster.hubs],
-    }
-
-
-def _cluster(
-    row: ClusterRow, organisation: OrganisationRow, *, networks: tuple[str, ...]
-) -> Cluster:
-    return Cluster(
-        id=row.id,
-        key=organisation.key,
-        name=organisation.name,
-        name_original=organisation.name_original,
-        language=organisation.language,
-        kind=organisation.kind,
-        country=organisation.country,
-        nuts=organisation.nuts,
-        nuts_name=organisation.nuts_name,
-        scope=row.scope,
-        members_total=row.members_total,
-        members_companies=row.members_companies,
-        zone=row.zone,
-        s3_priorities=tuple(row.s3_priorities),
-        networks=networks,
-        status=organisation.status,
-        **{name: getattr(organisation, name) for name in _WORDS},
-        **{name: getattr(row, name) for name in _PROFILE},
-        hubs=tuple(Hub(**hub) for hub in row.hubs),
-        version=row.version,
-    )
 
 
 def _external(

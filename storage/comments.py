@@ -8,9 +8,10 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.whitepaper.comments import Comment, CommentState, Window
-from storage.statements import changed_one, insert_new
+from storage.mapping import record_of, values_of
+from storage.statements import advance, insert_new
 from storage.tables import CommentWindowRow, SectionCommentRow
 
 _NO_WINDOW = "There is no such time for comments in this group."
@@ -28,19 +29,14 @@ def add_window(
     insert_new(
         session,
         CommentWindowRow,
-        sig_id=sig_id,
-        nonce=window.nonce,
-        sections=list(window.sections),
-        note=window.note,
-        opened_at=window.opened_at,
-        closes_at=window.closes_at,
         opened_by=by,
         version=1,
+        **values_of(window, CommentWindowRow) | {"sig_id": sig_id},
     )
     query = select(CommentWindowRow).where(
         CommentWindowRow.sig_id == sig_id, CommentWindowRow.nonce == window.nonce
     )
-    return _window(session.exec(query).one())
+    return record_of(Window, session.exec(query).one())
 
 
 def windows(session: Session, sig_id: int) -> tuple[Window, ...]:
@@ -51,7 +47,7 @@ def windows(session: Session, sig_id: int) -> tuple[Window, ...]:
         .order_by(col(CommentWindowRow.closes_at).desc(), col(CommentWindowRow.id))
         .execution_options(populate_existing=True)
     )
-    return tuple(_window(row) for row in session.exec(query))
+    return tuple(record_of(Window, row) for row in session.exec(query))
 
 
 def window(session: Session, sig_id: int, window_id: int) -> Window:
@@ -72,21 +68,14 @@ def close_window(session: Session, found: Window, *, at: datetime) -> None:
     Raises:
         StaleVersionError: somebody else changed it meanwhile.
     """
-    statement = (
-        sa.update(CommentWindowRow)
-        .where(
-            col(CommentWindowRow.id) == found.id,
-            col(CommentWindowRow.version) == found.version,
-        )
-        .values(closes_at=at, version=found.version + 1)
-    )
-    if not changed_one(session, statement):
-        raise StaleVersionError(_CHANGED)
+    advance(session, CommentWindowRow, found, stale=_CHANGED, closes_at=at)
 
 
 def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
     """Store a comment; the same nonce is the same comment, as it was said first."""
-    insert_new(session, SectionCommentRow, sig_id=sig_id, nonce=nonce, **_values(new))
+    values = values_of(new, SectionCommentRow)
+    names = {"sig_id": sig_id, "nonce": nonce, "version": new.version}
+    insert_new(session, SectionCommentRow, **values, **names)
     found = by_nonce(session, sig_id, nonce)
     if found is None:  # gone again since
         raise NotFoundError(_NONE)
@@ -125,16 +114,8 @@ def save(session: Session, changed: Comment) -> Comment:
     Raises:
         StaleVersionError: somebody did.
     """
-    statement = (
-        sa.update(SectionCommentRow)
-        .where(
-            col(SectionCommentRow.id) == changed.id,
-            col(SectionCommentRow.version) == changed.version,
-        )
-        .values(**_values(changed) | {"version": changed.version + 1})
-    )
-    if not changed_one(session, statement):
-        raise StaleVersionError(_CHANGED)
+    values = values_of(changed, SectionCommentRow)
+    advance(session, SectionCommentRow, changed, stale=_CHANGED, **values)
     return replace(changed, version=changed.version + 1)
 
 
@@ -145,57 +126,8 @@ def _load(session: Session, sig_id: int, *conditions: Any) -> tuple[Comment, ...
         .order_by(col(SectionCommentRow.id))
         .execution_options(populate_existing=True)
     )
-    return tuple(_comment(row) for row in session.exec(query))
-
-
-def _values(comment: Comment) -> dict[str, Any]:
-    return {
-        "section_id": comment.section_id,
-        "window_id": comment.window_id,
-        "kind": comment.kind,
-        "person_id": comment.person_id,
-        "cluster_id": comment.cluster_id,
-        "text": comment.text,
-        "proposal": comment.proposal,
-        "consolidates": list(comment.consolidates),
-        "is_late": comment.is_late,
-        "state": comment.state,
-        "answer": comment.answer,
-        "answered_by": comment.answered_by,
-        "version": comment.version,
-    }
-
-
-def _comment(row: SectionCommentRow) -> Comment:
-    return Comment(
-        id=row.id,
-        section_id=row.section_id,
-        window_id=row.window_id,
-        kind=row.kind,
-        person_id=row.person_id,
-        cluster_id=row.cluster_id,
-        text=row.text,
-        proposal=row.proposal,
-        consolidates=tuple(row.consolidates),
-        is_late=row.is_late,
-        state=row.state,
-        answer=row.answer,
-        answered_by=row.answered_by,
-        version=row.version,
-        said_at=row.created_at,
-    )
-
-
-def _window(row: CommentWindowRow) -> Window:
-    return Window(
-        id=row.id,
-        sig_id=row.sig_id,
-        nonce=row.nonce,
-        sections=tuple(row.sections),
-        note=row.note,
-        opened_at=row.opened_at,
-        closes_at=row.closes_at,
-        version=row.version,
+    return tuple(
+        record_of(Comment, row, said_at=row.created_at) for row in session.exec(query)
     )
 
 

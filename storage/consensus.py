@@ -13,8 +13,9 @@ from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind
 from storage import recommendations
+from storage.mapping import record_of, values_of
 from storage.sigs import next_number
-from storage.statements import changed_one, insert
+from storage.statements import changed_one, put
 from storage.tables import (
     ClusterRow,
     OrganisationRow,
@@ -137,22 +138,14 @@ def say(
     person_id: int,
 ) -> None:
     """Store what a cluster says in the open round, in place of its last word."""
-    values: dict[str, Any] = {
-        "person_id": person_id,
-        "stance": position.stance,
-        "reason": position.reason,
-        "is_printed": position.is_printed,
-        "said_at": position.said_at,
-    }
     table = RecommendationPositionRow
+    values = values_of(position, table) | {"person_id": person_id}
     key = {
         "recommendation_id": proposed.id,
         "number": proposed.round.number if proposed.round else 0,
         "cluster_id": cluster_id,
     }
-    statement = insert(session, table).values(**key, **values)
-    update = statement.on_conflict_do_update(index_elements=list(key), set_=values)
-    session.connection().execute(update)
+    put(session, table, key, values)
 
 
 def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:
@@ -174,17 +167,13 @@ def _proposed(session: Session, sig_id: int, *conditions: Any) -> tuple[Proposed
     rounds, others = _rounds(session, ids), _numbers(session, found)
     positions = _positions(session, rounds)
     return tuple(
-        Proposed(
-            id=row.id,
-            sig_id=sig_id,
+        record_of(
+            Proposed,
+            row,
             recommendation=recommendation,
-            version=row.version,
-            author_id=row.author_id,
-            author_cluster_id=row.author_cluster_id,
             round=rounds.get(row.id),
             positions=tuple(positions[row.id]),
             other=others.get(row.other_id or 0),
-            reason=row.reason,
         )
         for row, recommendation in found
     )
@@ -203,15 +192,8 @@ def _numbers(
 
 def _save_round(session: Session, recommendation_id: int, found: Round) -> None:
     key = {"recommendation_id": recommendation_id, "number": found.number}
-    values = {
-        "opened_at": found.opened_at,
-        "closes_at": found.closes_at,
-        "ended_at": found.ended_at,
-    }
-    statement = insert(session, RecommendationRoundRow).values(**key, **values)
-    session.connection().execute(
-        statement.on_conflict_do_update(index_elements=list(key), set_=values)
-    )
+    values = values_of(found, RecommendationRoundRow, leave=key)
+    put(session, RecommendationRoundRow, key, values)
 
 
 def _rounds(session: Session, ids: list[int]) -> dict[int, Round]:
@@ -223,15 +205,7 @@ def _rounds(session: Session, ids: list[int]) -> dict[int, Round]:
         .execution_options(populate_existing=True)
     )
     # The last one of each stays.
-    return {
-        row.recommendation_id: Round(
-            number=row.number,
-            opened_at=row.opened_at,
-            closes_at=row.closes_at,
-            ended_at=row.ended_at,
-        )
-        for row in session.exec(query)
-    }
+    return {row.recommendation_id: record_of(Round, row) for row in session.exec(query)}
 
 
 def _positions(
@@ -250,13 +224,7 @@ def _positions(
     found: defaultdict[int, list[Position]] = defaultdict(list)
     for row, key in session.exec(query):
         if row.number == rounds[row.recommendation_id].number:
-            position = Position(
-                cluster=key,
-                stance=row.stance,
-                reason=row.reason,
-                is_printed=row.is_printed,
-                said_at=row.said_at,
-            )
+            position = record_of(Position, row, cluster=key)
             found[row.recommendation_id].append(position)
     return found
 

@@ -2,18 +2,20 @@
 
 from collections import defaultdict
 from collections.abc import Collection
+from dataclasses import replace
 
 import sqlalchemy as sa
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
 
 from bot.domain.decisions import IN_FORCE, Ballot, Choice, Recorded
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Decision
 from bot.domain.references import Kind, label
+from storage.meeting_parts import decision_values
 from storage.meetings import to_decision
 from storage.sigs import next_number
-from storage.statements import changed_one, insert
+from storage.statements import advance, put
 from storage.tables import (
     BallotRow,
     ClusterRow,
@@ -90,19 +92,10 @@ def add(
     row = DecisionRow(
         sig_id=sig_id,
         meeting_id=meeting_id,
-        agenda_item_id=decision.agenda_item_id,
         position=session.connection().execute(last).scalar_one() + 1,
-        number=number,
-        text=decision.text,
-        kind=decision.kind,
-        status=decision.status,
         supersedes_id=_id_of(session, sig_id, decision.supersedes),
-        dissent=decision.dissent,
-        decided_on=decision.decided_on,
-        due_at=decision.due_at,
-        quorum_met=decision.quorum_met,
-        author_id=decision.author_id,
         source=source,
+        **decision_values(replace(decision, number=number), leave=()),
     )
     session.add(row)
     session.flush()
@@ -115,32 +108,13 @@ def save(session: Session, sig_id: int, decision: Decision) -> Recorded:
     Raises:
         StaleVersionError: somebody saved it since it was read.
     """
-    votes = decision.votes
-    statement = (
-        sa.update(DecisionRow)
-        .where(
-            col(DecisionRow.id) == decision.id,
-            col(DecisionRow.sig_id) == sig_id,
-            col(DecisionRow.version) == decision.version,
-        )
-        .values(
-            text=decision.text,
-            status=decision.status,
-            votes_for=votes.in_favour if votes else None,
-            votes_against=votes.against if votes else None,
-            votes_abstain=votes.abstain if votes else None,
-            supersedes_id=_id_of(session, sig_id, decision.supersedes),
-            dissent=decision.dissent,
-            decided_on=decision.decided_on,
-            quorum_met=decision.quorum_met,
-            version=decision.version + 1,
-        )
+    stale = (
+        f"{decision.ref} was changed by somebody else in the meantime. Look at it "
+        f"with /decision show {decision.ref}."
     )
-    if not changed_one(session, statement):
-        raise StaleVersionError(
-            f"{decision.ref} was changed by somebody else in the meantime. Look at it "
-            f"with /decision show {decision.ref}."
-        )
+    values = decision_values(decision)
+    values["supersedes_id"] = _id_of(session, sig_id, decision.supersedes)
+    advance(session, DecisionRow, decision, stale=stale, **values)
     return find(session, sig_id, decision.number)
 
 
@@ -166,16 +140,8 @@ def cast(
     row = session.get(BallotRow, (decision_id, cluster_id), populate_existing=True)
     if row is not None and row.choice == choice.value:
         return False
-    values = {"choice": choice.value, "person_id": person_id}
-    statement = insert(session, BallotRow).values(
-        decision_id=decision_id, cluster_id=cluster_id, **values
-    )
-    changes = values | {"updated_at": statement.excluded.updated_at}
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["decision_id", "cluster_id"], set_=changes
-        )
-    )
+    key = {"decision_id": decision_id, "cluster_id": cluster_id}
+    put(session, BallotRow, key, {"choice": choice.value, "person_id": person_id})
     return True
 
 

@@ -6,14 +6,16 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.delivery_log import (
+from bot.domain.outbox import (
+    LATE,
     LogLine,
+    MessageKind,
+    MessageState,
     Subject,
     minutes_of,
     name_of,
     subject_of,
 )
-from bot.domain.outbox import LATE, MessageKind, MessageState
 from bot.domain.references import Kind
 from storage.tables import MeetingRow, OutboxRow, PracticeRow
 

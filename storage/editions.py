@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.whitepaper import Edition, EditionState, Picture
+from storage.mapping import record_of, values_of
 from storage.statements import changed_one, insert
 from storage.tables import EditionPictureRow, EditionRow
 
@@ -23,7 +23,7 @@ def all_editions(session: Session, sig_id: int) -> tuple[Edition, ...]:
         .order_by(col(EditionRow.id))
         .execution_options(populate_existing=True)
     )
-    return tuple(_edition(row) for row in session.exec(query))
+    return tuple(record_of(Edition, row) for row in session.exec(query))
 
 
 def find(session: Session, sig_id: int, version: str) -> Edition:
@@ -41,7 +41,7 @@ def find(session: Session, sig_id: int, version: str) -> Edition:
     if version:
         query = query.where(EditionRow.label == version)
     if row := session.exec(query).first():
-        return _edition(row)
+        return record_of(Edition, row)
     if version:
         message = f"There is no edition {version}. All of them: /whitepaper history"
         raise NotFoundError(message)
@@ -49,16 +49,17 @@ def find(session: Session, sig_id: int, version: str) -> Edition:
 
 
 def of_snapshot(
-    session: Session, sig_id: int, *, version: str, snapshot: str
+    session: Session, sig_id: int, *, snapshot: str, version: str = ""
 ) -> Edition | None:
-    """Return the group's edition with this number whose content is known by this."""
+    """Return the group's newest edition whose content is known by this."""
     query = select(EditionRow).where(
         EditionRow.sig_id == sig_id,
-        EditionRow.label == version,
         col(EditionRow.fingerprint).startswith(snapshot, autoescape=True),
     )
-    row = session.exec(query).first()
-    return _edition(row) if row else None
+    if version:
+        query = query.where(EditionRow.label == version)
+    row = session.exec(query.order_by(col(EditionRow.id).desc())).first()
+    return record_of(Edition, row) if row else None
 
 
 def add(
@@ -75,7 +76,7 @@ def add(
     """
     statement = (
         insert(session, EditionRow)
-        .values(sig_id=sig_id, **_values(edition))
+        .values(sig_id=sig_id, **values_of(edition, EditionRow))
         .on_conflict_do_nothing(index_elements=["sig_id", "label"])
         .returning(col(EditionRow.id))
     )
@@ -107,10 +108,7 @@ def pictures(session: Session, edition_id: int) -> tuple[Picture, ...]:
         .where(EditionPictureRow.edition_id == edition_id)
         .order_by(col(EditionPictureRow.position))
     )
-    return tuple(
-        Picture(name=row.name, alt=row.alt, content=row.content)
-        for row in session.exec(query)
-    )
+    return tuple(record_of(Picture, row) for row in session.exec(query))
 
 
 def settle(
@@ -134,32 +132,3 @@ def settle(
     if not changed_one(session, statement):
         message = f"Somebody else just changed edition {edition.version}."
         raise StaleVersionError(message)
-
-
-def _values(edition: Edition) -> dict[str, Any]:
-    return {
-        "label": edition.version,
-        "as_of": edition.as_of,
-        "sha256": edition.sha256,
-        "fingerprint": edition.fingerprint,
-        "summary": edition.summary,
-        "markdown": edition.markdown,
-        "state": edition.state,
-        "said": edition.said,
-        "settled_at": edition.settled_at,
-    }
-
-
-def _edition(row: EditionRow) -> Edition:
-    return Edition(
-        id=row.id,
-        version=row.label,
-        as_of=row.as_of,
-        sha256=row.sha256,
-        fingerprint=row.fingerprint,
-        summary=row.summary,
-        markdown=row.markdown,
-        state=row.state,
-        said=row.said,
-        settled_at=row.settled_at,
-    )

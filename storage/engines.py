@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from sqlalchemy.engine import URL, make_url
 
 from bot.domain.clock import Clock
-from bot.domain.errors import UnavailableError
+from bot.domain.errors import NotInstalledError, UnavailableError
 
 WRITING = "writing"
 # Slack waits three seconds for an acknowledgement. Waiting for a turn (see
@@ -20,10 +20,6 @@ BUSY_MILLISECONDS = 700
 _WRONG_URL = (
     "I do not understand DATABASE_URL. Write sqlite:///convenor.db or "
     "postgresql://user:password@host/name."
-)
-_NO_DRIVER = (
-    "PostgreSQL needs one more package. Install it with: "
-    "pip install 'convenor[postgres]'."
 )
 _IN_MEMORY = (
     "A database in memory would forget everything at the end. Give DATABASE_URL a "
@@ -53,7 +49,7 @@ def read_url(text: str) -> URL:
     if kind not in {"postgres", "postgresql"}:
         raise UnavailableError(_WRONG_URL)
     if find_spec("psycopg") is None:
-        raise UnavailableError(_NO_DRIVER)
+        raise NotInstalledError("PostgreSQL databases are", extra="postgres")
     return url.set(drivername="postgresql+psycopg")
 
 

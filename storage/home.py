@@ -33,7 +33,8 @@ from bot.domain.practices import (
 )
 from bot.domain.reminders import ASKED_FOR, MINUTES_DUE
 from bot.domain.sigs import PersonState
-from storage.statements import insert
+from storage.mapping import record_of
+from storage.statements import put
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -61,6 +62,7 @@ _WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
 _FIRST = (
     PracticeStatus.CHANGES_REQUESTED,
     PracticeStatus.DRAFT,
+    PracticeStatus.IDEA,
     PracticeStatus.SUBMITTED,
     PracticeStatus.UNDER_REVIEW,
     PracticeStatus.ACCEPTED,
@@ -281,12 +283,8 @@ def lock(session: Session, person_id: int) -> Tab | None:
 
 def keep(session: Session, person_id: int, now: datetime, **values: Any) -> None:
     """Note something about somebody's Home; at the first time, that they opened it."""
-    first = {"places": {}, "opened_at": now, "seen_event": 0} | values
-    statement = insert(session, HomeTabRow).values(person_id=person_id, **first)
-    changes = values | {"updated_at": statement.excluded.updated_at}
-    session.connection().execute(
-        statement.on_conflict_do_update(index_elements=["person_id"], set_=changes)
-    )
+    first = {"places": {}, "opened_at": now, "seen_event": 0}
+    put(session, HomeTabRow, {"person_id": person_id}, values, first=first)
 
 
 def tabs(session: Session, since: datetime) -> tuple[Kept, ...]:
@@ -377,13 +375,5 @@ def _practice(row: Any) -> Practice:
 
 
 def _tab(row: HomeTabRow) -> Tab:
-    return Tab(
-        person_id=row.person_id,
-        sig_id=row.sig_id,
-        places={Part(name): int(at) for name, at in row.places.items()},
-        opened_at=row.opened_at,
-        read_at=row.read_at,
-        seen_event=row.seen_event,
-        shown_hash=row.shown_hash,
-        fingerprint=row.fingerprint,
-    )
+    places = {Part(name): int(at) for name, at in row.places.items()}
+    return record_of(Tab, row, places=places)

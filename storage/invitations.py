@@ -7,12 +7,13 @@ from datetime import datetime
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
+from bot.domain.meetings import AgendaState
 from bot.domain.members import Member
 from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
 from storage import members
-from storage.tables import MeetingRow, MembershipRow, OutboxRow
+from storage.tables import AgendaItemRow, MeetingRow, MembershipRow, OutboxRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -34,11 +35,23 @@ def keep_uid(session: Session, meeting_id: int, uid: str) -> None:
 
 
 def changed_at(session: Session, sig_id: int) -> dict[int, datetime]:
-    """Return when each meeting of a group was changed last, by its id."""
-    query = select(MeetingRow.id, MeetingRow.updated_at).where(
-        MeetingRow.sig_id == sig_id
+    """Return when each meeting of a group, or its agenda, was changed last, by its id.
+
+    What is only proposed for an agenda is not on it yet.
+    """
+    item = AgendaItemRow
+    is_on_it = sa.and_(
+        col(item.meeting_id) == MeetingRow.id,
+        col(item.state) != AgendaState.PROPOSED,
     )
-    return dict(session.exec(query).all())
+    agenda = sa.func.coalesce(sa.func.max(item.updated_at), MeetingRow.updated_at)
+    query = (
+        select(MeetingRow.id, MeetingRow.updated_at, agenda)
+        .join(item, is_on_it, isouter=True)
+        .where(MeetingRow.sig_id == sig_id)
+        .group_by(col(MeetingRow.id), col(MeetingRow.updated_at))
+    )
+    return {meeting_id: max(moments) for meeting_id, *moments in session.exec(query)}
 
 
 def guests(session: Session, sig_id: int) -> tuple[Guest, ...]:

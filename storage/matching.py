@@ -8,11 +8,12 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import OrganisationStatus, Theme
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.matching import Holders, Introduction, Offer, holders
 from bot.domain.registers.themes import successors
 from storage import themes as theme_rows
-from storage.statements import changed_one, insert, insert_new
+from storage.mapping import record_of, values_of
+from storage.statements import advance, insert, insert_new
 from storage.tables import (
     ClusterRow,
     IntroductionRow,
@@ -31,14 +32,7 @@ def add_offer(session: Session, offer: Offer) -> Offer:
     """Store a need or offer; the same nonce again returns the one stored first."""
     statement = (
         insert(session, OfferRow)
-        .values(
-            sig_id=offer.sig_id,
-            nonce=offer.nonce,
-            cluster_id=offer.cluster_id,
-            stated_on=offer.stated_on,
-            version=1,
-            **_content(session, offer),
-        )
+        .values(version=1, **_values(session, offer))
         .on_conflict_do_nothing(index_elements=["sig_id", "nonce"])
     )
     session.connection().execute(statement)
@@ -54,18 +48,8 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
     Raises:
         StaleVersionError: somebody saved it since ``before`` was read.
     """
-    statement = (
-        sa.update(OfferRow)
-        .where(
-            col(OfferRow.id) == before.id,
-            col(OfferRow.sig_id) == before.sig_id,
-            col(OfferRow.version) == before.version,
-        )
-        .values(version=before.version + 1, **_content(session, after))
-    )
-    if not changed_one(session, statement):
-        message = "Somebody changed this in the meantime. Please open it again."
-        raise StaleVersionError(message)
+    stale = "Somebody changed this in the meantime. Please open it again."
+    advance(session, OfferRow, before, stale=stale, **_values(session, after))
     return offer(session, before.sig_id, before.id)
 
 
@@ -135,13 +119,8 @@ def propose(session: Session, introduction: Introduction) -> tuple[Introduction,
     is_new = insert_new(
         session,
         IntroductionRow,
-        sig_id=introduction.sig_id,
-        need_id=introduction.need_id,
-        offer_id=introduction.offer_id,
-        need_person_id=introduction.need_person_id,
-        offer_person_id=introduction.offer_person_id,
-        proposed_by=introduction.proposed_by,
         version=1,
+        **values_of(introduction, IntroductionRow),
     )
     query = select(IntroductionRow.id).where(
         IntroductionRow.need_id == introduction.need_id,
@@ -160,7 +139,7 @@ def introduction(session: Session, sig_id: int, introduction_id: int) -> Introdu
     row = session.get(IntroductionRow, introduction_id, populate_existing=True)
     if row is None or row.sig_id != sig_id:
         raise NotFoundError(_NO_INTRODUCTION)
-    return _introduction(row)
+    return record_of(Introduction, row)
 
 
 def lock_introduction(
@@ -181,23 +160,10 @@ def lock_introduction(
 
 def save_introduction(session: Session, changed: Introduction) -> Introduction:
     """Store who is asked and what was said; ``changed`` was read under a lock."""
-    statement = (
-        sa.update(IntroductionRow)
-        .where(
-            col(IntroductionRow.id) == changed.id,
-            col(IntroductionRow.version) == changed.version,
-        )
-        .values(
-            need_person_id=changed.need_person_id,
-            offer_person_id=changed.offer_person_id,
-            need_answer=changed.need_answer,
-            offer_answer=changed.offer_answer,
-            introduced_at=changed.introduced_at,
-            version=changed.version + 1,
-        )
-    )
-    if not changed_one(session, statement):
-        raise StaleVersionError("Somebody was faster. Please look again.")
+    who = {"sig_id", "need_id", "offer_id", "proposed_by"}
+    values = values_of(changed, IntroductionRow, leave=who)
+    stale = "Somebody was faster. Please look again."
+    advance(session, IntroductionRow, changed, stale=stale, **values)
     return replace(changed, version=changed.version + 1)
 
 
@@ -207,7 +173,7 @@ def introductions(
     """Return the group's introductions by the ids of need and offer."""
     query = select(IntroductionRow).where(IntroductionRow.sig_id == sig_id)
     found = session.exec(query.execution_options(populate_existing=True))
-    return {(row.need_id, row.offer_id): _introduction(row) for row in found}
+    return {(row.need_id, row.offer_id): record_of(Introduction, row) for row in found}
 
 
 def _find(
@@ -225,8 +191,16 @@ def _find(
     found = session.exec(query).all()
     themes = _themes_by_id(session, sig_id) if found else {}
     return tuple(
-        _offer(row, name, number, themes.get(row.theme_id or 0))
+        record_of(
+            Offer,
+            row,
+            cluster_name=name,
+            practice_number=number,
+            theme=theme.slug if theme else None,
+            theme_label=theme.label if theme else "",
+        )
         for row, name, number in found
+        for theme in [themes.get(row.theme_id or 0)]
     )
 
 
@@ -238,56 +212,7 @@ def _themes_by_id(session: Session, sig_id: int) -> Mapping[int, Theme]:
     return {theme.id: by_slug[last[theme.slug]] for theme in known}
 
 
-def _content(session: Session, offer: Offer) -> dict[str, Any]:
+def _values(session: Session, offer: Offer) -> dict[str, Any]:
     slugs = [offer.theme] if offer.theme else []
     theme_ids = theme_rows.theme_ids(session, offer.sig_id, slugs)
-    return {
-        "kind": offer.kind,
-        "person_id": offer.person_id,
-        "theme_id": theme_ids[0] if theme_ids else None,
-        "practice_id": offer.practice_id,
-        "text": offer.text,
-        "until": offer.until,
-        "may_print": offer.may_print,
-        "state": offer.state,
-    }
-
-
-def _offer(
-    row: OfferRow, cluster_name: str, practice: int | None, theme: Theme | None
-) -> Offer:
-    return Offer(
-        id=row.id,
-        sig_id=row.sig_id,
-        nonce=row.nonce,
-        kind=row.kind,
-        cluster_id=row.cluster_id,
-        cluster_name=cluster_name,
-        person_id=row.person_id,
-        theme=theme.slug if theme else None,
-        theme_label=theme.label if theme else "",
-        practice_id=row.practice_id,
-        practice_number=practice,
-        text=row.text,
-        until=row.until,
-        stated_on=row.stated_on,
-        may_print=row.may_print,
-        state=row.state,
-        version=row.version,
-    )
-
-
-def _introduction(row: IntroductionRow) -> Introduction:
-    return Introduction(
-        id=row.id,
-        sig_id=row.sig_id,
-        need_id=row.need_id,
-        offer_id=row.offer_id,
-        need_person_id=row.need_person_id,
-        offer_person_id=row.offer_person_id,
-        need_answer=row.need_answer,
-        offer_answer=row.offer_answer,
-        proposed_by=row.proposed_by,
-        introduced_at=row.introduced_at,
-        version=row.version,
-    )
+    return values_of(offer, OfferRow) | {"theme_id": next(iter(theme_ids), None)}

@@ -1,7 +1,7 @@
 """What belongs to a meeting, stored in place of the rows that are there."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
 from sqlmodel import Session, select
@@ -9,6 +9,7 @@ from sqlmodel import Session, select
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import AgendaItem, Attendance, Decision
 from storage.directory import Directory
+from storage.mapping import values_of
 from storage.tables import AgendaItemRow, AttendanceRow, DecisionRow, NetworkRow
 
 Place = Mapping[str, int | None]
@@ -63,7 +64,7 @@ def write_attendance(
         for row in session.exec(same)
         if who.key_of(row.person_id, row.cluster_id)
     }
-    for (person_id, cluster_id), values in _attendance(attendance, who):
+    for (person_id, cluster_id), values in attendance_values(attendance, who):
         row = left.pop((person_id, cluster_id), None)
         if row is None:
             values |= {"person_id": person_id, "cluster_id": cluster_id}
@@ -86,7 +87,7 @@ def write_decisions(
     query = select(DecisionRow).where(DecisionRow.sig_id == sig_id)
     known = {row.number: row for row in session.exec(query)}
     for decision, place in held:
-        values = {**_decision_values(decision), **place}
+        values = {**decision_values(decision), **place}
         if row := known.get(decision.number):
             row.sqlmodel_update(values | {"version": row.version + 1})
         else:
@@ -132,15 +133,9 @@ def _values(
     person_id, cluster_id = who.ids_of(item.presenter)
     if row is not None and item.presenter is None and not _is_known(row, who):
         person_id, cluster_id = row.presenter_person_id, row.presenter_cluster_id
-    return {
-        "position": item.position,
-        "kind": item.kind,
-        "title": item.title,
-        "minutes": item.minutes,
-        "presenter_person_id": person_id,
-        "presenter_cluster_id": cluster_id,
-        "state": item.state,
-    }
+    said = values_of(item, AgendaItemRow, leave={"proposed_by", "carried_from_id"})
+    links = {"presenter_person_id": person_id, "presenter_cluster_id": cluster_id}
+    return said | links
 
 
 def _is_known(row: AgendaItemRow, who: Directory) -> bool:
@@ -159,9 +154,10 @@ def _known(ids: Mapping[Any, int], key: Any, shown: str) -> int | None:
     return ids[key]
 
 
-def _attendance(
+def attendance_values(
     attendance: Attendance, who: Directory
 ) -> Iterator[tuple[tuple[int | None, int | None], dict[str, Any]]]:
+    """Yield who was there by their ids, and what the row of each says."""
     lists = (
         ("present", attendance.present),
         ("apologies", attendance.apologies),
@@ -173,19 +169,13 @@ def _attendance(
             yield who.ids_of(key), {"state": state, "position": position}
 
 
-def _decision_values(decision: Decision) -> dict[str, Any]:
+def decision_values(
+    decision: Decision, *, leave: Collection[str] = ("agenda_item_id", "author_id")
+) -> dict[str, Any]:
+    """Return a decision as values of columns, but for the one it takes the place of."""
     votes = decision.votes
-    return {
-        "number": decision.number,
-        "key": decision.key,
-        "text": decision.text,
-        "kind": decision.kind,
-        "status": decision.status,
+    return values_of(decision, DecisionRow, leave=leave) | {
         "votes_for": votes.in_favour if votes else None,
         "votes_against": votes.against if votes else None,
         "votes_abstain": votes.abstain if votes else None,
-        "dissent": decision.dissent,
-        "decided_on": decision.decided_on,
-        "due_at": decision.due_at,
-        "quorum_met": decision.quorum_met,
     }

@@ -2,7 +2,6 @@
 
 import uuid
 from dataclasses import replace
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col
@@ -10,18 +9,11 @@ from sqlmodel import Session, col
 from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.meetings import Meeting
 from bot.domain.references import Kind
+from storage.mapping import values_of
 from storage.meetings import find
 from storage.sigs import next_number
 from storage.statements import changed_one
 from storage.tables import MeetingRow
-
-# The agenda, decisions and attendance of a meeting are rows of their own.
-_COLUMNS = (
-    *("title", "starts_local", "zone", "starts_at", "duration_minutes", "mode"),
-    *("status", "minutes_status", "note", "moved_from", "series_id", "occurs_on"),
-    *("uid", "sequence", "join_url", "place", "cancelled_reason", "began_at"),
-    *("ended_at", "thread_channel_id", "thread_ts"),
-)
 
 
 def add(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
@@ -31,7 +23,7 @@ def add(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
     """
     number = next_number(session, sig_id, Kind.MEETING)
     new = replace(meeting, number=number, uid=meeting.uid or str(uuid.uuid4()))
-    row = MeetingRow(sig_id=sig_id, number=number, **_values(new))
+    row = MeetingRow(sig_id=sig_id, **values_of(new, MeetingRow))
     session.add(row)
     session.flush()
     return replace(new, id=row.id, version=row.version)
@@ -53,7 +45,7 @@ def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
             col(MeetingRow.number) == meeting.number,
             col(MeetingRow.version) == meeting.version,
         )
-        .values(**_values(meeting), version=meeting.version + 1)
+        .values(**values_of(meeting, MeetingRow), version=meeting.version + 1)
     )
     if changed_one(session, statement):
         return replace(meeting, version=meeting.version + 1)
@@ -63,8 +55,3 @@ def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
         f"{meeting.ref} was changed by somebody else in the meantime. "
         f"Look at it with /meeting show {meeting.ref}, then change it again."
     )
-
-
-def _values(meeting: Meeting) -> dict[str, Any]:
-    values = {name: getattr(meeting, name) for name in _COLUMNS}
-    return values | {"guests": list(meeting.guests)}

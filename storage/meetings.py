@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 
 from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting, Votes
 from storage.directory import Directory, directory
+from storage.mapping import record_of, values_of
 from storage.meeting_parts import (
     Place,
     network_ids,
@@ -45,6 +46,13 @@ def find(session: Session, sig_id: int, number: int) -> Meeting | None:
     return found[0] if found else None
 
 
+def last(session: Session, sig_id: int) -> Meeting | None:
+    """Return the group's newest meeting with everything in it, if there is any."""
+    newest = sa.func.max(MeetingRow.number)
+    number = session.exec(select(newest).where(MeetingRow.sig_id == sig_id)).one()
+    return find(session, sig_id, number) if number else None
+
+
 def find_by_id(session: Session, meeting_id: int) -> tuple[int, Meeting] | None:
     """Return the id of its group and a meeting, for messages that know only its id."""
     row = session.get(MeetingRow, meeting_id)
@@ -71,7 +79,8 @@ def _load(
     decisions = _decisions(session, sig_id, which)
     attendance = _attendance(session, sig_id, which)
     return tuple(
-        _meeting(
+        record_of(
+            Meeting,
             row,
             agenda=tuple(agendas[row.id]),
             decisions=tuple(decisions[row.id]),
@@ -145,45 +154,19 @@ def practice_ids(session: Session, sig_id: int) -> dict[int, int]:
     return {number or 0: found for number, found in session.exec(query)}
 
 
-def _values(meeting: Meeting) -> dict[str, Any]:
-    return {
-        "number": meeting.number,
-        "key": meeting.key,
-        "title": meeting.title,
-        "starts_local": meeting.starts_local,
-        "zone": meeting.zone,
-        "starts_at": meeting.starts_at,
-        "duration_minutes": meeting.duration_minutes,
-        "mode": meeting.mode,
-        "status": meeting.status,
-        "minutes_status": meeting.minutes_status,
-        "note": meeting.note,
-        "moved_from": meeting.moved_from,
-        "occurs_on": meeting.occurs_on,
-        "uid": meeting.uid,
-        "sequence": meeting.sequence,
-        "join_url": meeting.join_url,
-        "place": meeting.place,
-        "cancelled_reason": meeting.cancelled_reason,
-        "began_at": meeting.began_at,
-        "ended_at": meeting.ended_at,
-        "guests": list(meeting.guests),
-    }
-
-
 def _saved_rows(
     session: Session, sig_id: int, changed: Iterable[Meeting]
 ) -> dict[int, MeetingRow]:
     query = select(MeetingRow).where(MeetingRow.sig_id == sig_id)
     rows = {row.number: row for row in session.exec(query)}
+    here = {"series_id", "thread_channel_id", "thread_ts"}  # no file knows them
     for meeting in changed:
-        row = rows.get(meeting.number)
-        if row is None:
-            row = MeetingRow(sig_id=sig_id, **_values(meeting))
-            session.add(row)
-            rows[meeting.number] = row
+        values = values_of(meeting, MeetingRow, leave=here)
+        if row := rows.get(meeting.number):
+            row.sqlmodel_update(values | {"version": row.version + 1})
         else:
-            row.sqlmodel_update(_values(meeting) | {"version": row.version + 1})
+            rows[meeting.number] = MeetingRow(sig_id=sig_id, **values)
+            session.add(rows[meeting.number])
     session.flush()
     return rows
 
@@ -201,22 +184,9 @@ def _agendas(
     )
     found: _Grouped = defaultdict(list)
     for row, practice, network in session.exec(query):
-        found[row.meeting_id].append(
-            AgendaItem(
-                id=row.id,
-                position=row.position,
-                kind=row.kind,
-                title=row.title,
-                minutes=row.minutes,
-                presenter=who.key_of(row.presenter_person_id, row.presenter_cluster_id),
-                practice=practice,
-                network=network,
-                state=row.state,
-                proposed_by=row.proposed_by,
-                carried_from_id=row.carried_from_id,
-                version=row.version,
-            )
-        )
+        presenter = who.key_of(row.presenter_person_id, row.presenter_cluster_id)
+        links = {"presenter": presenter, "practice": practice, "network": network}
+        found[row.meeting_id].append(record_of(AgendaItem, row, **links))
     return found
 
 
@@ -292,52 +262,4 @@ def to_decision(row: DecisionRow, supersedes: int | None) -> Decision:
             against=row.votes_against or 0,
             abstain=row.votes_abstain or 0,
         )
-    return Decision(
-        id=row.id,
-        number=row.number,
-        key=row.key,
-        text=row.text,
-        kind=row.kind,
-        status=row.status,
-        votes=votes,
-        supersedes=supersedes,
-        dissent=row.dissent,
-        decided_on=row.decided_on,
-        due_at=row.due_at,
-        quorum_met=row.quorum_met,
-        agenda_item_id=row.agenda_item_id,
-        author_id=row.author_id,
-        version=row.version,
-    )
-
-
-def _meeting(row: MeetingRow, **parts: Any) -> Meeting:
-    return Meeting(
-        id=row.id,
-        number=row.number,
-        key=row.key,
-        title=row.title,
-        starts_local=row.starts_local,
-        zone=row.zone,
-        starts_at=row.starts_at,
-        duration_minutes=row.duration_minutes,
-        mode=row.mode,
-        status=row.status,
-        minutes_status=row.minutes_status,
-        note=row.note,
-        moved_from=row.moved_from,
-        series_id=row.series_id,
-        occurs_on=row.occurs_on,
-        uid=row.uid,
-        sequence=row.sequence,
-        join_url=row.join_url,
-        place=row.place,
-        cancelled_reason=row.cancelled_reason,
-        began_at=row.began_at,
-        ended_at=row.ended_at,
-        guests=tuple(row.guests),
-        thread_channel_id=row.thread_channel_id,
-        thread_ts=row.thread_ts,
-        version=row.version,
-        **parts,
-    )
+    return record_of(Decision, row, votes=votes, supersedes=supersedes)

@@ -1,7 +1,9 @@
-"""People and their places in groups."""
+"""People and their places in groups, also of those who left."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import replace
+from datetime import date, datetime
+from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
@@ -10,8 +12,9 @@ from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.members import Member
 from bot.domain.permissions import Actor, Role
 from bot.domain.sigs import Membership, Person, PersonState
-from storage.statements import insert
-from storage.tables import MembershipRow, PersonRow
+from storage.mapping import record_of, values_of
+from storage.statements import insert, put
+from storage.tables import ClusterRow, FormerMemberRow, MembershipRow, PersonRow
 
 _NO_PERSON = "There is no such person."
 
@@ -22,7 +25,7 @@ def find_person(session: Session, team_id: str, user_id: str) -> Person | None:
         PersonRow.team_id == team_id, PersonRow.user_id == user_id
     )
     row = session.exec(query.execution_options(populate_existing=True)).first()
-    return _person(row) if row else None
+    return record_of(Person, row) if row else None
 
 
 def add_person(session: Session, person: Person) -> Person:
@@ -33,17 +36,7 @@ def add_person(session: Session, person: Person) -> Person:
     """
     statement = (
         insert(session, PersonRow)
-        .values(
-            key=person.key,
-            team_id=person.team_id,
-            user_id=person.user_id,
-            display_name=person.display_name,
-            zone=person.zone,
-            state=person.state,
-            notice_version=person.notice_version,
-            notice_seen_at=person.notice_seen_at,
-            version=1,
-        )
+        .values(**values_of(person, PersonRow), version=1)
         .on_conflict_do_nothing(index_elements=["team_id", "user_id"])
         .returning(col(PersonRow.id))
     )
@@ -62,7 +55,7 @@ def person(session: Session, person_id: int) -> Person:
     Raises:
         NotFoundError: there is none with this id.
     """
-    return _person(_row(session, person_id))
+    return record_of(Person, _row(session, person_id))
 
 
 def save_person(session: Session, changed: Person) -> Person:
@@ -72,14 +65,10 @@ def save_person(session: Session, changed: Person) -> Person:
         NotFoundError: there is none with this id.
     """
     row = _row(session, changed.id)
-    row.display_name = changed.display_name
-    row.zone = changed.zone
-    row.state = changed.state
-    row.notice_version = changed.notice_version
-    row.notice_seen_at = changed.notice_seen_at
-    row.version += 1
+    values = values_of(changed, PersonRow, leave={"key", "team_id", "user_id"})
+    row.sqlmodel_update(values | {"version": row.version + 1})
     session.flush()
-    return _person(row)
+    return record_of(Person, row)
 
 
 def rename_person(session: Session, person_id: int, name: str) -> Person:
@@ -108,7 +97,7 @@ def link_person(
     row.team_id, row.user_id = team_id, user_id
     row.version += 1
     session.flush()
-    return _person(row)
+    return record_of(Person, row)
 
 
 def actor(session: Session, sig_id: int, person_id: int) -> Actor | None:
@@ -116,15 +105,7 @@ def actor(session: Session, sig_id: int, person_id: int) -> Actor | None:
     place = membership(session, sig_id, person_id)
     if place is None:
         return None
-    return Actor(
-        person_id=person_id,
-        sig_id=sig_id,
-        role=place.role,
-        cluster_id=place.cluster_id,
-        may_submit=place.may_submit,
-        expires_on=place.expires_on,
-        meetings=place.meetings,
-    )
+    return record_of(Actor, place)
 
 
 def membership(session: Session, sig_id: int, person_id: int) -> Membership | None:
@@ -139,13 +120,13 @@ def membership(session: Session, sig_id: int, person_id: int) -> Membership | No
         )
     )
     row = session.exec(query.execution_options(populate_existing=True)).first()
-    return _membership(row) if row else None
+    return record_of(Membership, row) if row else None
 
 
 def place(session: Session, sig_id: int, person_id: int) -> Membership | None:
     """Return a person's place in a group, also when their account is deactivated."""
     row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
-    return _membership(row) if row else None
+    return record_of(Membership, row) if row else None
 
 
 def roster(session: Session, sig_id: int) -> tuple[Member, ...]:
@@ -162,8 +143,8 @@ def roster(session: Session, sig_id: int) -> tuple[Member, ...]:
     )
     return tuple(
         Member(
-            person=_person(person),
-            place=_membership(row),
+            person=record_of(Person, person),
+            place=record_of(Membership, row),
             joined_at=row.created_at,
         )
         for person, row in session.exec(query)
@@ -178,7 +159,7 @@ def in_group(session: Session, sig_id: int, *, user_id: str) -> tuple[Person, ..
         .where(MembershipRow.sig_id == sig_id, PersonRow.user_id == user_id)
         .order_by(col(PersonRow.id))
     )
-    return tuple(_person(row) for row in session.exec(query))
+    return tuple(record_of(Person, row) for row in session.exec(query))
 
 
 def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
@@ -189,16 +170,7 @@ def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
 
 def set_membership(session: Session, place: Membership) -> None:
     """Give a person a place in a group, or change it."""
-    values = {
-        "role": place.role,
-        "cluster_id": place.cluster_id,
-        "sponsor_cluster_id": place.sponsor_cluster_id,
-        "purpose": place.purpose,
-        "expires_on": place.expires_on,
-        "may_submit": place.may_submit,
-        "meetings": None if place.meetings is None else list(place.meetings),
-        "invited_by": place.invited_by,
-    }
+    values = values_of(place, MembershipRow, leave={"sig_id", "person_id"})
     statement = insert(session, MembershipRow).values(
         sig_id=place.sig_id,
         person_id=place.person_id,
@@ -219,14 +191,6 @@ def set_membership(session: Session, place: Membership) -> None:
     )
 
 
-def remove_membership(session: Session, sig_id: int, person_id: int) -> bool:
-    """Take a person's place in a group away; say whether there was one."""
-    statement = sa.delete(MembershipRow).where(
-        col(MembershipRow.sig_id) == sig_id, col(MembershipRow.person_id) == person_id
-    )
-    return session.connection().execute(statement).rowcount == 1
-
-
 def members_with(
     session: Session, sig_id: int, roles: Collection[Role]
 ) -> tuple[Person, ...]:
@@ -242,7 +206,7 @@ def members_with(
         .order_by(col(PersonRow.id))
     )
     rows = session.exec(query.execution_options(populate_existing=True))
-    return tuple(_person(row) for row in rows)
+    return tuple(record_of(Person, row) for row in rows)
 
 
 def _row(session: Session, person_id: int) -> PersonRow:
@@ -252,31 +216,100 @@ def _row(session: Session, person_id: int) -> PersonRow:
     return row
 
 
-def _person(row: PersonRow) -> Person:
-    return Person(
-        id=row.id,
-        key=row.key,
-        team_id=row.team_id,
-        user_id=row.user_id,
-        display_name=row.display_name,
-        zone=row.zone,
-        state=row.state,
-        notice_version=row.notice_version,
-        notice_seen_at=row.notice_seen_at,
+# What a place is made of; the rest of the row is kept by the database itself.
+_KEPT = (
+    "cluster_id",
+    "sponsor_cluster_id",
+    "organisation_id",
+    "purpose",
+    "may_submit",
+    "meetings",
+    "invited_by",
+    "key",
+    "title",
+    "listed_as",
+    "position",
+    "extra",
+)
+
+
+def end(
+    session: Session, sig_id: int, person_id: int, *, by: int, now: datetime
+) -> bool:
+    """Take a person's place away and remember it; say whether there was one."""
+    row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
+    if row is None:
+        return False
+    values = {"ended_at": now, "ended_by": by, "place": _packed(row)}
+    put(session, FormerMemberRow, {"sig_id": sig_id, "person_id": person_id}, values)
+    session.delete(row)
+    session.flush()
+    return True
+
+
+def put_back(session: Session, sig_id: int, person_id: int) -> bool:
+    """Give a person the place back that they had; say whether there was one."""
+    former = _kept_row(session, sig_id, person_id)
+    if former is None:
+        return False
+    place = _unpacked(former.place)
+    for name in ("cluster_id", "sponsor_cluster_id"):
+        if place[name] and session.get(ClusterRow, place[name]) is None:
+            place[name] = None  # a cluster that was only there for a while
+    if _is_taken(session, sig_id, place["key"]):
+        place["key"] = None
+    session.add(MembershipRow(sig_id=sig_id, person_id=person_id, **place))
+    session.delete(former)
+    session.flush()
+    return True
+
+
+def place_of(session: Session, sig_id: int, person_id: int) -> Membership | None:
+    """Return the place that a person had and can be given back."""
+    former = _kept_row(session, sig_id, person_id)
+    if former is None:
+        return None
+    place = _unpacked(former.place)
+    row = MembershipRow(sig_id=sig_id, person_id=person_id, **place)
+    return record_of(Membership, row)
+
+
+def was_removed(session: Session, sig_id: int, person_id: int) -> bool:
+    """Say whether somebody else took this person out of the group."""
+    former = _kept_row(session, sig_id, person_id)
+    return former is not None and former.ended_by != person_id
+
+
+def forget(session: Session, sig_id: int, person_id: int) -> None:
+    """Forget that a person was there before, for example because they are again."""
+    session.connection().execute(
+        sa.delete(FormerMemberRow).where(
+            col(FormerMemberRow.sig_id) == sig_id,
+            col(FormerMemberRow.person_id) == person_id,
+        )
     )
 
 
-def _membership(row: MembershipRow) -> Membership:
-    return Membership(
-        sig_id=row.sig_id,
-        person_id=row.person_id,
-        role=row.role,
-        cluster_id=row.cluster_id,
-        sponsor_cluster_id=row.sponsor_cluster_id,
-        purpose=row.purpose,
-        expires_on=row.expires_on,
-        may_submit=row.may_submit,
-        meetings=None if row.meetings is None else tuple(row.meetings),
-        invited_by=row.invited_by,
-        version=row.version,
+def _is_taken(session: Session, sig_id: int, key: str | None) -> bool:
+    query = select(MembershipRow.key).where(
+        MembershipRow.sig_id == sig_id, MembershipRow.key == key
     )
+    return key is not None and session.exec(query).first() is not None
+
+
+def _kept_row(session: Session, sig_id: int, person_id: int) -> FormerMemberRow | None:
+    return session.get(FormerMemberRow, (sig_id, person_id), populate_existing=True)
+
+
+def _packed(row: MembershipRow) -> dict[str, Any]:
+    last = row.expires_on.isoformat() if row.expires_on else None
+    kept = {name: getattr(row, name) for name in _KEPT}
+    return kept | {"role": row.role.value, "expires_on": last}
+
+
+def _unpacked(place: Mapping[str, Any]) -> dict[str, Any]:
+    last = place["expires_on"]
+    return {name: place[name] for name in _KEPT} | {
+        "role": Role(place["role"]),
+        "expires_on": date.fromisoformat(last) if last else None,
+    }

@@ -1,4 +1,4 @@
-"""Versions of minutes, what people say about them, and their approval."""
+"""Minutes of meetings, and the notes they are made of."""
 
 from dataclasses import asdict
 from datetime import date
@@ -8,14 +8,80 @@ from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import Answer, Approval, TakesIn, Version, digest
-from storage.statements import changed_one, insert_new
+from bot.domain.minutes import Answer, Approval, Note, TakesIn, Version, digest
+from storage.mapping import record_of, values_of
+from storage.statements import advance, changed_one, insert_new
 from storage.tables import (
+    MeetingNoteRow,
     MeetingRow,
     MinutesAnswerRow,
     MinutesApprovalRow,
     MinutesRow,
 )
+
+_STALE = "Somebody else changed this note. Open it again."
+
+
+def add(session: Session, note: Note, *, source: str) -> Note:
+    """Store a note; the same ``source`` again is the same note."""
+    if known := by_source(session, source):
+        return known
+    last = sa.select(sa.func.coalesce(sa.func.max(MeetingNoteRow.position), 0))
+    place = last.where(col(MeetingNoteRow.meeting_id) == note.meeting_id)
+    values = values_of(note, MeetingNoteRow)
+    values["position"] = session.connection().execute(place).scalar_one() + 1
+    row = MeetingNoteRow(source=source, **values)
+    session.add(row)
+    session.flush()
+    return record_of(Note, row)
+
+
+def by_source(session: Session, source: str) -> Note | None:
+    """Return the note that came from there."""
+    query = select(MeetingNoteRow).where(MeetingNoteRow.source == source)
+    row = session.exec(query).first()
+    return record_of(Note, row) if row else None
+
+
+def of_meeting(session: Session, meeting_id: int) -> tuple[Note, ...]:
+    """Return the notes of a meeting, in their order."""
+    query = (
+        select(MeetingNoteRow)
+        .where(MeetingNoteRow.meeting_id == meeting_id)
+        .order_by(col(MeetingNoteRow.position), col(MeetingNoteRow.id))
+        .execution_options(populate_existing=True)
+    )
+    return tuple(record_of(Note, row) for row in session.exec(query))
+
+
+def get(session: Session, sig_id: int, note_id: int) -> tuple[Note, int]:
+    """Return a note of a group, and the number of its meeting.
+
+    Raises:
+        NotFoundError: the group has no such note.
+    """
+    query = (
+        select(MeetingNoteRow, MeetingRow.number)
+        .join(MeetingRow, col(MeetingRow.id) == MeetingNoteRow.meeting_id)
+        .where(MeetingNoteRow.id == note_id, MeetingRow.sig_id == sig_id)
+        .execution_options(populate_existing=True)
+    )
+    found = session.exec(query).first()
+    if found is None:
+        raise NotFoundError("There is no such note in this group.")
+    return record_of(Note, found[0]), found[1]
+
+
+def save(session: Session, note: Note) -> Note:
+    """Store a changed note.
+
+    Raises:
+        StaleVersionError: somebody saved it since it was read.
+    """
+    said = {"text": note.text, "agenda_item_id": note.agenda_item_id}
+    advance(session, MeetingNoteRow, note, stale=_STALE, **said)
+    row = session.get_one(MeetingNoteRow, note.id, populate_existing=True)
+    return record_of(Note, row)
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
@@ -81,7 +147,7 @@ def answers(session: Session, meeting_id: int) -> tuple[Answer, ...]:
         .order_by(col(MinutesAnswerRow.id))
         .execution_options(populate_existing=True)
     )
-    return tuple(_answer(row) for row in session.exec(query))
+    return tuple(record_of(Answer, row) for row in session.exec(query))
 
 
 def add_answer(session: Session, answer: Answer, *, source: str) -> bool:
@@ -89,12 +155,8 @@ def add_answer(session: Session, answer: Answer, *, source: str) -> bool:
     return insert_new(
         session,
         MinutesAnswerRow,
-        meeting_id=answer.meeting_id,
-        revision=answer.revision,
-        person_id=answer.person_id,
-        text=answer.text,
-        is_settled=False,
         source=source,
+        **values_of(answer, MinutesAnswerRow),
     )
 
 
@@ -113,7 +175,7 @@ def answer(session: Session, sig_id: int, answer_id: int) -> tuple[Answer, int]:
     found = session.exec(query).first()
     if found is None:
         raise NotFoundError("There is no such correction in this group.")
-    return _answer(found[0]), found[1]
+    return record_of(Answer, found[0]), found[1]
 
 
 def answer_id(session: Session, source: str) -> int:
@@ -168,27 +230,9 @@ def approval(session: Session, meeting_id: int) -> Approval | None:
     if found is None:
         return None
     row, meeting = found
-    return Approval(revision=row.revision, approved_on=row.approved_on, meeting=meeting)
+    return record_of(Approval, row, meeting=meeting)
 
 
 def _version(row: MinutesRow) -> Version:
-    return Version(
-        revision=row.revision,
-        body=row.body,
-        sha256=row.sha256,
-        takes_in=TakesIn(**row.takes_in),
-        author_id=row.author_id,
-        reason=row.reason,
-        made_at=row.created_at,
-    )
-
-
-def _answer(row: MinutesAnswerRow) -> Answer:
-    return Answer(
-        id=row.id,
-        meeting_id=row.meeting_id,
-        revision=row.revision,
-        person_id=row.person_id,
-        text=row.text,
-        is_settled=row.is_settled,
-    )
+    takes_in = TakesIn(**row.takes_in)
+    return record_of(Version, row, takes_in=takes_in, made_at=row.created_at)

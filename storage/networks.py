@@ -2,66 +2,19 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from dataclasses import replace
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Network
-from bot.domain.errors import NotFoundError
+from storage.registers import Rows
+from storage.statements import add_links
 from storage.tables import ClusterNetworkRow, NetworkRow, PersonRow
-from storage.vocabulary import ids_of, require_new
+from storage.vocabulary import ids_of
 
-
-def networks(session: Session, sig_id: int) -> tuple[Network, ...]:
-    """Return the group's networks in their order."""
-    query = (
-        select(NetworkRow)
-        .where(NetworkRow.sig_id == sig_id)
-        .order_by(col(NetworkRow.position), col(NetworkRow.id))
-        .execution_options(populate_existing=True)
-    )
-    return tuple(_network(row) for row in session.exec(query))
-
-
-def add_network(session: Session, sig_id: int, network: Network) -> Network:
-    """Store a new network and return it with its id.
-
-    Raises:
-        InvalidInputError: the group has a network with this slug.
-    """
-    require_new(network.slug, {known.slug for known in networks(session, sig_id)})
-    row = NetworkRow(sig_id=sig_id, slug=network.slug, **_values(network))
-    session.add(row)
-    session.flush()
-    return replace(network, id=row.id)
-
-
-def lock(session: Session, sig_id: int, network_id: int) -> Network:
-    """Return a network, and let nobody else change it until the commit.
-
-    Raises:
-        NotFoundError: there is none with this id in the group.
-    """
-    query = (
-        select(NetworkRow)
-        .where(NetworkRow.sig_id == sig_id, NetworkRow.id == network_id)
-        .with_for_update()
-        .execution_options(populate_existing=True)
-    )
-    row = session.exec(query).first()
-    if row is None:
-        raise NotFoundError("There is no such network in this group.")
-    return _network(row)
-
-
-def save_network(session: Session, network: Network) -> Network:
-    """Store a network that was locked before, as a new version."""
-    row = session.get_one(NetworkRow, network.id)
-    row.sqlmodel_update(_values(network) | {"version": row.version + 1})
-    session.flush()
-    return _network(row)
+ROWS = Rows(Network, NetworkRow, "network")
+networks, lock = ROWS.all, ROWS.lock
+add_network, save_network = ROWS.add, ROWS.save
 
 
 def liaisons(session: Session, sig_id: int) -> dict[int, str]:
@@ -101,13 +54,8 @@ def set_cluster_networks(
             col(ClusterNetworkRow.cluster_id) == cluster_id
         )
     )
-    session.add_all(
-        ClusterNetworkRow(
-            cluster_id=cluster_id, network_id=network_id, position=position
-        )
-        for position, network_id in enumerate(ids)
-    )
-    session.flush()
+    owner = {"cluster_id": cluster_id}
+    add_links(session, ClusterNetworkRow, owner, "network_id", ids)
 
 
 def slugs_by_cluster(
@@ -124,40 +72,3 @@ def slugs_by_cluster(
     for cluster_id, slug in session.exec(query):
         slugs[cluster_id] += (slug,)
     return slugs
-
-
-def _values(network: Network) -> dict[str, Any]:
-    return {
-        "name": network.name,
-        "kind": network.kind,
-        "relation": network.relation,
-        "source": network.source,
-        "acronym": network.acronym,
-        "website": network.website,
-        "scope": network.scope,
-        "liaison_person_id": network.liaison_person_id,
-        "last_contact_on": network.last_contact_on,
-        "next_step": network.next_step,
-        "ended_on": network.ended_on,
-        "position": network.position,
-    }
-
-
-def _network(row: NetworkRow) -> Network:
-    return Network(
-        id=row.id,
-        slug=row.slug,
-        name=row.name,
-        kind=row.kind,
-        relation=row.relation,
-        source=row.source,
-        position=row.position,
-        acronym=row.acronym,
-        website=row.website,
-        scope=row.scope,
-        liaison_person_id=row.liaison_person_id,
-        last_contact_on=row.last_contact_on,
-        next_step=row.next_step,
-        ended_on=row.ended_on,
-        version=row.version,
-    )

@@ -13,13 +13,15 @@ import sqlalchemy as sa
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col, select
 
-from bot.domain.outbox import Message, MessageKind, MessageState
+from bot.domain.outbox import FILE, Message, MessageKind, MessageState
 from bot.domain.sigs import SigState
+from storage.mapping import record_of
 from storage.statements import changed_one, insert_new
 from storage.tables import OutboxRow, SigRow
 
 # An alias costs a millisecond to make; a statement may use the same one each time.
 _PARENT = aliased(OutboxRow)
+_IS_MAIL = col(OutboxRow.kind) == MessageKind.MEETING_MAIL.value
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 
 
@@ -54,10 +56,12 @@ def claim(
     worker: str,
     *,
     without: Collection[str] = (),
+    by_mail: bool | None = None,
 ) -> Message | None:
     """Take the message that has been due longest, for as long as the lease.
 
-    Recipients ``without`` get nothing now, because Slack asks to wait with them. One
+    Recipients ``without`` get nothing now, because Slack asks to wait with them.
+    ``by_mail``: only e-mails, which may take long, or only what is none. One
     statement, so that two workers never take the same one; on PostgreSQL they do not
     wait for each other either.
     """
@@ -67,10 +71,11 @@ def claim(
     )
     wanted = sa.func.coalesce(col(OutboxRow.retry_at), now) <= now
     waits = sa.or_(_waits_for_channel(), _waits_for_thread())
+    goes_so = sa.true() if by_mail is None else _IS_MAIL if by_mail else ~_IS_MAIL
     chosen = (
         select(OutboxRow.id)
         .where(_is_unsent(), col(OutboxRow.due_at) <= now, free, wanted, ~waits)
-        .where(col(OutboxRow.recipient).not_in(list(without)))
+        .where(col(OutboxRow.recipient).not_in(list(without)), goes_so)
         .order_by(col(OutboxRow.due_at), col(OutboxRow.id))
         .limit(1)
         .with_for_update(skip_locked=True)
@@ -117,11 +122,17 @@ def confirm(
 
 
 def release(
-    session: Session, message: Message, *, worker: str, retry_at: datetime | None
+    session: Session,
+    message: Message,
+    *,
+    worker: str,
+    retry_at: datetime | None,
+    is_try: bool = True,
 ) -> bool:
     """Put a message back that was surely not posted, for example after a 429.
 
-    When it was due stays known: by that it is late or not.
+    When it was due stays known: by that it is late or not. What was not refused for
+    its own sake is no try.
 
     Returns:
         False when another worker took it over.
@@ -135,18 +146,45 @@ def release(
         claimed_by=None,
         lease_until=None,
         retry_at=retry_at,
+        attempts=message.attempts - (not is_try),
     )
 
 
-def finish(
-    session: Session, message: Message, *, state: MessageState, worker: str, reason: str
+def hold(
+    session: Session, message: Message, *, worker: str, until: datetime, is_try: bool
 ) -> bool:
-    """End a message that is not sent: missed, cancelled or failed.
+    """Keep a message that may have been posted; then whoever is first looks it up.
 
     Returns:
         False when another worker took it over.
     """
-    return _settle(session, message, worker=worker, state=state, reason=reason)
+    return _settle(
+        session,
+        message,
+        worker=worker,
+        lease_until=until,
+        attempts=message.attempts - (not is_try),
+    )
+
+
+def finish(
+    session: Session,
+    message: Message,
+    *,
+    state: MessageState,
+    worker: str,
+    reason: str,
+    now: datetime | None = None,
+) -> bool:
+    """End a message that is not sent: missed, cancelled or failed.
+
+    With ``now`` its lease ends too, and says from then on when that was.
+
+    Returns:
+        False when another worker took it over.
+    """
+    ends: dict[str, Any] = {} if now is None else {"lease_until": now}
+    return _settle(session, message, worker=worker, state=state, reason=reason, **ends)
 
 
 def cancel(session: Session, key: str, *, reason: str) -> bool:
@@ -217,6 +255,45 @@ def redirect(session: Session, sig_id: int, *, old: str, new: str) -> None:
     session.connection().execute(statement)
 
 
+def notices_of(
+    session: Session, sig_id: int, *, reason: str, reader: str
+) -> list[Message]:
+    """Return what somebody is told of messages that failed for a reason, latest first.
+
+    A notice names the first message that it is about as its object.
+    """
+    about = aliased(OutboxRow)
+    query = (
+        select(OutboxRow)
+        .join(about, col(about.id) == col(OutboxRow.object_id))
+        .where(
+            OutboxRow.sig_id == sig_id,
+            OutboxRow.kind == MessageKind.DELIVERY_FAILED.value,
+            OutboxRow.recipient == reader,
+            about.reason == reason,
+        )
+        .order_by(col(OutboxRow.id).desc())
+    )
+    return [_message(row) for row in session.exec(query)]
+
+
+def failed_since(
+    session: Session, sig_id: int, *, reason: str, since: datetime | None
+) -> list[Message]:
+    """Return what failed for a reason, in the order of when it was due."""
+    query = select(OutboxRow).where(
+        OutboxRow.sig_id == sig_id,
+        OutboxRow.state == MessageState.FAILED,
+        OutboxRow.reason == reason,
+        OutboxRow.kind != MessageKind.DELIVERY_FAILED.value,
+    )
+    if since is not None:
+        query = query.where(col(OutboxRow.lease_until) > since)
+    return [
+        _message(row) for row in session.exec(query.order_by(col(OutboxRow.due_at)))
+    ]
+
+
 def by_key(session: Session, key: str) -> Message | None:
     """Return the message with this key."""
     query = select(OutboxRow).where(OutboxRow.key == key)
@@ -239,9 +316,10 @@ def sent_at(session: Session, message_id: int) -> datetime | None:
 def overdue_since(session: Session) -> datetime | None:
     """Return when the oldest unsent message was or is due; None when all are sent.
 
-    What waits until its group has a channel again is not counted.
+    What waits until its group has a channel again is not counted, nor are e-mails:
+    other people's mail servers may want to see them again for days.
     """
-    waits = sa.or_(_waits_for_channel(), _waits_for_thread())
+    waits = sa.or_(_waits_for_channel(), _waits_for_thread(), _IS_MAIL)
     query = select(col(OutboxRow.due_at)).where(_is_unsent(), ~waits)
     return session.exec(query.order_by(col(OutboxRow.due_at)).limit(1)).first()
 
@@ -266,9 +344,10 @@ def _is_unsent() -> sa.TextClause:
 
 def _waits_for_channel() -> sa.ColumnElement[bool]:
     """Whether it goes to the channel of a group that has none it can use now."""
+    shelf = sa.literal(f"{FILE}:") + col(SigRow.channel_id)
     homeless = select(SigRow.id).where(
         SigRow.id == OutboxRow.sig_id,
-        SigRow.channel_id == OutboxRow.recipient,
+        col(OutboxRow.recipient).in_([col(SigRow.channel_id), shelf]),
         SigRow.state == SigState.ARCHIVED,
     )
     return homeless.correlate(OutboxRow).exists()
@@ -296,21 +375,5 @@ def _settle(session: Session, message: Message, *, worker: str, **values: Any) -
 
 
 def _message(row: OutboxRow) -> Message:
-    return Message(
-        id=row.id,
-        key=row.key,
-        kind=MessageKind(row.kind),
-        sig_id=row.sig_id or 0,
-        object_id=row.object_id,
-        recipient=row.recipient,
-        due_at=row.due_at,
-        not_after=row.not_after,
-        thread_ts=row.thread_ts,
-        thread_key=row.thread_key,
-        state=row.state,
-        attempts=row.attempts,
-        is_uncertain=row.uncertain,
-        first_tried_at=row.first_tried_at,
-        channel_id=row.channel_id,
-        ts=row.ts,
-    )
+    kind, sig_id = MessageKind(row.kind), row.sig_id or 0
+    return record_of(Message, row, kind=kind, sig_id=sig_id)

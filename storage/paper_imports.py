@@ -1,21 +1,27 @@
 """Edited drafts that came back, and the conflicts between two texts of a section."""
 
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import asdict, replace
 from datetime import datetime
 from hashlib import sha256
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.whitepaper.conflicts import (
     Conflict,
     ConflictState,
     ImportState,
     PaperImport,
 )
-from storage.statements import changed_one
+from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from storage.mapping import record_of, values_of
+from storage.statements import advance
 from storage.tables import PaperImportRow, SectionConflictRow
+
+# In place of a preview: what went out as a file, itself or as near as it is known.
+_EXACT, _SIMILAR = "went out", "went out, similar"
 
 
 def add(
@@ -26,6 +32,7 @@ def add(
     name: str,
     text: str,
     preview: str,
+    notes: Sequence[GeneratedEdit] = (),
 ) -> PaperImport:
     """Keep an edited draft until somebody says yes to what it changes."""
     row = PaperImportRow(
@@ -35,11 +42,40 @@ def add(
         sha256=sha256(text.encode()).hexdigest(),
         text=text,
         preview=preview,
+        notes=[asdict(note) for note in notes],
         state=ImportState.PENDING,
     )
     session.add(row)
     session.flush()
-    return _import(row)
+    return record_of(PaperImport, row)
+
+
+def add_base(
+    session: Session,
+    sig_id: int,
+    *,
+    version: str,
+    snapshot: str,
+    text: str,
+    is_exact: bool,
+) -> None:
+    """Keep a draft that went out as a file only, to compare it when it comes back."""
+    preview = _EXACT if is_exact else _SIMILAR
+    name = f"{version} {snapshot}"
+    add(session, sig_id, person_id=None, name=name, text=text, preview=preview)
+
+
+def base(
+    session: Session, sig_id: int, *, snapshot: str, version: str = ""
+) -> tuple[str, bool] | None:
+    """Return the text of such a draft, and whether it is the very same."""
+    query = select(PaperImportRow).where(
+        PaperImportRow.sig_id == sig_id,
+        col(PaperImportRow.name).endswith(f"{version} {snapshot}", autoescape=True),
+        col(PaperImportRow.preview).in_([_EXACT, _SIMILAR]),
+    )
+    row = session.exec(query.order_by(col(PaperImportRow.preview))).first()
+    return (row.text, row.preview == _EXACT) if row else None
 
 
 def lock(session: Session, sig_id: int, import_id: int) -> PaperImport:
@@ -58,7 +94,7 @@ def lock(session: Session, sig_id: int, import_id: int) -> PaperImport:
     if row is None:
         message = "This file is not kept any more. Add it again: /whitepaper import"
         raise NotFoundError(message)
-    return _import(row)
+    return record_of(PaperImport, row)
 
 
 def change(session: Session, kept: PaperImport) -> None:
@@ -81,19 +117,8 @@ def add_conflict(
     session: Session, sig_id: int, import_id: int, *, conflict: Conflict
 ) -> Conflict:
     """Keep both texts of a section until somebody chooses."""
-    row = SectionConflictRow(
-        sig_id=sig_id,
-        import_id=import_id,
-        section_id=conflict.section_id,
-        section_key=conflict.key,
-        title=conflict.title,
-        fate=conflict.fate,
-        base=conflict.base,
-        current=conflict.current,
-        edited=conflict.edited,
-        revision=conflict.revision,
-        state=conflict.state,
-    )
+    values = values_of(conflict, SectionConflictRow)
+    row = SectionConflictRow(sig_id=sig_id, import_id=import_id, **values)
     session.add(row)
     session.flush()
     return replace(conflict, id=row.id)
@@ -110,7 +135,7 @@ def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
         .order_by(col(SectionConflictRow.id))
         .execution_options(populate_existing=True)
     )
-    return tuple(_conflict(row) for row in session.exec(query))
+    return tuple(record_of(Conflict, row) for row in session.exec(query))
 
 
 def conflict(session: Session, sig_id: int, conflict_id: int) -> Conflict:
@@ -129,7 +154,7 @@ def conflict(session: Session, sig_id: int, conflict_id: int) -> Conflict:
     row = session.exec(query).first()
     if row is None:
         raise NotFoundError("There is nothing to choose any more.")
-    return _conflict(row)
+    return record_of(Conflict, row)
 
 
 def settle(
@@ -140,41 +165,6 @@ def settle(
     Raises:
         StaleVersionError: somebody else chose meanwhile.
     """
-    statement = (
-        sa.update(SectionConflictRow)
-        .where(
-            col(SectionConflictRow.id) == found.id,
-            col(SectionConflictRow.version) == found.version,
-        )
-        .values(state=state, settled_by=person_id, version=found.version + 1)
-    )
-    if not changed_one(session, statement):
-        message = f"Somebody else just chose a text for {found.title}."
-        raise StaleVersionError(message)
-
-
-def _import(row: PaperImportRow) -> PaperImport:
-    return PaperImport(
-        id=row.id,
-        person_id=row.person_id,
-        name=row.name,
-        text=row.text,
-        preview=row.preview,
-        state=row.state,
-    )
-
-
-def _conflict(row: SectionConflictRow) -> Conflict:
-    return Conflict(
-        id=row.id,
-        section_id=row.section_id,
-        key=row.section_key,
-        title=row.title,
-        fate=row.fate,
-        base=row.base,
-        current=row.current,
-        edited=row.edited,
-        revision=row.revision,
-        state=row.state,
-        version=row.version,
-    )
+    stale = f"Somebody else just chose a text for {found.title}."
+    said = {"state": state, "settled_by": person_id}
+    advance(session, SectionConflictRow, found, stale=stale, **said)

@@ -4,17 +4,17 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.polls import Ballot, Poll, PollAnswer, Slot
 from bot.domain.sigs import PersonState
 from storage import outbox
-from storage.statements import changed_one, insert_new
+from storage.mapping import record_of, values_of
+from storage.statements import advance, insert_new
 from storage.tables import (
     ClusterRow,
     MeetingRow,
@@ -39,16 +39,12 @@ def add(session: Session, sig_id: int, poll: Poll, *, source: str) -> Poll:
     """
     last = select(sa.func.max(PollRow.number)).where(PollRow.sig_id == sig_id)
     number = (session.exec(last).one() or 0) + 1
-    row = PollRow(sig_id=sig_id, number=number, source=source, **_values(poll))
+    values = values_of(poll, PollRow) | {"number": number}
+    row = PollRow(sig_id=sig_id, source=source, **values)
     session.add(row)
     session.flush()
     session.add_all(
-        PollSlotRow(
-            poll_id=row.id,
-            position=slot.position,
-            starts_local=slot.starts_local,
-            starts_at=slot.starts_at,
-        )
+        PollSlotRow(poll_id=row.id, **values_of(slot, PollSlotRow))
         for slot in poll.slots
     )
     session.flush()
@@ -96,26 +92,17 @@ def lock(session: Session, sig_id: int, poll_id: int) -> Poll:
     return get(session, sig_id, poll_id)
 
 
-def save(session: Session, sig_id: int, poll: Poll) -> Poll:
+def save(session: Session, poll: Poll) -> Poll:
     """Store what was changed about a poll and its times; return its new version.
 
     Raises:
         StaleVersionError: somebody saved it since it was read.
     """
-    statement = (
-        sa.update(PollRow)
-        .where(
-            col(PollRow.sig_id) == sig_id,
-            col(PollRow.id) == poll.id,
-            col(PollRow.version) == poll.version,
-        )
-        .values(**_values(poll), version=poll.version + 1)
+    stale = (
+        f"{poll.ref} was changed by somebody else in the meantime. Look at it "
+        f"with /meeting poll {poll.number}, then change it again."
     )
-    if not changed_one(session, statement):
-        raise StaleVersionError(
-            f"{poll.ref} was changed by somebody else in the meantime. Look at it "
-            f"with /meeting poll {poll.number}, then change it again."
-        )
+    advance(session, PollRow, poll, stale=stale, **values_of(poll, PollRow))
     for slot in poll.slots:
         session.connection().execute(
             sa.update(PollSlotRow)
@@ -284,7 +271,10 @@ def _load(
     )
     found = session.exec(query).all()
     slots = _slots(session, [row.id for row, _ in found])
-    return tuple(_poll(row, meeting, slots[row.id]) for row, meeting in found)
+    return tuple(
+        record_of(Poll, row, meeting=meeting, slots=tuple(slots[row.id]))
+        for row, meeting in found
+    )
 
 
 def _slots(session: Session, poll_ids: Collection[int]) -> defaultdict[int, list[Slot]]:
@@ -296,13 +286,7 @@ def _slots(session: Session, poll_ids: Collection[int]) -> defaultdict[int, list
     )
     found: defaultdict[int, list[Slot]] = defaultdict(list)
     for row in session.exec(query):
-        slot = Slot(
-            id=row.id,
-            position=row.position,
-            starts_local=row.starts_local,
-            starts_at=row.starts_at,
-        )
-        found[row.poll_id].append(slot)
+        found[row.poll_id].append(record_of(Slot, row))
     return found
 
 
@@ -313,36 +297,3 @@ def _cluster_keys(session: Session, sig_id: int) -> Mapping[int, str]:
         .where(ClusterRow.sig_id == sig_id)
     )
     return {cluster_id: key or "" for cluster_id, key in session.exec(query)}
-
-
-def _values(poll: Poll) -> dict[str, Any]:
-    return {
-        "title": poll.title,
-        "zone": poll.zone,
-        "duration_minutes": poll.duration_minutes,
-        "mode": poll.mode,
-        "join_url": poll.join_url,
-        "place": poll.place,
-        "deadline_at": poll.deadline_at,
-        "state": poll.state,
-        "author_id": poll.author_id,
-    }
-
-
-def _poll(row: PollRow, meeting: int | None, slots: list[Slot]) -> Poll:
-    return Poll(
-        id=row.id,
-        number=row.number,
-        title=row.title,
-        zone=row.zone,
-        duration_minutes=row.duration_minutes,
-        mode=row.mode,
-        join_url=row.join_url,
-        place=row.place,
-        deadline_at=row.deadline_at,
-        state=row.state,
-        author_id=row.author_id,
-        meeting=meeting,
-        slots=tuple(slots),
-        version=row.version,
-    )

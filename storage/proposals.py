@@ -5,6 +5,7 @@ from sqlmodel import Session, select
 from bot.domain.errors import NotFoundError
 from bot.domain.members import Proposal, ProposedCluster
 from bot.domain.sigs import ProposalState
+from storage.mapping import record_of, values_of
 from storage.tables import ClusterProposalRow
 
 
@@ -34,20 +35,13 @@ def store(
         ClusterProposalRow.sig_id == sig_id, ClusterProposalRow.person_id == person_id
     )
     row = session.exec(query.execution_options(populate_existing=True)).first()
+    values = values_of(proposed, ClusterProposalRow) | {"state": ProposalState.OPEN}
     if row is None:
-        row = ClusterProposalRow(
-            sig_id=sig_id,
-            person_id=person_id,
-            name=proposed.name,
-            country=proposed.country,
-            state=ProposalState.OPEN,
-        )
+        row = ClusterProposalRow(sig_id=sig_id, person_id=person_id, **values)
         session.add(row)
     else:
-        row.version += 1
-    row.name, row.country = proposed.name, proposed.country
-    row.website = proposed.website
-    row.state, row.cluster_id, row.decided_by = ProposalState.OPEN, None, None
+        undecided = {"cluster_id": None, "decided_by": None, "version": row.version + 1}
+        row.sqlmodel_update(values | undecided)
     session.flush()
     return _proposal(row)
 
@@ -76,15 +70,4 @@ def _row(session: Session, sig_id: int, proposal_id: int) -> ClusterProposalRow:
 
 
 def _proposal(row: ClusterProposalRow) -> Proposal:
-    return Proposal(
-        id=row.id,
-        sig_id=row.sig_id,
-        person_id=row.person_id,
-        cluster=ProposedCluster(
-            name=row.name, country=row.country, website=row.website
-        ),
-        state=row.state,
-        cluster_id=row.cluster_id,
-        decided_by=row.decided_by,
-        version=row.version,
-    )
+    return record_of(Proposal, row, cluster=record_of(ProposedCluster, row))

@@ -2,16 +2,16 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
-from dataclasses import asdict
 from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices import Provenance
 from bot.domain.recommendations import Recommendation
+from storage.mapping import record_of, values_of
 from storage.meetings import decision_ids, practice_ids
+from storage.statements import add_links
 from storage.tables import (
     DecisionRow,
     PracticeRow,
@@ -45,11 +45,13 @@ def with_rows(
     )
     found = list(session.exec(query))
     ids = [row.id for row, _ in found]
-    evidence, themes = _evidence(session, ids), _themes(session, ids)
+    evidence = _linked(session, ids, RecommendationPracticeRow, PracticeRow.number)
+    themes = _linked(session, ids, RecommendationThemeRow, ThemeRow.slug)
     return [
         (
             row,
-            _recommendation(
+            record_of(
+                Recommendation,
                 row,
                 decision=decision,
                 evidence=tuple(evidence[row.id]),
@@ -92,19 +94,9 @@ def _values(
     number = recommendation.decision
     if number is not None and number not in decisions:
         raise InvalidInputError({"decision": f"There is no decision D-{number}."})
-    return {
-        "number": recommendation.number,
-        "key": recommendation.key,
-        "title": recommendation.title,
-        "statement": recommendation.statement,
-        "rationale": recommendation.rationale,
-        "addressees": list(recommendation.addressees),
-        "horizon": recommendation.horizon,
-        "status": recommendation.status,
-        "decision_id": decisions[number] if number is not None else None,
-        "dissent": recommendation.dissent,
-        "provenance": [asdict(entry) for entry in recommendation.provenance],
-    }
+    decision_id = decisions[number] if number is not None else None
+    values = values_of(recommendation, RecommendationRow)
+    return values | {"decision_id": decision_id}
 
 
 def _write_links(
@@ -118,65 +110,22 @@ def _write_links(
         for table in (RecommendationPracticeRow, RecommendationThemeRow):
             same = col(table.recommendation_id) == row.id
             session.connection().execute(sa.delete(table).where(same))
-        session.add_all(
-            RecommendationPracticeRow(
-                recommendation_id=row.id, practice_id=found, position=position
-            )
-            for position, found in enumerate(
-                ids_of("practice", recommendation.evidence, known=practices)
-            )
-        )
-        session.add_all(
-            RecommendationThemeRow(
-                recommendation_id=row.id, theme_id=found, position=position
-            )
-            for position, found in enumerate(
-                ids_of("theme", recommendation.themes, known=themes)
-            )
-        )
-    session.flush()
+        owner = {"recommendation_id": row.id}
+        evidence = ids_of("practice", recommendation.evidence, known=practices)
+        about = ids_of("theme", recommendation.themes, known=themes)
+        add_links(session, RecommendationPracticeRow, owner, "practice_id", evidence)
+        add_links(session, RecommendationThemeRow, owner, "theme_id", about)
 
 
-def _evidence(session: Session, ids: list[int]) -> _Grouped:
-    link = RecommendationPracticeRow
+def _linked(session: Session, ids: list[int], link: Any, name: Any) -> _Grouped:
+    """Return what each recommendation is linked to, by a column of that."""
     query = (
-        select(link.recommendation_id, PracticeRow.number)
-        .join(PracticeRow, col(PracticeRow.id) == link.practice_id)
+        select(link.recommendation_id, name)
+        .join(name.class_)
         .where(col(link.recommendation_id).in_(ids))
         .order_by(col(link.position))
     )
-    return _grouped(session, query)
-
-
-def _themes(session: Session, ids: list[int]) -> _Grouped:
-    link = RecommendationThemeRow
-    query = (
-        select(link.recommendation_id, ThemeRow.slug)
-        .join(ThemeRow, col(ThemeRow.id) == link.theme_id)
-        .where(col(link.recommendation_id).in_(ids))
-        .order_by(col(link.position))
-    )
-    return _grouped(session, query)
-
-
-def _grouped(session: Session, query: Any) -> _Grouped:
     found: _Grouped = defaultdict(list)
     for owner_id, value in session.exec(query):
         found[owner_id].append(value)
     return found
-
-
-def _recommendation(row: RecommendationRow, **links: Any) -> Recommendation:
-    return Recommendation(
-        number=row.number,
-        key=row.key,
-        title=row.title,
-        statement=row.statement,
-        rationale=row.rationale,
-        addressees=tuple(row.addressees),
-        horizon=row.horizon,
-        status=row.status,
-        dissent=row.dissent,
-        provenance=tuple(Provenance(**entry) for entry in row.provenance),
-        **links,
-    )

@@ -1,13 +1,13 @@
 """Reviews of practices: who was asked, what they said, who could be asked."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from dataclasses import replace
 from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.practices import (
     IN_REVIEW,
@@ -21,7 +21,8 @@ from bot.domain.practices import (
 )
 from bot.domain.sigs import PersonState
 from storage import practices as practice_rows
-from storage.statements import changed_one, insert
+from storage.mapping import record_of, values_of
+from storage.statements import advance, insert
 from storage.tables import MembershipRow, PersonRow, PracticeRow, ReviewRow
 
 
@@ -29,17 +30,7 @@ def add(session: Session, review: Review) -> Review:
     """Ask somebody about a text; somebody who was asked already stays as they are."""
     statement = (
         insert(session, ReviewRow)
-        .values(
-            sig_id=review.sig_id,
-            practice_id=review.practice_id,
-            revision=review.revision,
-            reviewer_id=review.reviewer_id,
-            cluster_id=review.cluster_id,
-            kind=review.kind,
-            asked_at=review.asked_at,
-            **_answer(review),
-            version=1,
-        )
+        .values(**_values(review), version=1)
         .on_conflict_do_nothing(
             index_elements=["practice_id", "revision", "reviewer_id"]
         )
@@ -87,14 +78,9 @@ def save(session: Session, review: Review) -> Review:
     Raises:
         StaleVersionError: it was changed since ``review`` was read.
     """
-    statement = (
-        sa.update(ReviewRow)
-        .where(col(ReviewRow.id) == review.id, col(ReviewRow.version) == review.version)
-        .values(**_answer(review), kind=review.kind, version=review.version + 1)
-    )
-    if not changed_one(session, statement):
-        message = "This review was sent from elsewhere meanwhile. Please open it again."
-        raise StaleVersionError(message)
+    values = _values(review, leave={"reviewer_id", "cluster_id"})  # may be gone
+    stale = "This review was sent from elsewhere meanwhile. Please open it again."
+    advance(session, ReviewRow, review, stale=stale, **values)
     return replace(review, version=review.version + 1)
 
 
@@ -171,40 +157,11 @@ def candidates(
     return tuple(Candidate(**row._asdict()) for row in rows)
 
 
-def _answer(review: Review) -> dict[str, Any]:
-    opinion = review.opinion
-    return {
-        "state": review.state,
-        "verdict": opinion.verdict,
-        "label": opinion.label,
-        "names_no_patient": opinion.names_no_patient,
-        "answers": dict(opinion.answers),
-        "remarks": dict(opinion.remarks),
-        "comment": opinion.comment,
-        "given_at": review.given_at,
-    }
+def _values(review: Review, *, leave: Collection[str] = ()) -> dict[str, Any]:
+    said = values_of(review.opinion, ReviewRow)
+    return values_of(review, ReviewRow, leave=leave) | said
 
 
 def _review(row: ReviewRow) -> Review:
-    answers: Mapping[str, str] = row.answers
-    return Review(
-        id=row.id,
-        sig_id=row.sig_id,
-        practice_id=row.practice_id,
-        revision=row.revision,
-        reviewer_id=row.reviewer_id,
-        cluster_id=row.cluster_id,
-        kind=row.kind,
-        state=row.state,
-        opinion=Opinion(
-            answers={Criterion(key): Answer(said) for key, said in answers.items()},
-            verdict=row.verdict,
-            label=row.label,
-            names_no_patient=row.names_no_patient,
-            remarks=row.remarks,
-            comment=row.comment,
-        ),
-        asked_at=row.asked_at,
-        given_at=row.given_at,
-        version=row.version,
-    )
+    answers = {Criterion(key): Answer(said) for key, said in row.answers.items()}
+    return record_of(Review, row, opinion=record_of(Opinion, row, answers=answers))

@@ -9,7 +9,8 @@ from sqlmodel import Session, col, select
 
 from bot.domain.meetings import Rsvp
 from bot.domain.outbox import MessageKind, MessageState
-from storage.statements import insert
+from storage.mapping import record_of, values_of
+from storage.statements import put
 from storage.tables import OutboxRow, RsvpRow
 
 
@@ -29,20 +30,8 @@ def answer(session: Session, meeting_id: int, reply: Reply) -> bool:
     known = of_person(session, meeting_id, reply.person_id)
     if known is not None and _said(known) == _said(reply):
         return False
-    values = {
-        "cluster_id": reply.cluster_id,
-        "answer": reply.answer,
-        "represented_by": reply.represented_by,
-    }
-    statement = insert(session, RsvpRow).values(
-        meeting_id=meeting_id, person_id=reply.person_id, **values
-    )
-    changes = values | {"updated_at": statement.excluded.updated_at}
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["meeting_id", "person_id"], set_=changes
-        )
-    )
+    key = {"meeting_id": meeting_id, "person_id": reply.person_id}
+    put(session, RsvpRow, key, values_of(reply, RsvpRow, leave=key))
     return True
 
 
@@ -91,13 +80,5 @@ def _replies(
         .order_by(col(RsvpRow.created_at), col(RsvpRow.person_id))
         .execution_options(populate_existing=True)
     )
-    return tuple(
-        Reply(
-            person_id=row.person_id,
-            cluster_id=row.cluster_id,
-            answer=row.answer,
-            represented_by=row.represented_by,
-            since=row.updated_at,
-        )
-        for row in session.exec(query)
-    )
+    found = session.exec(query)
+    return tuple(record_of(Reply, row, since=row.updated_at) for row in found)

@@ -8,7 +8,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.sections import (
     Kept,
@@ -20,7 +20,8 @@ from bot.domain.whitepaper.sections import (
     state_after,
 )
 from storage.directory import Directory, directory
-from storage.statements import changed_one, insert
+from storage.mapping import record_of, values_of
+from storage.statements import advance, put
 from storage.tables import (
     SectionDraftRow,
     SectionRevisionRow,
@@ -145,7 +146,7 @@ def revisions(session: Session, section_id: int) -> tuple[Revision, ...]:
         .where(SectionRevisionRow.section_id == section_id)
         .order_by(col(SectionRevisionRow.revision).desc())
     )
-    return tuple(_revision(row) for row in session.exec(query))
+    return tuple(record_of(Revision, row) for row in session.exec(query))
 
 
 def revision(session: Session, section_id: int, number: int) -> Revision:
@@ -161,26 +162,15 @@ def revision(session: Session, section_id: int, number: int) -> Revision:
     row = session.exec(query).first()
     if row is None:
         raise NotFoundError(f"This section has no revision {number}.")
-    return _revision(row)
+    return record_of(Revision, row)
 
 
 def keep_unsaved(
     session: Session, section_id: int, person_id: int, *, unsaved: Unsaved
 ) -> None:
     """Keep a text that was refused; a person has one for each section."""
-    values = {
-        "body": unsaved.body,
-        "reason": unsaved.reason,
-        "base_revision": unsaved.base_revision,
-    }
-    statement = insert(session, SectionDraftRow).values(
-        section_id=section_id, person_id=person_id, **values
-    )
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["section_id", "person_id"], set_=values
-        )
-    )
+    key = {"section_id": section_id, "person_id": person_id}
+    put(session, SectionDraftRow, key, values_of(unsaved, SectionDraftRow))
 
 
 def unsaved(session: Session, section_id: int, person_id: int) -> Unsaved | None:
@@ -190,9 +180,7 @@ def unsaved(session: Session, section_id: int, person_id: int) -> Unsaved | None
         SectionDraftRow.person_id == person_id,
     )
     row = session.exec(query.execution_options(populate_existing=True)).first()
-    if row is None:
-        return None
-    return Unsaved(body=row.body, reason=row.reason, base_revision=row.base_revision)
+    return record_of(Unsaved, row) if row else None
 
 
 def drop_unsaved(session: Session, section_id: int, person_id: int) -> None:
@@ -207,15 +195,7 @@ def drop_unsaved(session: Session, section_id: int, person_id: int) -> None:
 
 def add(session: Session, paper_id: int, new: Section) -> int:
     """Store a new section and return its id; its key must be free."""
-    row = SectionRow(
-        paper_id=paper_id,
-        key=new.key,
-        title=new.title,
-        position=new.position,
-        mode=new.mode,
-        due_on=new.due_on,
-        template=new.template,
-    )
+    row = SectionRow(paper_id=paper_id, **values_of(new, SectionRow))
     session.add(row)
     session.flush()
     return row.id
@@ -227,13 +207,7 @@ def change(session: Session, kept: Kept, **values: Any) -> None:
     Raises:
         StaleVersionError: somebody did.
     """
-    statement = (
-        sa.update(SectionRow)
-        .where(col(SectionRow.id) == kept.id, col(SectionRow.version) == kept.version)
-        .values(version=kept.version + 1, **values)
-    )
-    if not changed_one(session, statement):
-        raise StaleVersionError(_CHANGED)
+    advance(session, SectionRow, kept, stale=_CHANGED, **values)
 
 
 def reorder(session: Session, section_ids: Sequence[int]) -> None:
@@ -259,21 +233,10 @@ def save(
     A section whose owner is not in the group waits for an owner.
     """
     person_id, cluster_id = who.find(section.owner)
-    values: dict[str, Any] = {
-        "title": section.title,
-        "position": section.position,
-        "mode": section.mode,
-        "owner_person_id": person_id,
-        "owner_cluster_id": cluster_id,
-        "due_on": section.due_on,
-        "locked": section.locked,
-        "state": section.state,
-        "template": section.template,
-    }
+    values = values_of(section, SectionRow, leave={"revision"})
+    values |= {"owner_person_id": person_id, "owner_cluster_id": cluster_id}
     if known is None:
-        known = SectionRow(
-            paper_id=paper_id, key=section.key, revision=section.revision, **values
-        )
+        known = SectionRow(paper_id=paper_id, revision=section.revision, **values)
         session.add(known)
         session.flush()
         _mark_removed(known, section)
@@ -356,20 +319,12 @@ def _load(session: Session, *conditions: Any) -> list[tuple[SectionRow, str | No
 
 def _section(row: SectionRow, body: str | None, *, who: Directory) -> Section:
     owner = who.key_of(row.owner_person_id, row.owner_cluster_id)
-    return Section(
-        id=row.id,
-        key=row.key,
-        title=row.title,
-        position=row.position,
-        mode=row.mode,
+    return record_of(
+        Section,
+        row,
         owner=owner,
         owner_name=who.names[owner] if owner else None,
-        due_on=row.due_on,
-        locked=row.locked,
         body=body,
-        revision=row.revision,
-        state=row.state,
-        template=row.template,
         is_removed=row.removed_at is not None,
     )
 
@@ -377,21 +332,5 @@ def _section(row: SectionRow, body: str | None, *, who: Directory) -> Section:
 def _kept(row: SectionRow, body: str | None, *, who: Directory) -> Kept:
     section = _section(row, body, who=who)
     was_given = (row.owner_person_id or row.owner_cluster_id) is not None
-    return Kept(
-        section=section,
-        version=row.version,
-        owner_person_id=row.owner_person_id,
-        owner_cluster_id=row.owner_cluster_id,
-        has_lost_owner=was_given and section.owner is None,
-    )
-
-
-def _revision(row: SectionRevisionRow) -> Revision:
-    return Revision(
-        section_id=row.section_id,
-        number=row.revision,
-        body=row.body,
-        author_id=row.author_id,
-        reason=row.reason,
-        written_at=row.created_at,
-    )
+    has_lost_owner = was_given and section.owner is None
+    return record_of(Kept, row, section=section, has_lost_owner=has_lost_owner)

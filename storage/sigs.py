@@ -1,7 +1,6 @@
 """Groups: who they are, where they live in Slack, and the numbers they give out."""
 
 from datetime import date, datetime
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
@@ -9,6 +8,7 @@ from sqlmodel import Session, col, select
 from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.references import Kind
 from bot.domain.sigs import Objectives, Sig, SigState
+from storage.mapping import record_of, values_of
 from storage.statements import insert
 from storage.tables import (
     MembershipRow,
@@ -17,7 +17,6 @@ from storage.tables import (
     SigObjectivesRow,
     SigRow,
 )
-from storage.tables.columns import as_tuple
 
 _NO_GROUP = "There is no such group."
 
@@ -29,10 +28,10 @@ def add(session: Session, sig: Sig) -> Sig:
         InvalidInputError: its channel belongs to another group.
     """
     _require_free(session, sig.team_id, sig.channel_id)
-    row = SigRow(team_id=sig.team_id, channel_id=sig.channel_id, **_settings(sig))
+    row = SigRow(**values_of(sig, SigRow))
     session.add(row)
     session.flush()
-    return _sig(row)
+    return record_of(Sig, row)
 
 
 def get(session: Session, sig_id: int) -> Sig:
@@ -41,13 +40,13 @@ def get(session: Session, sig_id: int) -> Sig:
     Raises:
         NotFoundError: there is none with this id.
     """
-    return _sig(_row(session, sig_id))
+    return record_of(Sig, _row(session, sig_id))
 
 
 def all_sigs(session: Session) -> tuple[Sig, ...]:
     """Return all groups, oldest first."""
     rows = session.exec(select(SigRow).order_by(col(SigRow.id)))
-    return tuple(_sig(row) for row in rows)
+    return tuple(record_of(Sig, row) for row in rows)
 
 
 def by_channel(session: Session, team_id: str, channel_id: str) -> Sig | None:
@@ -56,7 +55,7 @@ def by_channel(session: Session, team_id: str, channel_id: str) -> Sig | None:
         SigRow.team_id == team_id, SigRow.channel_id == channel_id
     )
     row = session.exec(query).first()
-    return _sig(row) if row else None
+    return record_of(Sig, row) if row else None
 
 
 def of_person(session: Session, team_id: str, user_id: str) -> tuple[Sig, ...]:
@@ -68,13 +67,13 @@ def of_person(session: Session, team_id: str, user_id: str) -> tuple[Sig, ...]:
         .where(PersonRow.team_id == team_id, PersonRow.user_id == user_id)
         .order_by(col(SigRow.id))
     )
-    return tuple(_sig(row) for row in session.exec(query))
+    return tuple(record_of(Sig, row) for row in session.exec(query))
 
 
 def of_team(session: Session, team_id: str) -> tuple[Sig, ...]:
     """Return the groups of a workspace, oldest first."""
     query = select(SigRow).where(SigRow.team_id == team_id).order_by(col(SigRow.id))
-    return tuple(_sig(row) for row in session.exec(query))
+    return tuple(record_of(Sig, row) for row in session.exec(query))
 
 
 def by_chairs_channel(
@@ -84,7 +83,9 @@ def by_chairs_channel(
     query = select(SigRow).where(
         SigRow.team_id == team_id, SigRow.chairs_channel_id == channel_id
     )
-    return tuple(_sig(row) for row in session.exec(query.order_by(col(SigRow.id))))
+    return tuple(
+        record_of(Sig, row) for row in session.exec(query.order_by(col(SigRow.id)))
+    )
 
 
 def is_used(session: Session, channel_id: str) -> bool:
@@ -104,7 +105,7 @@ def without_channel(session: Session) -> Sig | None:
         select(SigRow).where(col(SigRow.channel_id).is_(None)).order_by(col(SigRow.id))
     )
     row = session.exec(query).first()
-    return _sig(row) if row else None
+    return record_of(Sig, row) if row else None
 
 
 def homeless(session: Session, team_id: str) -> tuple[Sig, ...]:
@@ -125,7 +126,7 @@ def homeless(session: Session, team_id: str) -> tuple[Sig, ...]:
     )
     new = sa.and_(col(SigRow.team_id).is_(None), ~elsewhere)
     query = select(SigRow).where(sa.or_(lost, new)).order_by(col(SigRow.id))
-    return tuple(_sig(row) for row in session.exec(query))
+    return tuple(record_of(Sig, row) for row in session.exec(query))
 
 
 def bind(
@@ -144,13 +145,13 @@ def bind(
     """
     row = _row(session, sig_id)
     if (row.team_id, row.channel_id) == (team_id, channel_id):
-        return _sig(row)
+        return record_of(Sig, row)
     _require_free(session, team_id, channel_id)
     row.team_id, row.channel_id = team_id, channel_id
     row.state, row.is_shared = SigState.ACTIVE, is_shared
     row.version += 1
     session.flush()
-    return _sig(row)
+    return record_of(Sig, row)
 
 
 def by_configured_channel(
@@ -161,7 +162,7 @@ def by_configured_channel(
         SigRow.team_id == team_id, SigRow.configured_channel_id == channel_id
     )
     row = session.exec(query.order_by(col(SigRow.id))).first()
-    return _sig(row) if row else None
+    return record_of(Sig, row) if row else None
 
 
 def configured(session: Session, team_id: str) -> tuple[Sig, ...]:
@@ -169,7 +170,9 @@ def configured(session: Session, team_id: str) -> tuple[Sig, ...]:
     query = select(SigRow).where(
         SigRow.team_id == team_id, col(SigRow.configured_channel_id).is_not(None)
     )
-    return tuple(_sig(row) for row in session.exec(query.order_by(col(SigRow.id))))
+    return tuple(
+        record_of(Sig, row) for row in session.exec(query.order_by(col(SigRow.id)))
+    )
 
 
 def note_configured(session: Session, sig_id: int, channel_id: str) -> None:
@@ -188,7 +191,7 @@ def lock(session: Session, sig_id: int) -> Sig:
     row = session.get(SigRow, sig_id, populate_existing=True, with_for_update=True)
     if row is None:
         raise NotFoundError(_NO_GROUP)
-    return _sig(row)
+    return record_of(Sig, row)
 
 
 def save(session: Session, changed: Sig) -> Sig:
@@ -205,9 +208,10 @@ def save(session: Session, changed: Sig) -> Sig:
             "typed is still here: press Save again to see what they saved."
         )
     row = _row(session, changed.id)
-    row.sqlmodel_update(_settings(changed) | {"version": row.version + 1})
+    decided = values_of(changed, SigRow, leave={"team_id", "channel_id"})
+    row.sqlmodel_update(decided | {"version": row.version + 1})
     session.flush()
-    return _sig(row)
+    return record_of(Sig, row)
 
 
 def follow(session: Session, team_id: str, *, old: str, new: str) -> bool:
@@ -239,15 +243,7 @@ def objectives(session: Session, sig_id: int) -> tuple[Objectives, ...]:
         .where(SigObjectivesRow.sig_id == sig_id)
         .order_by(col(SigObjectivesRow.revision))
     )
-    return tuple(
-        Objectives(
-            revision=row.revision,
-            text=row.text,
-            set_on=row.set_on,
-            author_id=row.author_id,
-        )
-        for row in session.exec(query)
-    )
+    return tuple(record_of(Objectives, row) for row in session.exec(query))
 
 
 def add_objectives(
@@ -261,14 +257,7 @@ def add_objectives(
         set_on=set_on,
         author_id=author_id,
     )
-    row = SigObjectivesRow(
-        sig_id=sig_id,
-        revision=new.revision,
-        text=new.text,
-        set_on=new.set_on,
-        author_id=new.author_id,
-    )
-    session.add(row)
+    session.add(SigObjectivesRow(sig_id=sig_id, **values_of(new, SigObjectivesRow)))
     session.flush()
     return new
 
@@ -337,46 +326,3 @@ def _row(session: Session, sig_id: int) -> SigRow:
     if row is None:
         raise NotFoundError(_NO_GROUP)
     return row
-
-
-def _settings(sig: Sig) -> dict[str, Any]:
-    """Return what a chair decides about the group."""
-    return {
-        "name": sig.name,
-        "objectives": sig.objectives,
-        "licence": sig.licence,
-        "zone": sig.zone,
-        "language": sig.language,
-        "min_clusters": sig.min_clusters,
-        "max_clusters": sig.max_clusters,
-        "chairs_channel_id": sig.chairs_channel_id,
-        "state": sig.state,
-        "is_shared": sig.is_shared,
-        "holiday_countries": list(sig.holiday_countries),
-        "quiet_from": sig.quiet_from,
-        "quiet_until": sig.quiet_until,
-        "quorum_percent": sig.quorum_percent,
-    }
-
-
-def _sig(row: SigRow) -> Sig:
-    return Sig(
-        id=row.id,
-        name=row.name,
-        objectives=row.objectives,
-        licence=row.licence,
-        zone=row.zone,
-        language=row.language,
-        min_clusters=row.min_clusters,
-        max_clusters=row.max_clusters,
-        team_id=row.team_id,
-        channel_id=row.channel_id,
-        chairs_channel_id=row.chairs_channel_id,
-        state=row.state,
-        is_shared=row.is_shared,
-        holiday_countries=as_tuple(row.holiday_countries),
-        quiet_from=row.quiet_from,
-        quiet_until=row.quiet_until,
-        quorum_percent=row.quorum_percent,
-        version=row.version,
-    )

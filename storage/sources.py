@@ -3,6 +3,7 @@
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Source
+from storage.mapping import record_of
 from storage.tables import SourceRow
 
 
@@ -13,7 +14,4 @@ def sources(session: Session, sig_id: int) -> tuple[Source, ...]:
         .where(SourceRow.sig_id == sig_id)
         .order_by(col(SourceRow.position), col(SourceRow.id))
     )
-    return tuple(
-        Source(key=row.key, status=row.status, where=row.where)
-        for row in session.exec(query)
-    )
+    return tuple(record_of(Source, row) for row in session.exec(query))

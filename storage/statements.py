@@ -1,5 +1,6 @@
 """Statements that read the same on both databases."""
 
+from collections.abc import Iterable, Mapping
 from functools import cache
 from typing import Any
 
@@ -7,6 +8,7 @@ import sqlalchemy as sa
 from sqlalchemy.dialects import postgresql, sqlite
 from sqlmodel import Session
 
+from bot.domain.errors import StaleVersionError
 from storage.tables import Table
 
 
@@ -44,3 +46,45 @@ def changed_one(session: Session, statement: Any) -> bool:
     """Run an UPDATE and say whether it found its row."""
     rowcount: int = session.connection().execute(statement).rowcount
     return rowcount == 1
+
+
+def advance(
+    session: Session, table: Any, before: Any, *, stale: str, **values: Any
+) -> None:
+    """Change a row that is still as it was when ``before`` was read.
+
+    Raises:
+        StaleVersionError: somebody changed it since; ``stale`` is what to say then.
+    """
+    values["version"] = before.version + 1
+    is_same = (table.id == before.id) & (table.version == before.version)
+    if not changed_one(session, sa.update(table).where(is_same).values(**values)):
+        raise StaleVersionError(stale)
+
+
+def put(
+    session: Session,
+    table: type[Table],
+    key: Mapping[str, Any],
+    values: Mapping[str, Any],
+    *,
+    first: Mapping[str, Any] | None = None,
+) -> None:
+    """Store a row in place of the one with its key; a new one has ``first`` as well."""
+    statement = insert(session, table).values(**{**(first or {}), **values, **key})
+    changes = {**values, "updated_at": statement.excluded.updated_at}
+    update = statement.on_conflict_do_update(index_elements=list(key), set_=changes)
+    session.connection().execute(update)
+
+
+def add_links(
+    session: Session,
+    table: type[Table],
+    owner: Mapping[str, int],
+    name: str,
+    ids: Iterable[int],
+) -> None:
+    """Link a row to others in their order; ``name`` is the column of their ids."""
+    links = [{**owner, name: each, "position": at} for at, each in enumerate(ids)]
+    if links:
+        session.connection().execute(insert(session, table), links)

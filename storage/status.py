@@ -20,6 +20,7 @@ from storage import clusters, recommendations, whitepaper
 from storage import networks as network_rows
 from storage import themes as theme_rows
 from storage.delivery_log import is_late, latest
+from storage.mapping import record_of
 from storage.practices.outlines import Outline
 from storage.tables import (
     ActionItemRow,
@@ -120,7 +121,7 @@ def meetings(session: Session, sig_id: int) -> tuple[Meeting, ...]:
         .order_by(col(MeetingRow.number))
         .execution_options(populate_existing=True)
     )
-    return tuple(_meeting(row) for row in session.exec(query))
+    return tuple(record_of(Meeting, row) for row in session.exec(query))
 
 
 def delivery(
@@ -226,21 +227,3 @@ def _someone(person: PersonRow, place: MembershipRow) -> Someone:
 
 def _how_many(condition: sa.ColumnElement[bool]) -> Any:
     return sa.func.coalesce(sa.func.sum(sa.case((condition, 1), else_=0)), 0)
-
-
-def _meeting(row: MeetingRow) -> Meeting:
-    return Meeting(
-        id=row.id,
-        number=row.number,
-        key=row.key,
-        title=row.title,
-        starts_local=row.starts_local,
-        zone=row.zone,
-        starts_at=row.starts_at,
-        duration_minutes=row.duration_minutes,
-        mode=row.mode,
-        status=row.status,
-        minutes_status=row.minutes_status,
-        note=row.note,
-        moved_from=row.moved_from,
-    )

@@ -9,6 +9,7 @@ from bot.domain.clusters import Theme
 from bot.domain.errors import NotFoundError
 from bot.domain.registers.themes import successors
 from storage import theme_links
+from storage.mapping import record_of, values_of
 from storage.statements import insert
 from storage.tables import ThemeRow
 from storage.vocabulary import ids_of, require_new
@@ -30,7 +31,10 @@ def all_themes(session: Session, sig_id: int) -> tuple[Theme, ...]:
     )
     rows = session.exec(query).all()
     slugs = {row.id: row.slug for row in rows}
-    return tuple(_theme(row, slugs) for row in rows)
+    return tuple(
+        record_of(Theme, row, merged_into=slugs.get(row.merged_into_id or 0))
+        for row in rows
+    )
 
 
 def add_theme(session: Session, sig_id: int, theme: Theme) -> Theme:
@@ -40,13 +44,7 @@ def add_theme(session: Session, sig_id: int, theme: Theme) -> Theme:
         InvalidInputError: the group has a theme with this slug.
     """
     require_new(theme.slug, {known.slug for known in all_themes(session, sig_id)})
-    row = ThemeRow(
-        sig_id=sig_id,
-        slug=theme.slug,
-        label=theme.label,
-        description=theme.description,
-        position=theme.position,
-    )
+    row = ThemeRow(sig_id=sig_id, **values_of(theme, ThemeRow))
     session.add(row)
     session.flush()
     return replace(theme, id=row.id)
@@ -173,15 +171,3 @@ def ids_by_slug(session: Session, sig_id: int) -> dict[str, int]:
     known = all_themes(session, sig_id)
     ids = {theme.slug: theme.id for theme in known}
     return {slug: ids[last] for slug, last in successors(known).items()}
-
-
-def _theme(row: ThemeRow, slugs: dict[int, str]) -> Theme:
-    return Theme(
-        id=row.id,
-        slug=row.slug,
-        label=row.label,
-        position=row.position,
-        description=row.description,
-        merged_into=slugs.get(row.merged_into_id or 0),
-        version=row.version,
-    )

@@ -1,11 +1,11 @@
 """The white paper: its record with its sections, and the snapshot."""
 
 from dataclasses import replace
-from typing import Any
 
 from sqlmodel import Session, select
 
 from bot.domain.consensus import count
+from bot.domain.practices import PracticeStatus
 from bot.domain.recommendations import Recommendation
 from bot.domain.successions import Lineage
 from bot.domain.whitepaper import Paper, Snapshot
@@ -21,6 +21,7 @@ from storage import (
     meetings,
     networks,
     practices,
+    schemes,
     sections,
     sigs,
     sources,
@@ -28,6 +29,7 @@ from storage import (
     themes,
 )
 from storage.directory import Directory, directory
+from storage.mapping import record_of, values_of
 from storage.tables import SectionRow, WhitePaperRow
 
 
@@ -49,7 +51,11 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         clusters=clusters.clusters(session, sig_id),
         externals=clusters.externals(session, sig_id),
         networks=networks.networks(session, sig_id),
-        practices=practices.numbered(session, sig_id),
+        practices=tuple(
+            each
+            for each in practices.numbered(session, sig_id)
+            if each.status is not PracticeStatus.IDEA
+        ),
         recommendations=(),  # they follow, when it is known who follows whom
         meetings=meetings.all_meetings(session, sig_id, who=who),
         decisions=tuple(
@@ -61,6 +67,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         sources=sources.sources(session, sig_id),
         editions=editions.all_editions(session, sig_id),
         offers=matching.offers(session, sig_id),
+        schemes=schemes.ROWS.all(session, sig_id),
         successions=successions.all_successions(session, sig_id),
         contributors=contributor_credits.contributors(session, sig_id),
     )
@@ -96,17 +103,7 @@ def paper(
     found = sections.of_paper(session, row.id, who=who)
     if not with_removed:
         found = tuple(each for each in found if not each.is_removed)
-    return Paper(
-        id=row.id,
-        key=row.key,
-        title=row.title,
-        subtitle=row.subtitle,
-        language=row.language,
-        licence=row.licence,
-        status=row.status,
-        version=row.label,
-        sections=found,
-    )
+    return record_of(Paper, row, sections=found)
 
 
 def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
@@ -114,7 +111,7 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
 
     A section whose owner is not in the group waits for an owner.
     """
-    row = WhitePaperRow(sig_id=sig_id, **_paper_values(new))
+    row = WhitePaperRow(sig_id=sig_id, **values_of(new, WhitePaperRow))
     session.add(row)
     session.flush()
     who = directory(session, sig_id)
@@ -132,7 +129,9 @@ def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
     if row is None:
         add_paper(session, sig_id, changed)
         return
-    row.sqlmodel_update(_paper_values(changed) | {"version": row.version + 1})
+    row.sqlmodel_update(
+        values_of(changed, WhitePaperRow) | {"version": row.version + 1}
+    )
     session.flush()
     who = directory(session, sig_id)
     query = select(SectionRow).where(SectionRow.paper_id == row.id)
@@ -146,15 +145,3 @@ def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
 def _paper_row(session: Session, sig_id: int) -> WhitePaperRow | None:
     query = select(WhitePaperRow).where(WhitePaperRow.sig_id == sig_id)
     return session.exec(query.execution_options(populate_existing=True)).first()
-
-
-def _paper_values(value: Paper) -> dict[str, Any]:
-    return {
-        "key": value.key,
-        "title": value.title,
-        "subtitle": value.subtitle,
-        "language": value.language,
-        "licence": value.licence,
-        "status": value.status,
-        "label": value.version,
-    }

@@ -2,11 +2,12 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement, ConfirmObject
+from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
 
 from bot.domain.invitations import Feed, Given
 from bot.domain.meetings import Meeting, MeetingStatus
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, Sure, paragraph, row, section
+from templates.messages import button as made
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -32,9 +33,7 @@ _NO_ADDRESS = (
 
 def button(meeting: Meeting) -> ButtonElement:
     """Return the button that puts a meeting into the calendar of who presses it."""
-    return ButtonElement(
-        text="Add to my calendar", action_id=TAKE, value=str(meeting.id)
-    )
+    return made("Add to my calendar", TAKE, str(meeting.id))
 
 
 def block(meeting: Meeting) -> ActionsBlock:
@@ -108,21 +107,19 @@ def feed(found: Feed, public_url: str) -> Post:
 
 def _buttons(found: Feed) -> Sequence[Block]:
     value = f"{found.sig.id}:{found.mark}"
-    new = ButtonElement(
-        text="New address",
-        action_id=RENEW,
-        value=value,
-        confirm=ConfirmObject(
-            title="A new address?",
-            text="The one you have stops at once, in every calendar program.",
-            confirm="Make a new one",
-            deny="Keep it",
+    new = made(
+        "New address",
+        RENEW,
+        value,
+        sure=Sure(
+            "A new address?",
+            "The one you have stops at once, in every calendar program.",
+            "Make a new one",
+            "Keep it",
         ),
     )
-    off = ButtonElement(
-        text="Switch off", action_id=SWITCH_OFF, value=value, style="danger"
-    )
-    return [ActionsBlock(elements=[new, off])]
+    off = made("Switch off", SWITCH_OFF, value, style="danger")
+    return row(new, off)
 
 
 def read_feed(value: str) -> tuple[int, str]:

@@ -2,8 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from bot.domain.delivery_log import LogLine
-from bot.domain.outbox import MessageKind, MessageState
+from bot.domain.outbox import LogLine, MessageKind, MessageState
 from bot.domain.status import Delivery
 from templates.documents.words import count
 from templates.messages import SECTION_LIMIT, Post, section

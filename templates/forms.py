@@ -4,36 +4,62 @@ An input's block id is the name of its field, so that an error finds its place.
 """
 
 import json
-from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any
+from typing import Any, TypedDict, TypeVar, Unpack
 
 from slack_sdk.models.blocks import (
     Block,
+    CheckboxesElement,
     ContextBlock,
     DatePickerElement,
+    ExternalDataSelectElement,
     InputBlock,
     InputInteractiveElement,
     MarkdownTextObject,
+    NumberInputElement,
     Option,
-    OptionGroup,
     PlainTextInputElement,
+    RadioButtonsElement,
     StaticMultiSelectElement,
     StaticSelectElement,
+    TimePickerElement,
     UserSelectElement,
 )
 from slack_sdk.models.views import View
 
-from bot.domain.countries import CONTINENTS, COUNTRIES
-from bot.domain.languages import EUROPEAN, LANGUAGES
-from templates.text import plain
+from bot.domain.countries import COUNTRIES
+from templates.options import (
+    COUNTRIES_BY_CONTINENT,
+    LANGUAGES_BY_PLACE,
+    NOTHING,
+    Groups,
+    Words,
+    grouped,
+    offered,
+    option,
+    option_of,
+)
+from templates.text import plain, prefilled
 
+T = TypeVar("T")
 VALUE = "value"
-_MOST_OPTIONS = 100
-_OPTION_TEXT = 75
-Words = Mapping[str, str]
-Groups = Mapping[str, Words]
+SEARCH = "Choose, or type to search"
+_CHOSEN = (
+    *("selected_date", "selected_time", "selected_user", "selected_users"),
+    *("selected_conversation", "rich_text_value", "files", "value"),
+)
+# Where a form remembers what it has filled without asking (``templates.growing``).
+FILLED = "filled"
+_LETTERS = {"nonce": "n", "channel": "c", "record_id": "i", "version": "v"}
+
+
+class More(TypedDict, total=False):
+    """What an input may say beside its label."""
+
+    hint: str | None
+    required: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,6 +75,10 @@ class About:
     record_id: int = 0
     version: int = 1
 
+    def of(self, record: Any) -> "About":
+        """Return the same about a record, in the version that is shown."""
+        return replace(self, record_id=record.id, version=record.version)
+
 
 def modal(
     callback_id: str,
@@ -59,40 +89,89 @@ def modal(
     submit: str,
 ) -> View:
     """Return a form that remembers what it is about."""
-    meta = {
-        "n": about.nonce,
-        "c": about.channel,
-        "i": about.record_id,
-        "v": about.version,
-    }
+    meta = written(about, _LETTERS)
+    return dialog(callback_id, meta, blocks, title=plain(title, 24), submit=submit)
+
+
+def dialog(
+    callback_id: str,
+    meta: Mapping[str, Any],
+    blocks: Sequence[Block],
+    *,
+    title: str,
+    submit: str,
+    close: str = "Cancel",
+) -> View:
+    """Return a form that remembers ``meta``."""
     return View(
         type="modal",
         callback_id=callback_id,
-        title=plain(title, 24),
+        title=title,
         submit=submit,
-        close="Cancel",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
+        close=close,
+        private_metadata=packed(meta),
         blocks=blocks,
     )
 
 
 def read_about(view: Mapping[str, Any]) -> About:
     """Read what a form is about."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return About(
-        nonce=str(meta.get("n") or ""),
-        channel=meta.get("c"),
-        record_id=int(meta.get("i") or 0),
-        version=int(meta.get("v") or 1),
-    )
+    return read_as(About, _LETTERS, view)
 
 
-def read_typed(view: Mapping[str, Any]) -> dict[str, str | Sequence[str] | None]:
-    """Read what was typed and chosen, by the name of the field."""
+def packed(meta: Mapping[str, Any]) -> str:
+    """Return what a form remembers in few characters: 3,000 fit."""
+    return json.dumps(meta, separators=(",", ":"), ensure_ascii=False)
+
+
+def unpacked(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read what a form remembers."""
+    meta: dict[str, Any] = json.loads(view.get("private_metadata") or "{}")
+    return meta
+
+
+def written(about: Any, letters: Mapping[str, str]) -> dict[str, Any]:
+    """Return fields of a record by the letters under which a form remembers them."""
+    return {letter: getattr(about, name) for name, letter in letters.items()}
+
+
+def read_as(kind: type[T], letters: Mapping[str, str], view: Mapping[str, Any]) -> T:
+    """Read such a record again; what the form does not know has its default."""
+    meta = unpacked(view)
+    known = {name: meta.get(letter) for name, letter in letters.items()}
+    return kind(**{name: value for name, value in known.items() if value is not None})
+
+
+def read_typed(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read what was typed and chosen, or filled without asking, by name of field."""
     values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    return {
-        name: _typed(next(iter(state.values()), {})) for name, state in values.items()
+    typed: dict[str, Any] = {
+        name: next(iter(state.values()), {}) for name, state in values.items()
     }
+    filled: dict[str, Any] = unpacked(view).get(FILLED) or {}
+    return filled | {name: read_state(state) for name, state in typed.items()}
+
+
+def read_word(view: Mapping[str, Any], name: str) -> str:
+    """Read how the option reads that is chosen in a menu."""
+    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
+    state: Mapping[str, Any] = next(iter(values.get(name, {}).values()), {})
+    chosen = state.get("selected_option")
+    return str(chosen["text"]["text"]) if chosen else ""
+
+
+def field(
+    name: str,
+    label: str,
+    element: InputInteractiveElement,
+    *,
+    hint: str | None = None,
+    required: bool = False,
+) -> InputBlock:
+    """Return an input under the name by which its answer is read."""
+    return InputBlock(
+        block_id=name, label=label, element=element, hint=hint, optional=not required
+    )
 
 
 def text(
@@ -101,18 +180,18 @@ def text(
     value: str | None,
     *,
     limit: int,
-    hint: str | None = None,
     lines: bool = False,
-    required: bool = False,
+    placeholder: str | None = None,
+    **more: Unpack[More],
 ) -> InputBlock:
     """Return an input for text, of one line or several."""
     element = PlainTextInputElement(
         action_id=VALUE,
         multiline=lines,
-        max_length=limit,
-        initial_value=(value or "")[:limit] or None,
+        placeholder=placeholder,
+        **prefilled(value or "", limit),
     )
-    return _input(name, label, element, hint=hint, required=required)
+    return field(name, label, element, **more)
 
 
 def menu(
@@ -121,70 +200,134 @@ def menu(
     words: Words | Groups,
     chosen: str | None,
     *,
-    hint: str | None = None,
-    required: bool = False,
+    placeholder: str | None = SEARCH,
+    **more: Unpack[More],
 ) -> InputBlock:
     """Return a menu; what is chosen already is offered also where no list has it."""
     groups = grouped(words, [chosen] if chosen else [])
     element = StaticSelectElement(
         action_id=VALUE,
-        placeholder="Choose, or type to search",
+        placeholder=placeholder,
         **offered(groups),
-        initial_option=_option_of(groups, chosen),
+        initial_option=option_of(groups, chosen),
     )
-    return _input(name, label, element, hint=hint, required=required)
+    return field(name, label, element, **more)
 
 
 def many(
     name: str,
     label: str,
-    words: Words,
-    chosen: Sequence[str],
+    words: Words | Groups,
+    chosen: Iterable[str],
     *,
-    hint: str | None = None,
+    placeholder: str | None = SEARCH,
+    most: int | None = None,
+    **more: Unpack[More],
 ) -> list[InputBlock]:
     """Return a menu for several; none where there is nothing to choose from."""
+    chosen = tuple(chosen)
     if not words and not chosen:
         return []  # Slack refuses a menu without options
     groups = grouped(words, chosen)
-    options = [_option_of(groups, each) for each in chosen]
+    options = [option_of(groups, each) for each in chosen]
     element = StaticMultiSelectElement(
         action_id=VALUE,
-        placeholder="Choose, or type to search",
+        placeholder=placeholder,
         **offered(groups),
         initial_options=[option for option in options if option] or None,
+        max_selected_items=most,
     )
-    return [_input(name, label, element, hint=hint)]
+    return [field(name, label, element, **more)]
 
 
-def country(chosen: str | None) -> InputBlock:
+def radios(
+    name: str,
+    label: str,
+    words: Words,
+    chosen: str | None,
+    *,
+    meaning: Words = NOTHING,
+    **more: Unpack[More],
+) -> InputBlock:
+    """Return a choice of which everything is seen at once, each with its meaning."""
+    options = {slug: option(slug, said, meaning) for slug, said in words.items()}
+    element = RadioButtonsElement(
+        action_id=VALUE,
+        options=list(options.values()),
+        initial_option=options.get(chosen or ""),
+    )
+    return field(name, label, element, **more)
+
+
+def ticks(
+    name: str,
+    label: str,
+    words: Words,
+    ticked: Collection[str],
+    *,
+    meaning: Words = NOTHING,
+    **more: Unpack[More],
+) -> InputBlock:
+    """Return boxes to tick."""
+    options = {slug: option(slug, said, meaning) for slug, said in words.items()}
+    element = CheckboxesElement(
+        action_id=VALUE,
+        options=list(options.values()),
+        initial_options=[options[slug] for slug in words if slug in ticked] or None,
+    )
+    return field(name, label, element, **more)
+
+
+def search(
+    name: str,
+    label: str,
+    action_id: str,
+    chosen: Option | None,
+    *,
+    placeholder: str,
+    least: int = 0,
+    **more: Unpack[More],
+) -> InputBlock:
+    """Return a menu that asks us for its options once ``least`` letters are typed."""
+    element = ExternalDataSelectElement(
+        action_id=action_id,
+        placeholder=placeholder,
+        min_query_length=least,
+        initial_option=chosen,
+    )
+    return field(name, label, element, **more)
+
+
+def country(
+    chosen: str | None,
+    *,
+    placeholder: str | None = SEARCH,
+    **more: Unpack[More],
+) -> InputBlock:
     """Return the menu of all countries, Europe first."""
-    groups = {
-        continent: {code: COUNTRIES[code] for code in codes}
-        for continent, codes in CONTINENTS.items()
-    }
     known = chosen if chosen in COUNTRIES else None
-    return menu("country", "Country", groups, known, required=True)
+    groups = COUNTRIES_BY_CONTINENT
+    return menu("country", "Country", groups, known, placeholder=placeholder, **more)
 
 
 def language(name: str, label: str, chosen: str | None) -> InputBlock:
     """Return the menu of all languages, those of Europe first."""
-    others = sorted(LANGUAGES.keys() - set(EUROPEAN), key=LANGUAGES.__getitem__)
-    middle = len(others) // 2
-    groups = {
-        "Languages of Europe": {code: LANGUAGES[code] for code in EUROPEAN},
-        "Other languages": {code: LANGUAGES[code] for code in others[:middle]},
-        "More languages": {code: LANGUAGES[code] for code in others[middle:]},
-    }
-    return menu(name, label, groups, chosen)
+    return menu(name, label, LANGUAGES_BY_PLACE, chosen)
 
 
 def person(
-    name: str, label: str, chosen: str | None, *, hint: str | None = None
+    name: str,
+    label: str,
+    chosen: str | None,
+    *,
+    placeholder: str | None = None,
+    **more: Unpack[More],
 ) -> InputBlock:
     """Return a menu of the people of the workspace."""
-    element = UserSelectElement(action_id=VALUE, initial_user=chosen)
-    return _input(name, label, element, hint=hint)
+    element = UserSelectElement(
+        action_id=VALUE, initial_user=chosen, placeholder=placeholder
+    )
+    return field(name, label, element, **more)
 
 
 def day(
@@ -192,13 +335,46 @@ def day(
     label: str,
     chosen: date | str | None,
     *,
-    hint: str | None = None,
-    required: bool = False,
+    action_id: str = VALUE,
+    **more: Unpack[More],
 ) -> InputBlock:
     """Return a calendar."""
     given = str(chosen) if chosen else None
-    element = DatePickerElement(action_id=VALUE, initial_date=given)
-    return _input(name, label, element, hint=hint, required=required)
+    element = DatePickerElement(action_id=action_id, initial_date=given)
+    return field(name, label, element, **more)
+
+
+def time(
+    name: str,
+    label: str,
+    chosen: str | None,
+    *,
+    action_id: str = VALUE,
+    **more: Unpack[More],
+) -> InputBlock:
+    """Return a clock."""
+    element = TimePickerElement(action_id=action_id, initial_time=chosen or None)
+    return field(name, label, element, **more)
+
+
+def number(
+    name: str,
+    label: str,
+    chosen: str,
+    *,
+    low: int,
+    high: int,
+    **more: Unpack[More],
+) -> InputBlock:
+    """Return an input for a whole number."""
+    element = NumberInputElement(
+        action_id=VALUE,
+        is_decimal_allowed=False,
+        min_value=str(low),
+        max_value=str(high),
+        initial_value=chosen if chosen.isdecimal() else None,
+    )
+    return field(name, label, element, **more)
 
 
 def note(said: str) -> ContextBlock:
@@ -206,69 +382,13 @@ def note(said: str) -> ContextBlock:
     return ContextBlock(elements=[MarkdownTextObject(text=said, verbatim=True)])
 
 
-def _input(
-    name: str,
-    label: str,
-    element: InputInteractiveElement,
-    *,
-    hint: str | None = None,
-    required: bool = False,
-) -> InputBlock:
-    return InputBlock(
-        block_id=name, label=label, element=element, hint=hint, optional=not required
-    )
-
-
-def grouped(words: Words | Groups, chosen: Collection[str] = ()) -> dict[str, Words]:
-    """Return options in groups of at most a hundred, as Slack wants them."""
-    groups: dict[str, Words] = {}
-    flat: dict[str, str] = {}
-    for key, value in words.items():
-        if isinstance(value, str):
-            flat[key] = value
-        else:
-            groups[key] = value
-    known = {slug for group in groups.values() for slug in group} | flat.keys()
-    flat |= {each: each for each in chosen if each not in known}
-    entries = list(flat.items())
-    for start in range(0, len(entries), _MOST_OPTIONS):
-        part = entries[start : start + _MOST_OPTIONS]
-        groups[f"{start + 1} to {start + len(part)}"] = dict(part)
-    return groups
-
-
-def offered(groups: Groups) -> dict[str, Any]:
-    """Return the options of a menu, in groups where there are several."""
-    parts = {
-        name: [_option(*entry) for entry in words.items()]
-        for name, words in groups.items()
-    }
-    if len(parts) == 1:
-        return {"options": next(iter(parts.values()))}
-    found = [OptionGroup(label=name, options=part) for name, part in parts.items()]
-    return {"option_groups": found}
-
-
-def _option_of(groups: Groups, chosen: str | None) -> Option | None:
-    for words in groups.values():
-        if chosen is not None and chosen in words:
-            return _option(chosen, words[chosen])
-    return None
-
-
-def _option(slug: str, word: str) -> Option:
-    return Option(value=slug, label=plain(word, _OPTION_TEXT))
-
-
-def _typed(state: Mapping[str, Any]) -> str | Sequence[str] | None:
+def read_state(state: Mapping[str, Any]) -> Any:
     """Return the plain value of one element's state, whatever its type."""
-    if "selected_options" in state:
-        return [str(option["value"]) for option in state["selected_options"] or ()]
-    if "selected_option" in state:
-        option = state["selected_option"]
-        return str(option["value"]) if option else None
-    for key in ("selected_date", "selected_user"):
-        if key in state:
-            return str(state[key]) if state[key] else None
-    value = state.get("value")
-    return None if value is None else str(value)
+    if options := state.get("selected_options"):
+        return [str(option["value"]) for option in options]
+    if option := state.get("selected_option"):
+        return str(option["value"])
+    for key in _CHOSEN:
+        if state.get(key):
+            return state[key]
+    return [] if "selected_options" in state else state.get("value")

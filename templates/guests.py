@@ -3,15 +3,21 @@
 from collections.abc import Mapping
 from typing import Any
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement, ConfirmObject
+from slack_sdk.models.blocks import ActionsBlock, Block
 from slack_sdk.models.views import View
 
-from bot.domain.externals import ORGANISATION_LIMIT, PURPOSE_LIMIT, InvitationForm
+from bot.domain.externals import (
+    ORGANISATION_LIMIT,
+    PURPOSE_LIMIT,
+    InvitationForm,
+    Terms,
+)
 from bot.domain.invitations import EMAIL_LIMIT, NAME_LIMIT, Guests, MailGuest
 from templates import forms
 from templates.documents.words import count, long_date
 from templates.forms import About
-from templates.messages import Post, paragraph, section
+from templates.growing import Growing
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import mrkdwn
 
 INVITE = "guests_invite"
@@ -48,13 +54,8 @@ def listed(found: Guests) -> Post:
         blocks += [section(_line(guest)), _buttons(found, guest)]
     if total > _SHOWN:
         blocks.append(section(f"_{total - _SHOWN} more are not shown here._"))
-    invite = ButtonElement(
-        text="Invite by e-mail",
-        action_id=INVITE,
-        value=str(found.sig.id),
-        style="primary",
-    )
-    return Post(text=text, blocks=[*blocks, ActionsBlock(elements=[invite])])
+    invite = button("Invite by e-mail", INVITE, str(found.sig.id), style="primary")
+    return Post(text=text, blocks=[*blocks, *row(invite)])
 
 
 def form(about: About, offered: InvitationForm) -> View:
@@ -111,7 +112,8 @@ def form(about: About, offered: InvitationForm) -> View:
             hint="For example M-4, M-7. Leave it empty for all of them.",
         ),
     ]
-    return forms.modal(FORM, about, blocks, title="Invite by e-mail", submit="Invite")
+    view = forms.modal(FORM, about, blocks, title="Invite by e-mail", submit="Invite")
+    return Growing(view, Terms)
 
 
 def read(view: Mapping[str, Any]) -> dict[str, Any]:
@@ -147,16 +149,16 @@ def _line(guest: MailGuest) -> str:
 
 
 def _buttons(found: Guests, guest: MailGuest) -> Block:
-    end = ButtonElement(
-        text="End the invitation",
-        action_id=END,
-        value=f"{found.sig.id}:{guest.person_id}",
-        confirm=ConfirmObject(
-            title="End it?",
-            text="They get no e-mails any more, and I forget their address.",
-            confirm="End it",
-            deny="Keep it",
-            style="danger",
+    end = button(
+        "End the invitation",
+        END,
+        f"{found.sig.id}:{guest.person_id}",
+        sure=Sure(
+            "End it?",
+            "They get no e-mails any more, and I forget their address.",
+            "End it",
+            "Keep it",
+            is_danger=True,
         ),
     )
     return ActionsBlock(block_id=f"guest_{guest.person_id}", elements=[end])

@@ -17,7 +17,6 @@ from bot.domain.invitations import (
     Calendar,
     Invitation,
     Method,
-    members_of,
     organiser_of,
 )
 from bot.domain.meetings import AgendaState, Meeting, MeetingStatus
@@ -85,8 +84,9 @@ def _written(found: icalendar.Calendar, meetings: Iterable[Meeting]) -> bytes:
 def _event(invitation: Invitation, mail_from: str | None) -> icalendar.Event:
     meeting, event = invitation.meeting, icalendar.Event()
     event.add("uid", normalise_line(invitation.uid))
-    event.add("sequence", meeting.sequence)
-    event.add("dtstamp", invitation.made_at.astimezone(UTC).replace(microsecond=0))
+    event.add("sequence", invitation.sequence)
+    event.add("dtstamp", _second(invitation.made_at))
+    event.add("last-modified", _second(invitation.changed_at))
     for name, moment in (("dtstart", meeting.starts_at), ("dtend", meeting.ends_at)):
         event.add(name, _moment(meeting, moment))
     event.add("summary", normalise_line(meeting.title) or meeting.ref)
@@ -104,6 +104,10 @@ def _event(invitation: Invitation, mail_from: str | None) -> icalendar.Event:
     return event
 
 
+def _second(moment: datetime) -> datetime:
+    return moment.astimezone(UTC).replace(microsecond=0)
+
+
 def _transparency(meeting: Meeting) -> str:
     is_off = meeting.status is MeetingStatus.CANCELLED
     return "TRANSPARENT" if is_off else "OPAQUE"
@@ -114,20 +118,15 @@ def _add_people(
 ) -> None:
     """Say who invites whom; nobody's answer is expected, that is given in Slack.
 
-    A request and its cancellation name an attendee (RFC 5546, 3.2.2 and 3.2.5), a
-    published calendar names none (3.2.1).
+    What is published names no attendee (RFC 5546, 3.2.1), nor does the cancellation
+    of it (4.1.3); a request names one (3.2.2), and so does its cancellation (3.2.5).
     """
     sig = invitation.sig
     name = normalise_line(sig.name)
     event.add("organizer", _person(organiser_of(sig, mail_from), cn=name))
-    if invitation.method is Method.PUBLISH:
-        return
-    role = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALSE"}
     if invitation.attendee:
+        role = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALSE"}
         event.add("attendee", _person(invitation.attendee, **role))
-    else:
-        group = _person(members_of(sig), cn=name, cutype="GROUP", **role)
-        event.add("attendee", group)
 
 
 def _person(address: str, **parameters: str) -> vCalAddress:

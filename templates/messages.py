@@ -3,14 +3,24 @@
 import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block, MarkdownTextObject, SectionBlock
+from slack_sdk.models.blocks import (
+    ActionsBlock,
+    Block,
+    ButtonElement,
+    ConfirmObject,
+    MarkdownTextObject,
+    PlainTextObject,
+    SectionBlock,
+)
 from slack_sdk.models.views import View
 
-from templates.text import cut, mrkdwn
+from templates.text import cut, cut_bytes, mrkdwn
 
 SECTION_LIMIT = 3000
+# What ``chat.update`` takes as text, in UTF-8; a new message may be longer.
+_CHANGED_BYTES = 4000
 _SHORT = 600
 _VIEW_BLOCKS = 100
 # The modal that shows an answer where there is no channel to show it in.
@@ -38,14 +48,15 @@ class Post:
     def content(self) -> dict[str, Any]:
         """Return it as arguments that change a message or answer privately."""
         blocks = [block.to_dict() for block in self.blocks]
-        return {"text": self.text, "blocks": blocks or None}
+        return {"text": cut_bytes(self.text, _CHANGED_BYTES), "blocks": blocks or None}
 
     def arguments(self) -> dict[str, Any]:
         """Return it as arguments of ``chat.postMessage`` and of a ``response_url``.
 
         Links never unfold: that would load pages of strangers for everybody.
         """
-        return self.content() | {"unfurl_links": False, "unfurl_media": False}
+        whole = {"text": self.text, "unfurl_links": False, "unfurl_media": False}
+        return self.content() | whole
 
 
 def as_view(post: Post, meta: str) -> View:
@@ -60,16 +71,54 @@ def as_view(post: Post, meta: str) -> View:
     )
 
 
-def section(text: str) -> SectionBlock:
-    """Return a section whose text is never parsed for links and pings."""
-    return SectionBlock(
-        text=MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
+class Sure(NamedTuple):
+    """What is asked before a button does something; plain text needs no escaping."""
+
+    title: str
+    text: str | PlainTextObject
+    yes: str
+    no: str
+    is_danger: bool = False
+
+
+def button(
+    text: str,
+    action_id: str,
+    value: str | None = None,
+    *,
+    sure: Sure | None = None,
+    style: str | None = None,
+) -> ButtonElement:
+    """Return a button; ``sure`` is asked before it does anything."""
+    asked = None
+    if sure is not None:
+        asked = ConfirmObject(
+            title=sure.title,
+            text=sure.text,
+            confirm=sure.yes,
+            deny=sure.no,
+            style="danger" if sure.is_danger else None,
+        )
+    return ButtonElement(
+        text=text, action_id=action_id, value=value, confirm=asked, style=style
     )
 
 
-def paragraph(text: str) -> Post:
+def row(*buttons: ButtonElement, block_id: str | None = None) -> list[Block]:
+    """Return buttons in a row, which Slack refuses without any."""
+    elements = list(buttons)
+    return [ActionsBlock(block_id=block_id, elements=elements)] if elements else []
+
+
+def section(text: str, beside: ButtonElement | None = None) -> SectionBlock:
+    """Return a section whose text is never parsed for links and pings."""
+    said = MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
+    return SectionBlock(text=said, accessory=beside)
+
+
+def paragraph(text: str, *buttons: ButtonElement) -> Post:
     """Return mrkdwn, what others wrote in it already escaped, as a message."""
-    return Post(text=text, blocks=[section(text)])
+    return Post(text=text, blocks=[section(text), *row(*buttons)])
 
 
 def sentence(text: str) -> Post:

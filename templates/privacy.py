@@ -6,9 +6,17 @@ here changes the version too, and everybody is shown the new text once.
 
 from collections.abc import Sequence
 
+from slack_sdk.models.blocks import MarkdownTextObject, SectionBlock
+
 from bot.domain.sigs import Person
+from templates.messages import Post, button, section
 from templates.text import mrkdwn
 
+READ = "privacy_read"
+_SHORT = (
+    "*Your data in this group:* I keep your Slack id and what you answer here, to run "
+    "the group. You can see it, correct it or have it deleted."
+)
 _WHAT = (
     "*What is stored:* your Slack id, your role, the cluster you speak for, your time "
     "zone, your answers to invitations and polls, and what you write in forms and "
@@ -28,6 +36,19 @@ _RIGHTS = (
     "*Your rights:* see what is stored about you, get a copy, have it corrected or "
     "deleted, object, or complain to your data protection authority."
 )
+
+
+def short(sig_id: int) -> SectionBlock:
+    """Say in one line what happens with somebody's data; the rest is a press away."""
+    read = button("Read more", READ, str(sig_id))
+    said = MarkdownTextObject(text=_SHORT, verbatim=True)
+    return SectionBlock(text=said, accessory=read)
+
+
+def whole(group: str, chairs: Sequence[Person]) -> Post:
+    """Return the notice as a message."""
+    paragraphs = notice(group, chairs)
+    return Post(text="\n".join(paragraphs), blocks=list(map(section, paragraphs)))
 
 
 def notice(group: str, chairs: Sequence[Person]) -> tuple[str, ...]:

@@ -5,7 +5,7 @@ import io
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from bot.domain.errors import UnavailableError
 from bot.domain.exchange.tables import cell
@@ -164,7 +164,7 @@ def chart(report: YearReport) -> bytes:
     """Return the figures of the clusters as a picture (PNG).
 
     Raises:
-        UnavailableError: matplotlib is not installed.
+        UnavailableError: the typesetter is not installed.
     """
     rows = report.clusters[:_ROWS]
     until = f", until {long_date(report.until)}" if report.until else ""
@@ -226,11 +226,6 @@ def making(report: YearReport) -> Post:
     return paragraph(f"Making the table and the chart of {report.year}…")
 
 
-def uploading(report: YearReport) -> Post:
-    """Say that the files are on their way."""
-    return paragraph(f"The files of {report.year} are made; uploading…")
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class File:
     """One file; ``description`` is for those who do not see it."""
@@ -238,7 +233,17 @@ class File:
     name: str
     title: str
     content: bytes
-    description: str
+    description: str | None = None
+
+    @property
+    def upload(self) -> dict[str, Any]:
+        """What ``files_upload_v2`` takes for it."""
+        return {
+            "filename": self.name,
+            "title": self.title,
+            "content": self.content,
+            "alt_txt": self.description or None,
+        }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,7 +5,7 @@ from datetime import datetime
 from itertools import chain
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
+from slack_sdk.models.blocks import Block
 
 from bot.domain.meetings import Meeting
 from bot.domain.status import Delivery, ForLeaders, Someone, Status
@@ -13,7 +13,7 @@ from bot.domain.whitepaper import GapKind
 from templates import delivery_log, labels
 from templates.documents import missing_lines
 from templates.documents.words import count, long_date
-from templates.messages import SECTION_LIMIT, Post, section
+from templates.messages import SECTION_LIMIT, Post, button, section
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS, reader_time
 
@@ -48,6 +48,7 @@ _REMEDIES = (
             GapKind.CONTRADICTION,
             GapKind.HEADING_TOO_HIGH,
             GapKind.OPEN_FENCE,
+            GapKind.PICTURE_LINKED,
             GapKind.NO_ADDRESSEE,
         },
         "The editors put the words right; what it looks like now: `/whitepaper draft`",
@@ -71,7 +72,7 @@ def screen(status: Status) -> Post:
     texts = [cut("\n".join(lines), SECTION_LIMIT) for lines in parts]
     blocks: list[Block] = [section(text) for text in texts]
     if status.leaders is not None:
-        blocks[-1] = _with_log(texts[-1])
+        blocks[-1] = section(texts[-1], button("Delivery log", delivery_log.BUTTON))
     return Post(text=cut("\n\n".join(texts), _TEXT), blocks=blocks)
 
 
@@ -174,7 +175,7 @@ def _clusters(status: Status) -> Iterator[str]:
     if status.silent:
         names = _names(each.name for each in status.silent)
         yield f"No practice yet from {names}."
-        yield f"{_DO} Ask them for one, it takes ten minutes: `/practice`"
+        yield f"{_DO} Ask them for one, three answers do: `/practice`"
     elif number:
         yield "Each of them has shared a practice."
 
@@ -208,14 +209,6 @@ def _leaders(leaders: ForLeaders) -> Iterator[str]:
         number = count(len(leaders.proposals), "proposed cluster")
         yield f"Waiting for your word: {number}, {_names(leaders.proposals)}."
         yield f"{_DO} Add it or decline it: the buttons are in my message to you."
-
-
-def _with_log(text: str) -> SectionBlock:
-    """Return what is for those who lead, with the way to single messages."""
-    return SectionBlock(
-        text=section(text).text,
-        accessory=ButtonElement(text="Delivery log", action_id=delivery_log.BUTTON),
-    )
 
 
 def _delivery(delivery: Delivery) -> Iterator[str]:

@@ -9,11 +9,14 @@ not enough, because Python-Markdown does not know them for ``=``, ``~`` and ``:`
 import json
 import re
 import unicodedata
+from typing import Any
 from urllib.parse import quote, urlsplit
 
 from bot.domain.text import normalise, normalise_line
 
 ELLIPSIS = "…"
+_LONGEST_WORD = 40
+_LONGEST_INPUT = 3000
 _MAX_SLUG = 60
 
 
@@ -66,19 +69,60 @@ def plain(text: str, limit: int) -> str:
 def cut(text: str, limit: int) -> str:
     """Return at most ``limit`` characters of ``text``, with … where it was cut.
 
-    Characters are counted as UTF-16 code units, the largest of the counts a service
-    may use. The cut never falls inside an entity (``&amp;``), an emoji sequence, a
-    flag, or between a letter and its accent.
+    Characters are counted as in ``size``. The cut never falls inside an entity
+    (``&amp;``), a link or a mention, an emoji sequence, a flag, or between a letter
+    and its accent.
     """
-    units = text.encode("utf-16-le", "surrogatepass")
-    if len(units) <= 2 * limit:
+    if size(text) <= limit:
         return text
-    end = len(units[: 2 * max(limit - 1, 0)].decode("utf-16-le", "ignore"))
+    shown = _beginning(text, 2 * (limit - 1), "utf-16-le") + ELLIPSIS
+    return shown[: max(limit, 0)]
+
+
+def cut_bytes(text: str, limit: int) -> str:
+    """Return at most ``limit`` bytes of ``text`` in UTF-8, cut as ``cut`` does.
+
+    A letter of Greek or Cyrillic takes two, an emoji four. It ends after a word.
+    """
+    if len(text.encode("utf-8", "surrogatepass")) <= limit:
+        return text
+    shown = _beginning(text, limit - len(ELLIPSIS.encode()), "utf-8")
+    ends = range(len(shown), max(0, len(shown) - _LONGEST_WORD), -1)
+    words = (at for at in ends if text[at].isspace() and _may_cut(text, at))
+    return text[: next(words, len(shown))].rstrip() + ELLIPSIS
+
+
+def size(text: str) -> int:
+    """Return the length of a text in UTF-16 code units.
+
+    It is the largest of the counts that a service may mean by characters; browsers
+    count so too.
+    """
+    return len(text.encode("utf-16-le", "surrogatepass")) // 2
+
+
+def prefilled(text: str, limit: int) -> dict[str, Any]:
+    """Return the limit of an input, and what stands in it already.
+
+    What was let in with ``limit`` characters stays whole, also where Slack counts more
+    of them: it opens no form that holds more than it may.
+    """
+    if len(text) > limit or size(text) > _LONGEST_INPUT:
+        text = _beginning(text, 2 * limit, "utf-16-le")
+    return {"max_length": max(limit, size(text)), "initial_value": text or None}
+
+
+def _beginning(text: str, room: int, encoding: str) -> str:
+    """Return as much from the start as fits into so many bytes and is whole."""
+    data = text.encode(encoding, "surrogatepass")
+    end = len(data[: max(room, 0)].decode(encoding, "ignore"))
     while end and not _may_cut(text, end):
         end -= 1
-    return (text[:end].rstrip() + ELLIPSIS)[: max(limit, 0)]
+    return text[:end].rstrip()
 
 
+# What is ours in mrkdwn; a sign that somebody typed is an entity by then.
+_MARKUP = re.compile(r"<(?:[@#!]|https?:|mailto:)[^<>]*>")
 _ENTITY = re.compile(r"&(?:#\d{1,7}|[a-z]{2,4});", re.ASCII)
 _LONGEST_ENTITY = 10
 _ZERO_WIDTH_JOINER = "\u200d"
@@ -92,6 +136,9 @@ def _may_cut(text: str, at: int) -> bool:
     if "\U0001f1e6" <= after <= "\U0001f1ff":
         letters = _FLAG_LETTERS.search(text[:at])
         return len(letters[0]) % 2 == 0 if letters else True
+    opened = text.rfind("<", 0, at)
+    if opened > text.rfind(">", 0, at) and _MARKUP.match(text, opened):
+        return False
     start = text.rfind("&", max(0, at - _LONGEST_ENTITY), at)
     entity = _ENTITY.match(text, start) if start >= 0 else None
     return entity is None or entity.end() <= at
@@ -115,6 +162,13 @@ _ANYWHERE = str.maketrans(
 # definitions, directives), numbers of lists, and # at the end of a heading.
 _AT_LINE_START = re.compile(
     r"^(?P<sign>[#+\-=:%!@])|^(?P<number>\d+)(?P<dot>[.)])(?=\s|$)|#$", re.MULTILINE
+)
+# The marks that plain text has no other way to say, as people paste them from the web:
+# low and high letters, and the end of a line.
+_MARKS = re.compile(
+    r"&lt;(?P<name>su[bp])&gt;(?P<words>(?:(?!&lt;|&gt;).){1,80}?)&lt;/(?P=name)&gt;"
+    r"|&lt;br ?/?&gt;",
+    re.IGNORECASE,
 )
 _PARAGRAPHS = re.compile(r"\n[^\S\n]*\n\s*")
 HARD_BREAK = "  \n"
@@ -142,7 +196,13 @@ def markdown_block(text: str) -> Markdown:
 
 
 def _escaped_markdown(text: str) -> Markdown:
-    return Markdown(_AT_LINE_START.sub(_reference, text.translate(_ANYWHERE)))
+    escaped = _AT_LINE_START.sub(_reference, text.translate(_ANYWHERE))
+    return Markdown(_MARKS.sub(_mark, escaped) if "<" in text else escaped)
+
+
+def _mark(match: re.Match[str]) -> str:
+    name = (match["name"] or "").lower()
+    return f"<{name}>{match['words']}</{name}>" if name else "<br>"
 
 
 def _reference(match: re.Match[str]) -> str:
@@ -226,7 +286,7 @@ def pieces_of(text: str) -> list[str]:
     for word in re.findall(rf"\S{{1,{_PIECE}}}\s*|\s+", text):
         if (
             len(pieces[-1]) + len(word) > _PIECE
-            and len(mrkdwn(pieces[-1] + word)) > _FITS
+            and size(mrkdwn(pieces[-1] + word)) > _FITS
         ):
             pieces.append("")
         pieces[-1] += word

@@ -3,10 +3,8 @@
 from collections.abc import Sequence
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     ButtonElement,
-    ConfirmObject,
     PlainTextObject,
 )
 from slack_sdk.models.views import View
@@ -14,22 +12,18 @@ from slack_sdk.models.views import View
 from bot.domain.clusters import Theme
 from bot.domain.registers.themes import (
     FIRST,
-    LIMITS,
     ThemeCard,
     ThemeList,
     ThemeUse,
     current_place,
 )
-from templates import forms, pages
+from templates import forms, pages, registers
 from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, Sure, button, paragraph, section
 from templates.text import cut, mrkdwn
 
-FEATURE = "themes"
 WORDS = "theme_words"
 MERGE = "theme_merge"
-SHOW = "themes_show"
-ADD = "themes_add"
 EDIT = "themes_edit"
 ASK_MERGE = "themes_ask_merge"
 UNDO = "themes_undo_merge"
@@ -38,7 +32,6 @@ _MEANWHILE = (
     ":warning: Somebody else saved this theme while you were typing. Yours is below, "
     "not saved yet; press *Save* again to keep it. It now says: *{label}*\n{text}"
 )
-_TEXT = 3500
 
 
 def listing(found: ThemeList, *, offset: int = 0) -> Post:
@@ -48,19 +41,13 @@ def listing(found: ThemeList, *, offset: int = 0) -> Post:
     head = f"*{many}*{pages.shown(len(cards), offset)}"
     if found.merged:
         head += f", and {len(found.merged)} merged at the end"
-    page = pages.page_of(cards, offset)
-    lines = [_line(card) for card in page]
-    rows = zip(lines, page, strict=True)
-    blocks: list[Block] = [section(head)]
-    blocks += [pages.row(line, SHOW, card.theme.id) for line, card in rows]
-    blocks += pages.pager(FEATURE, len(cards), offset)
-    if found.may_manage:
-        add = ButtonElement(text="Add a theme", action_id=ADD)
-        blocks.append(ActionsBlock(elements=[add]))
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+    rows = [(card.theme.id, _line(card)) for card in cards]
+    return registers.listing(
+        "theme", head, rows, offset=offset, may_add=found.may_manage
+    )
 
 
-def card(shown: ThemeCard, *, may_manage: bool, said: str = "") -> Post:
+def card(shown: ThemeCard, *, said: str = "") -> Post:
     """Show one theme with what can be done about it; ``said`` comes first."""
     theme = shown.theme
     lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
@@ -68,13 +55,9 @@ def card(shown: ThemeCard, *, may_manage: bool, said: str = "") -> Post:
     if shown.successor:
         lines.append(f"Merged into *{mrkdwn(shown.successor.label)}*.")
     text = "\n".join(line for line in lines if line)
-    blocks: list[Block] = [
-        section(text),
-        forms.note(f"short name {mrkdwn(theme.slug)}; it stays when the name changes"),
-    ]
-    if may_manage:
-        blocks.append(ActionsBlock(elements=_buttons(shown)))
-    return Post(text=cut(text, _TEXT), blocks=blocks)
+    slug = f"short name {mrkdwn(theme.slug)}; it stays when the name changes"
+    buttons = _buttons(shown) if shown.may_manage else []
+    return registers.post([text], [section(text), forms.note(slug)], buttons)
 
 
 def merged(shown: ThemeCard) -> Post:
@@ -85,14 +68,12 @@ def merged(shown: ThemeCard) -> Post:
         "recommendations and offers are there; its old name still works in links and "
         "files. You can undo this until one of the practices gets a new text."
     )
-    blocks = [section(said), ActionsBlock(elements=[_undo(shown.theme)])]
-    return Post(text=said, blocks=blocks)
+    return paragraph(said, _undo(shown.theme))
 
 
 def removed(theme: Theme) -> Post:
     """Confirm that a theme is gone."""
-    said = f"*{mrkdwn(theme.label)}* is removed. Nothing hung on it."
-    return paragraph(said)
+    return paragraph(f"*{mrkdwn(theme.label)}* is removed. Nothing hung on it.")
 
 
 def form(
@@ -104,21 +85,7 @@ def form(
     }
     blocks: list[Block] = [
         *_meanwhile(stored),
-        forms.text(
-            "label",
-            "Name",
-            theme.label,
-            limit=LIMITS["label"],
-            hint="Practices keep their theme when you change its name.",
-            required=True,
-        ),
-        forms.text(
-            "description",
-            "What belongs to it?",
-            theme.description,
-            limit=LIMITS["description"],
-            lines=True,
-        ),
+        *registers.inputs(theme),
     ]
     if theme.merged_into is None:
         after = current_place(themes, theme.slug)
@@ -145,8 +112,7 @@ def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
 
 def alone() -> Post:
     """Say that there is no second theme."""
-    said = "There is no other theme to merge this one into."
-    return paragraph(said)
+    return paragraph("There is no other theme to merge this one into.")
 
 
 def _line(shown: ThemeCard) -> str:
@@ -171,26 +137,24 @@ def _many(count: int, one: str, several: str = "") -> str:
 
 def _buttons(shown: ThemeCard) -> list[ButtonElement]:
     value = str(shown.theme.id)
-    edit = ButtonElement(text="Edit", action_id=EDIT, value=value)
+    edit = button("Edit", EDIT, value)
     if shown.successor:
         return [edit, _undo(shown.theme)]
-    merge = ButtonElement(text="Merge", action_id=ASK_MERGE, value=value)
+    merge = button("Merge", ASK_MERGE, value)
     if shown.use.is_used:
         return [edit, merge]
-    question = ConfirmObject(
+    question = Sure(
         title="Remove this theme?",
         text=PlainTextObject(text=f"Nothing hangs on {shown.theme.label}."),
-        confirm="Remove",
-        deny="Keep",
+        yes="Remove",
+        no="Keep",
     )
-    remove = ButtonElement(
-        text="Remove", action_id=REMOVE, value=value, style="danger", confirm=question
-    )
+    remove = button("Remove", REMOVE, value, sure=question, style="danger")
     return [edit, merge, remove]
 
 
 def _undo(theme: Theme) -> ButtonElement:
-    return ButtonElement(text="Undo the merge", action_id=UNDO, value=str(theme.id))
+    return button("Undo the merge", UNDO, str(theme.id))
 
 
 def _meanwhile(stored: Theme | None) -> list[Block]:

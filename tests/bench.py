@@ -30,14 +30,16 @@ from bot.domain.sigs import Person
 from bot.playground.server import Playground
 from bot.services import exchange, practices, whitepaper
 from bot.services.members import Caller
+from bot.services.work import Asked
 from storage import exchange as exchange_rows
 from storage import migrate
 from storage.database import open_database
+from storage.mapping import record_of
 from templates import documents
 
 import postgres
 from processes import ROOT, process
-from scenarios_forms import STEP_1, STEP_2, come_in
+from scenarios_forms import STEP_1, STEP_2, answer_welcome, ask_more
 
 CHANNEL = "CSIG"
 SAMPLE = ROOT / "bot" / "cli" / "sample_group.json"
@@ -89,11 +91,12 @@ def convenor(folder: Path, rounds: int) -> dict[str, Times]:
     dice = random.Random(7)  # noqa: S311 - the same words each time
 
     def first_step(person):
+        ask_more(slack, person)
         fill(person, STEP_1 | {name: rare_words(dice) for name in _IN_COMMON})
         assert person.submit().ok
         person.fill(STEP_2)
 
-    with running(folder, ["tests/bot_process.py", "60"]) as slack:
+    with running(folder, ["tests/bot_process.py", "run"]) as slack:
         return measure(slack, rounds, first_step)
 
 
@@ -118,16 +121,18 @@ def running(folder: Path, script: list[str]) -> Iterator[Playground]:
             "LOG_LEVEL": "ERROR",
         }
         with process([str(ROOT / script[0]), *script[1:]], environment, folder):
-            slack.wait_for_bot(20)
+            slack.wait_for_bot()
             yield slack
 
 
 def measure(slack: Playground, rounds: int, prepare: Callable) -> dict[str, Times]:
     people = [slack.person(f"U{number:03}") for number in range(20)]
     for person in people:  # the first command of a person leads through the welcome
-        opened(slack, person)
-        come_in(slack, person)
-        person.close_view()
+        opened(slack, person, text="mine")
+        if person.view["callback_id"] == "members_welcome":
+            answer_welcome(person)
+        else:
+            person.close_view()
     commands = [opened(slack, people[n % 20], close=True) for n in range(rounds)]
     submissions = []
     for number in range(rounds):
@@ -147,8 +152,8 @@ def measure(slack: Playground, rounds: int, prepare: Callable) -> dict[str, Time
     }
 
 
-def opened(slack, person, *, close=False) -> float:
-    outcome = person.command("/practice", channel=CHANNEL)
+def opened(slack, person, *, text="", close=False) -> float:
+    outcome = person.command("/practice", text, channel=CHANNEL)
     slack.wait_until(lambda: person.view is not None)
     if close:
         person.close_view()
@@ -209,8 +214,9 @@ def found_in(url: str, rounds: int) -> dict[str, Times]:
     sig = exchange.import_file(database, system_clock, SAMPLE).sig
     many = list(more_practices(whitepaper.material_of(database, sig.id).practices))
     with database.begin() as session:
-        entries = [Entry(value=PracticeRecord(practice=each)) for each in many]
-        exchange_rows.save(session, sig.id, document=Document(practices=entries))
+        entries = tuple(Entry(value=record_of(PracticeRecord, each)) for each in many)
+        document = Document(lists={"practices": entries})
+        exchange_rows.save(session, sig.id, document=document)
     with database.begin() as session:  # what a server does by itself after a while
         session.connection().exec_driver_sql("ANALYZE")
     gc.collect()
@@ -241,7 +247,9 @@ def a_reader(sig, role: Role) -> Caller:
 
 
 def alike(who, content) -> None:
-    assert practices.look_alikes(**who, content=content)
+    with who["db"].read() as session:
+        work = Asked.by(who["caller"], session, who["clock"]())
+        assert practices.look_alikes(work, content)
 
 
 def timed(work: Callable) -> float:

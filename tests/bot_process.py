@@ -1,18 +1,26 @@
-"""A bot in a process of its own, to be killed: `python tests/bot_process.py LEASE`."""
+"""`convenor run` that tells when Slack asks something, and is never in a hurry."""
 
-import sys
-import threading
-from datetime import timedelta
+from contextlib import contextmanager
 
-from bot import app as composition
-from bot import settings as configuration
+from bot import app, cli, socket_mode
+from storage import engines
+
+ASKED = "Slack asks."
+
+
+class Telling(socket_mode.InFlight):
+    @contextmanager
+    def one(self):
+        with super().one():
+            print(ASKED, flush=True)  # noqa: T201 - the test waits for it
+            yield
 
 
 def main() -> None:
-    lease = timedelta(seconds=float(sys.argv[1]))
-    convenor = composition.build(configuration.load(None), lease=lease)
-    convenor.start()
-    threading.Event().wait()
+    socket_mode.InFlight = Telling
+    engines.BUSY_MILLISECONDS = 60_000
+    app.DRAIN_SECONDS = 60
+    cli.main()
 
 
 if __name__ == "__main__":

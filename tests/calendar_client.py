@@ -4,13 +4,15 @@ from datetime import UTC
 
 import icalendar
 import recurring_ical_events
+from calendar_rules import check_method
 
 
 def parse(data):
-    """Read a file strictly: any error of the library is one."""
+    """Read a file strictly: any error of the library is one, or of its method."""
     found = icalendar.Calendar.from_ical(data)
     assert not found.errors
     assert all(not event.errors for event in found.walk("VEVENT"))
+    check_method(found)
     return found
 
 

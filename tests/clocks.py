@@ -1,7 +1,9 @@
 """Clocks that a test sets."""
 
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import datetime, timedelta
+
+from bot.domain.clock import system_clock
 
 from factories import NOW
 
@@ -27,7 +29,7 @@ class RunningClock:
     ahead: timedelta = timedelta()
 
     def __call__(self):
-        return datetime.now(UTC) + self.ahead
+        return system_clock() + self.ahead
 
     def later(self, **time):
         """Let so much more time pass."""

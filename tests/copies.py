@@ -6,13 +6,17 @@ Importing the sample group takes a third of a second, and many tests begin with 
 import sqlite3
 from collections.abc import Callable
 from contextlib import closing
+from datetime import timedelta
 from typing import Any
 
 import sqlalchemy as sa
+import time_machine
 
+from bot.domain.clock import system_clock
 from storage.database import Database
 from storage.tables import metadata
 
+_BEFORE = timedelta(minutes=10)
 _KEPT: dict[tuple[bool, object], tuple[Any, Any]] = {}
 _KNOWN = "SELECT id FROM sig UNION SELECT id FROM person"
 _SKIP_REFERENCES = "SET LOCAL session_replication_role = replica"
@@ -35,7 +39,9 @@ def filled(database: Database, key: object, fill: Callable[[], Any]) -> Any:
         result, kept = _KEPT[name]
         (_put_file if database.is_sqlite else _put_rows)(database, kept)
     else:
-        result = fill()
+        # Each test begins at the same moment: what it is given was there before.
+        with time_machine.travel(system_clock() - _BEFORE):
+            result = fill()
         kept = (_keep_file if database.is_sqlite else _keep_rows)(database)
         _KEPT[name] = result, kept
     return result

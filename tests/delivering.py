@@ -1,6 +1,6 @@
 """The outbox's worker, and what became of the messages that it was to send."""
 
-from slack_sdk import WebClient
+from playground.kit import client_of
 
 from bot.delivery import Delivery
 from storage import outbox
@@ -9,10 +9,8 @@ CHANNEL = "CSIG"
 
 
 def a_worker(slack, database, clock, name="first", **more):
-    """Return a worker that does not wait long for Slack."""
-    client = WebClient(
-        slack.bot_token, base_url=slack.api_url, retry_handlers=[], timeout=5
-    )
+    """Return a worker that asks Slack once."""
+    client = client_of(slack)
     return Delivery(
         db=database, clock=clock, client=client, worker=name, blocked={}, **more
     )

@@ -124,7 +124,7 @@ by 20270219 | 2027-02-19
 31. 12. 2027 | 2027-12-31
 by 31.12. | 2027-12-31
 by 3.4. | 2027-04-03
-31.12. | none
+31.12. | ? 2027-12-31
 by 31.4. | no day
 03/04 | ? 2027-03-04 2027-04-03
 3/4/27 | ? 2027-03-04 2027-04-03
@@ -209,7 +209,7 @@ second opinion | none
 the second | none
 by hand | none
 by the end | none
-in spring | none
+in spring | ?
 noon | none
 by all means | none
 version 2.1 | none
@@ -343,7 +343,7 @@ read the minutes of 3 December | | none
 prepare the workshop for Friday | | none
 report the figures published in 2021 | | none
 write up what was said yesterday | | none
-agenda between 3 and 5 December | | none
+agenda between 3 and 5 December | | ? 2027-12-03 2027-12-05
 write every Friday | | none
 install version 2.1. | | none
 sort them by hand | | none
@@ -351,11 +351,9 @@ look after the sun | | none
 compare with Q1 | | none
 agree on 50/50 | | none
 come every second Monday | | none
-send it Friday or Monday | | none
-send it Friday 4 or Monday 7 June | | none
+send it Friday or Monday | send it | ? 2027-02-12 2027-02-15
+send it Friday 4 or Monday 7 June | | ? 2027-06-04 2027-06-07
 send it a week before the next meeting | send it | 2027-02-23
-tomorrow | | none
-by Friday | | none
 """
 
 

@@ -157,6 +157,19 @@ def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
     return _of(kind, name, to="channel", key=say)
 
 
+def _question(scene: Scene) -> Message:
+    """Return what an author hears once a week about what an idea lacks."""
+    person = scene.callers["author"].person
+    return Message(
+        key="practice:question:a week",
+        kind=MessageKind.PRACTICE_QUESTION,
+        sig_id=scene.sig.id,
+        object_id=person.id,
+        recipient=str(person.user_id),
+        due_at=NOW + timedelta(days=7),
+    )
+
+
 K = MessageKind
 _MESSAGES: dict[MessageKind, Say] = {
     K.PRACTICE_SUBMITTED: _of(K.PRACTICE_SUBMITTED, "waiting", to="channel"),
@@ -170,6 +183,7 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.PRACTICE_WITHDRAWN: _of(K.PRACTICE_WITHDRAWN, "withdrawn"),
     K.PRACTICE_PUBLISHED: _of(K.PRACTICE_PUBLISHED, "published"),
     K.PRACTICE_SUPERSEDED: _of(K.PRACTICE_SUPERSEDED, "replaced"),
+    K.PRACTICE_QUESTION: _question,
     K.PRACTICE_IMPORTED: _of(K.PRACTICE_IMPORTED, "imported"),
     K.REVIEW_ASKED: _of(K.REVIEW_ASKED, _review, to="reviewer"),
     K.REVIEW_NUDGE: _of(K.REVIEW_NUDGE, _review, to="reviewer"),
@@ -196,6 +210,7 @@ _MESSAGES: dict[MessageKind, Say] = {
         recipient=FREE,
         due_at=NOW,
     ),
+    K.MEMBER_GREETING: _of(K.MEMBER_GREETING, _group, to="chair"),
     K.GROUP_SET_UP: _of(K.GROUP_SET_UP, _group, to="channel"),
     K.CHANNEL_ARCHIVED: _of(K.CHANNEL_ARCHIVED, _group, to="chair"),
     K.CHANNEL_DELETED: _of(K.CHANNEL_DELETED, _group, to="chair"),
@@ -249,6 +264,12 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.POLL_RESULT: _of(K.POLL_RESULT, "poll_closed", to="chair"),
     K.POLL_RESULT_REFRESH: _of(K.POLL_RESULT_REFRESH, "poll_decided", to="chair"),
     K.POLL_ZONE: _of(K.POLL_ZONE, "poll_open"),
+    K.CALL_OPENED: _of(K.CALL_OPENED, "call_open", to="channel"),
+    K.CALL_REFRESH: _of(K.CALL_REFRESH, "call_open", to="channel"),
+    K.CALL_ASKED: _of(K.CALL_ASKED, "call_open", to="member"),
+    K.CALL_REMINDER: _of(K.CALL_REMINDER, "call_open", to="member"),
+    K.CALL_OVER: _of(K.CALL_OVER, "call_over", to="channel"),
+    K.CALL_RESULT: _of(K.CALL_RESULT, "call_over", to="channel"),
     K.EDITION_WITHDRAWN: _of(K.EDITION_WITHDRAWN, "edition_id", to="channel"),
     K.ROUND_OPENED: _of(K.ROUND_OPENED, "advice_asked_id", to="channel"),
     K.ROUND_REMINDER: _of(K.ROUND_REMINDER, "advice_asked_id", to="channel"),

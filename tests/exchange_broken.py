@@ -111,11 +111,11 @@ BROKEN = {
     ),
     "unknown status": (
         change(["practices", 3, "status"], "great"),
-        ["practices[3] P-04: status: Choose one of: draft, submitted"],
+        ["practices[3] P-04: status: Choose one of: draft, idea, submitted"],
     ),
     "no address": (
         change(["practices", 3, "links"], ["javascript:alert(1)"]),
-        ["practices[3] P-04: links: Not a web address: javascript:alert(1)."],
+        ["practices[3] P-04: links: Only web addresses fit here"],
     ),
     "no identifier": (
         change(["practices", 3, "id"], None),
@@ -218,7 +218,7 @@ _LIFE = {
     "fraction of a year": (CLUSTER, "established", 2014.5, "This must be a whole"),
     "count": (CLUSTER, "members_care", -1, "Write a number from 0 to 2147483647."),
     "large count": (CLUSTER, "members_public", 10**8, "Write a whole number"),
-    "as of": (CLUSTER, "members_as_of", "last year", "Write a date like 2021"),
+    "as of": (CLUSTER, "members_as_of", "last year", "I do not know the date"),
     "as of later": (CLUSTER, "members_as_of", "2999", "That day is still to come."),
     "staff": (CLUSTER, "staff_fte", 1001, "Write a number from 0 to 1000."),
     "exact staff": (CLUSTER, "staff_fte", 0.12345, "Write a number up to 1000"),

@@ -6,6 +6,7 @@ from exchange_files import record, the_corpus
 from exchange_full_parts import (
     ACTION,
     ASKED,
+    CALL,
     COMMENTS,
     CONSENT,
     CREDIT,
@@ -70,6 +71,16 @@ RELATION = {
     "last_contact_on": "2026-11-01",
     "next_step": "Ask for a date.",
     "ended_on": "2027-01-01",
+}
+SCHEME = {
+    "id": "vouchers",
+    "name": "Innovation vouchers",
+    "country": "EE",
+    "eligible": "Companies with fewer than 250 people.",
+    "starts_on": "2026-09-01",
+    "ends_on": "2027-03-31",
+    "website": "https://example.org/vouchers",
+    "acronym": "IV",  # a field that only a later version knows
 }
 MEMBER = {
     "id": "m-ee",
@@ -163,6 +174,7 @@ def the_full_group():
     group["sig"] = SETTINGS
     record(group, "clusters", "cl-ee").update(PROFILE)
     group["networks"][0] |= RELATION
+    group["funding_schemes"] = [SCHEME]
     record(group, "themes", "ai")["description"] = "What learns.\nAnd errs."
     record(group, "themes", "skills")["merged_into"] = "ai"
     group["members"] = [MEMBER | CREDIT, EXTERNAL | {"credit": []}]
@@ -189,6 +201,7 @@ def the_full_group():
     group["clusters"].append(FORMER | {"members_research": 4})
     group["successions"] = [NAMED_ANEW]
     group["offers"] = [OFFER, NEED]
+    group["calls"] = [CALL]
     record(group, "recommendations", "R-01").update(ASKED)
     sections = {each["key"]: each for each in group["white_paper"]["sections"]}
     sections["executive_summary"].update(WRITTEN_BY)

@@ -35,6 +35,26 @@ ASKED = {
         },
     ],
 }
+CALL = {
+    "id": "call-1",
+    "text": "What would help you most next year?",
+    "opened_at": "2026-11-01T08:00Z",
+    "closes_at": "2026-11-15T23:00Z",
+    "for_practices": True,
+    "withdrawn": True,
+    "author": "chair",
+    "practices": ["P-01", "P-07"],
+    "answers": [
+        {"cluster": "cl-fr", "said_at": "2026-11-02T08:00Z"},
+        {
+            "cluster": "cl-ee",
+            "text": "Money for pilots.\nAnd partners.",
+            "may_name": True,
+            "said_at": "2026-11-03T08:00:01Z",
+            "person": "m-ee",
+        },
+    ],
+}
 WRITTEN_BY = {
     "revision": 4,
     "revisions": [
@@ -199,6 +219,7 @@ PRACTICE = {
     "twinning_role": "both",
     "looking_for": "A second hospital.",
     "interest_disclosure": "We sell it.",
+    "unknown": ["resources"],
 }
 CONSENT = {"withdrawn_on": "2021-06-01", "names_no_patient": True}
 EDITION = {

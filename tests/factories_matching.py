@@ -4,8 +4,8 @@ from datetime import time, timedelta
 
 from bot.domain.clusters import Cluster
 from bot.domain.matching import Offer, OfferKind, Statement
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from storage import clusters, sigs, themes
 
 from factories import NOW

@@ -6,7 +6,7 @@ import re
 
 from bot.domain.practices import LIMITS
 from bot.domain.practices.outside import Kind
-from bot.domain.themes import DEFAULT_THEMES
+from bot.domain.registers.themes import DEFAULT_THEMES
 from templates.practices import forms_outside
 
 QUESTIONS = forms_outside.questions(DEFAULT_THEMES)

@@ -14,6 +14,7 @@ from bot.services import exchange
 from bot.services.members import Caller
 from storage import clusters, members, outbox, practices, sigs
 from storage.database import open_database
+from storage.tables import MembershipRow
 
 from factories import NOW, a_content, a_practice
 
@@ -125,3 +126,9 @@ def seat(database, channel, user_id, role, country=None, *, team=TEAM):
             sig_id=sig.id, person_id=person.id, role=role, cluster_id=cluster_id
         )
         members.set_membership(session, place)
+
+
+def remove_membership(session, sig_id, person_id):
+    """Take somebody's place away, as whoever leaves a group loses it."""
+    session.delete(session.get_one(MembershipRow, (sig_id, person_id)))
+    session.flush()

@@ -168,7 +168,9 @@ def screen(database, user="UCALLER", now=NOW):
 
 
 def shown(found, notice=""):
-    """Return Home as Slack gets it, checked as Slack checks it."""
+    """Return Home with all below *More*, checked as Slack checks it."""
+    if found.home is not None:
+        found = replace(found, home=replace(found.home, is_unfolded=True))
     view = page.view(found, notice=notice).to_dict()
     checks.check_view(view, kind="home")
     assert len(view["blocks"]) <= NEVER_MORE

@@ -11,7 +11,9 @@ from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Role
 from bot.domain.sigs import Membership, Person, Sig
+from bot.services import agendas
 from bot.services.meetings import changing, telling
+from bot.services.work import Work
 from storage import invitations, meeting_rows, meetings, members, sigs
 
 from factories import NOW
@@ -53,13 +55,8 @@ class Group:
 
     def schedule(self, local=None, **changes):
         with self.database.begin() as session:
-            return changing.create(
-                session,
-                self.sig,
-                a_meeting(local or in_days(10), **changes),
-                actor_id=None,
-                now=self.clock(),
-            )
+            work = Work(session=session, sig=self.sig, now=self.clock())
+            return changing.create(work, a_meeting(local or in_days(10), **changes))
 
     def move(self, meeting, local):
         starts_at = local.replace(tzinfo=ZoneInfo(ZONE)).astimezone(UTC)
@@ -75,12 +72,26 @@ class Group:
             cancelled_reason=reason,
         )
 
+    def put_on_agenda(self, meeting, title, by="UCHAIR"):
+        """Let somebody add a point; by the chair it is accepted at once."""
+        role = Role.CHAIR if by == "UCHAIR" else Role.MEMBER
+        typed = {"kind": "discussion", "title": title, "minutes": "10"}
+        agendas.propose(
+            self.database,
+            self.clock,
+            caller=a_caller(self.database, self.sig, role, by),
+            number=meeting.number,
+            nonce=title,
+            typed=typed,
+        )
+
     def _change(self, meeting, kind, **changes):
         with self.database.begin() as session:
             known = meetings.find(session, self.sig.id, meeting.number)
             new = replace(known, sequence=known.sequence + 1, **changes)
             saved = meeting_rows.change(session, self.sig.id, new)
-            telling.changed(session, self.sig, saved, kind=kind, now=self.clock())
+            work = Work(session=session, sig=self.sig, now=self.clock())
+            telling.changed(work, saved, kind=kind)
         return saved
 
     def guest(self, email="guest@example.eu", **place):

@@ -1,5 +1,6 @@
 """A mail server that keeps what it gets, and can misbehave."""
 
+import asyncio
 import email
 import email.policy
 import socket
@@ -20,15 +21,18 @@ class Postbox:
     """The handler of a mail server that keeps what it gets, and can misbehave.
 
     ``answers`` are given in place of a yes, one after another; ``hangs_up``: it takes
-    the e-mail and ends the connection without an answer.
+    the e-mail and ends the connection without an answer. ``seconds`` are how long it
+    thinks about a recipient.
     """
 
     mails: list = field(default_factory=list)
     answers: list = field(default_factory=list)
     at_recipient: list = field(default_factory=list)
     hangs_up: bool = False
+    seconds: float = 0
 
     async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802 - its name
+        await asyncio.sleep(self.seconds)
         if self.at_recipient:
             return self.at_recipient.pop(0)
         envelope.rcpt_tos.append(address)

@@ -9,7 +9,7 @@ from factories_paper import (
 )
 
 from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.pictures import Picture
+from bot.domain.whitepaper.editions import Picture
 from templates import documents
 
 # A red square of 8 by 8 pixels.

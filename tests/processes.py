@@ -1,7 +1,6 @@
 """Start the bot as a real process against a local Slack."""
 
 import os
-import signal
 import socket
 import subprocess
 import sys
@@ -12,6 +11,8 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
+
+import moments
 
 from bot.playground.server import Playground
 
@@ -51,21 +52,19 @@ def process(
         for name, value in os.environ.items()
         if name in {"PATH", "HOME", "CI"} or name.startswith(("COVERAGE", "COV_"))
     }
-    running = subprocess.Popen(  # noqa: S603 - our own command line
+    with subprocess.Popen(  # noqa: S603 - our own command line
         [sys.executable, *arguments],
-        env=keep | environment | {"PYTHONPATH": str(ROOT)},
+        env=keep | environment | moments.handed_over(),
         cwd=folder,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,
         **options,
-    )
-    try:
-        yield running
-    finally:
-        if running.poll() is None:
-            running.send_signal(signal.SIGKILL)
-        running.communicate()
+    ) as running:
+        try:
+            yield running
+        finally:
+            running.kill()
 
 
 @contextmanager
@@ -85,8 +84,7 @@ def nursery(
             yield bear
         finally:
             running.stdin.close()
-            running.stdin = None  # what is closed cannot be flushed at the end
-            running.wait(10)
+            running.wait()
             log = folder / "bots.log"
             print(log.read_text() if log.exists() else "no bot was born")  # noqa: T201
 
@@ -94,7 +92,7 @@ def nursery(
 def get(url: str) -> tuple[int, str]:
     """Return status and body."""
     try:
-        with urllib.request.urlopen(url, timeout=5) as answer:  # noqa: S310 - loopback
+        with urllib.request.urlopen(url, timeout=Playground.patience) as answer:  # noqa: S310 - loopback
             return answer.status, answer.read().decode()
     except urllib.error.HTTPError as error:
         return error.code, error.read().decode()
@@ -102,9 +100,9 @@ def get(url: str) -> tuple[int, str]:
         return 0, ""
 
 
-def wait_for(condition, seconds: float = 15.0) -> None:
+def wait_for(condition) -> None:
     """Wait until something outside the local Slack holds."""
-    deadline = time.monotonic() + seconds
+    deadline = time.monotonic() + Playground.patience
     while not condition():
         assert time.monotonic() < deadline, "it did not come true in time"
         time.sleep(0.05)

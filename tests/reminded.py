@@ -11,6 +11,7 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import Membership, Person, Sig
 from bot.rendering import RENDER, UPDATES
 from bot.services.actions import reminding
+from bot.services.work import Work
 from storage import actions, members, outbox, sigs
 from storage.directory import directory
 from storage.tables import OutboxRow
@@ -62,7 +63,7 @@ def act(database, sig, owner=None, due_on=None, *, now=START, **facts):
     new = ActionItem(number=0, title=title, owner=owner, due_on=due_on, **facts)
     with database.begin() as session:
         added = actions.add(session, sig.id, new)
-        reminding.replan(session, sig.id, numbers=[added.number], now=now)
+        reminding.replan(Work(session=session, sig=sig, now=now), [added.number])
     return added
 
 
@@ -71,7 +72,7 @@ def change(database, sig, action, *, now=START, **facts):
     with database.begin() as session:
         known = actions.find(session, sig.id, action.number)
         changed = actions.change(session, sig.id, replace(known, **facts))
-        reminding.replan(session, sig.id, numbers=[action.number], now=now)
+        reminding.replan(Work(session=session, sig=sig, now=now), [action.number])
     return changed
 
 

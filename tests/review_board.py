@@ -9,12 +9,13 @@ from bot.domain.practices import (
     Answer,
     Criterion,
     Declaration,
+    Idea,
     Label,
     Opinion,
     Verdict,
 )
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from bot.services import practices, reviews
 from bot.services.members import Caller
 from storage import members, sigs, themes
@@ -101,6 +102,17 @@ class Board:
             change=lambda _: a_content(**content),
             declaration=DECLARED,
             needed=needed,
+        )
+
+    def share(self, name="author", **answers):
+        """Share an idea."""
+        self.submitted += 1
+        return practices.share(
+            self.database,
+            self.clock,
+            self.people[name],
+            nonce=f"{self.sig.id}-{self.submitted}",
+            idea=Idea(**answers),
         )
 
     def edit(self, name, practice, *, revision=None, declaration=None, **changes):

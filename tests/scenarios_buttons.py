@@ -5,25 +5,24 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-import sqlalchemy as sa
 from slack_bolt import App
 from slack_sdk import WebClient
-from sqlmodel import select
+from ticking import is_telling
 from who_may.scene import Scene
 
 import handlers
 from bot.app import Convenor
 from bot.domain.outbox import MessageState
-from bot.playground.blocks import elements
 from bot.playground.delivery import payloads
 from bot.playground.delivery.records import COMMAND, INTERACTIVE
 from bot.playground.records import Message, View
+from bot.playground.schema import elements
 from bot.playground.server import Playground
 from handlers.listeners import Listeners
-from storage.tables import OutboxRow
 from templates.messages import PROBLEM, Post
 
 CHANNEL = "CSIG"
+UNTOLD = (MessageState.PENDING, MessageState.CLAIMED)
 FORGED = {"type": "plain_text", "text": "Forged"}
 Json = dict[str, Any]
 
@@ -73,18 +72,7 @@ class Floor:
     def settle(self) -> None:
         """Wait until the bot has told everybody what there was to tell."""
         self.convenor.deps.wake()
-        self.slack.wait_until(lambda: not self._is_telling(), timeout=30)
-
-    def _is_telling(self) -> bool:
-        states = [MessageState.PENDING, MessageState.CLAIMED]
-        with self.scene.database.read() as session:
-            query = select(OutboxRow.id).where(
-                OutboxRow.state.in_(states),
-                # Not what comes back later, because it changes what never stands.
-                sa.func.coalesce(OutboxRow.retry_at, OutboxRow.due_at)
-                <= self.convenor.deps.clock(),
-            )
-            return session.exec(query).first() is not None
+        self.slack.wait_until(lambda: not is_telling(self.convenor.deps, *UNTOLD))
 
     def pressable(self, person) -> Iterator[tuple[Message, Json, Json]]:
         """Yield every button of what the bot has posted in the channel."""

@@ -40,20 +40,43 @@ def say_it_is_new(person):
 
 
 def open_form(slack, person, *, channel, text=""):
-    """Open the practice form; somebody new comes into the group on the way."""
+    """Open the whole practice form; somebody new comes into the group on the way."""
+    open_small_form(slack, person, channel=channel, text=text)
+    if person.view["callback_id"] == "practice_first_idea":
+        person.close_view()
+        assert person.command("/practice", "mine", channel=channel).ok
+        slack.wait_until(lambda: person.view is not None)
+        answer_welcome(person)
+        open_small_form(slack, person, channel=channel, text=text)
+    if person.view["callback_id"] == "practice_idea":
+        ask_more(slack, person)
+
+
+def ask_more(slack, person):
+    """Go on from the form of three questions to the whole one."""
+    person.press(person.view, "More questions")
+    slack.wait_until(lambda: person.view["callback_id"] == "practice_step_1")
+
+
+def open_small_form(slack, person, *, channel, text=""):
+    """Open the form of three questions."""
     assert person.command("/practice", text, channel=channel).ok
     slack.wait_until(lambda: person.view is not None)
-    come_in(slack, person)
 
 
 def come_in(slack, person, **answers):
     """Answer the welcome, where it is what the person sees, and wait for the rest."""
     if person.view["callback_id"] != "members_welcome":
         return
+    answer_welcome(person, **answers)
+    slack.wait_until(lambda: person.view is not None)
+
+
+def answer_welcome(person, **answers):
+    """Come into the group, for no cluster unless the answers say another."""
     if "cluster" in [block["block_id"] for block in person.view["blocks"]]:
         person.fill({"cluster": "none"} | answers)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: person.view is not None)
 
 
 def typed_in(view, name):
@@ -67,3 +90,22 @@ def typed_in(view, name):
 def seen(person, channel, words):
     """Return the messages with these words that the person sees, oldest first."""
     return [m for m in person.messages(channel) if words in m.text]
+
+
+def unfold(slack, person):
+    """Press *More options*, and wait for the whole form."""
+    assert person.press(person.view, "More options").ok
+    slack.wait_until(lambda: "More options" not in str(person.view["blocks"]))
+
+
+def asked_in(view):
+    """Return the names of the inputs that a form shows."""
+    return [block["block_id"] for block in view["blocks"] if block["type"] == "input"]
+
+
+def fill(slack, person, values):
+    """Fill in a form; what it does not ask at first stands below *More options*."""
+    is_short = "More options" in str(person.view["blocks"])
+    if is_short and not values.keys() <= {*asked_in(person.view)}:
+        unfold(slack, person)
+    person.fill(values)

@@ -14,10 +14,10 @@ def draft(slack, person, channel=CHANNEL):
     before, told = len(files(person, channel)), len(seen(person, channel, "*Edition"))
     assert person.command("/whitepaper", "draft", channel=channel).ok
     slack.wait_until(lambda: len(seen(person, channel, "*Edition")) > told)
-    slack.wait_until(lambda: len(files(person, channel)) >= before + 2)
+    slack.wait_until(lambda: len(files(person, channel)) >= before + 3)
     new = files(person, channel)[before:]
     return {
         file.name.rsplit(".", 1)[1]: person.download(file).decode()
         for file in new
-        if not file.name.endswith(".png")
+        if not file.name.endswith((".png", ".docx"))
     }

@@ -38,14 +38,15 @@ def test_a_file_can_be_read_in_one_sitting(path):
             assert length <= LONGEST_FUNCTION, node.name
 
 
-@pytest.mark.parametrize("path", MODULES, ids=lambda p: str(p.relative_to(ROOT)))
-def test_the_clock_is_read_in_one_place(path):
-    """The stand-in for Slack and the command line have clocks of their own."""
-    if "playground" in path.parts or "cli" in path.parts or path.name == "clock.py":
-        return
-    names = [n.attr for n in ast.walk(tree(path)) if isinstance(n, ast.Attribute)]
+def test_the_clock_is_read_in_one_place():
+    """The linter bans it elsewhere. The stand-in for Slack has a clock of its own."""
+    exempt = {
+        str(path.relative_to(ROOT))
+        for path in (*MODULES, *(ROOT / "tests").rglob("*.py"))
+        if "noqa: TID" + "251" in path.read_text("utf-8")
+    }
 
-    assert not {"now", "utcnow", "today"} & set(names) - {"today"}
+    assert exempt == {"bot/domain/clock.py", "bot/playground/server.py"}
 
 
 @pytest.mark.parametrize(

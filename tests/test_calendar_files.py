@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 from calendar_client import Client
 from meetings_told import CHANNEL, Clock, a_group, a_worker, in_days
-from slack_sdk import WebClient
+from playground.kit import client_of
 from sqlmodel import select
 
 from bot.calendar_files import FileCarrier
@@ -17,7 +17,7 @@ from bot.services.calendars import giving, keys
 from storage import members, outbox
 from storage.tables import OutboxRow
 
-from groups import a_caller
+from groups import a_caller, remove_membership
 
 COMPLETE = "files.completeUploadExternal"
 
@@ -59,9 +59,7 @@ def worker(slack, database, clock):
 
 
 def started(slack, database, clock, name="first"):
-    client = WebClient(
-        slack.bot_token, base_url=slack.api_url, retry_handlers=[], timeout=5
-    )
+    client = client_of(slack)
     bot_user = slack.workspace.bot.id
     files = FileCarrier(
         db=database,
@@ -234,6 +232,27 @@ def test_what_a_change_overtook_before_it_was_said_has_no_file(
     assert states(database) == [MessageState.CANCELLED, MessageState.SENT]
 
 
+def test_a_new_agenda_is_in_the_file_that_the_button_gives_now(
+    slack, group, worker, database, clock
+):
+    meeting = group.schedule()
+    press(database, clock, group, meeting)
+    worker.deliver_due()
+    group.put_on_agenda(meeting, "Imaging at night")
+
+    press(database, clock, group, meeting)
+    press(database, clock, group, meeting)
+    worker.deliver_due()
+
+    client = Client()
+    files = direct(slack)
+    assert len(files) == 2
+    for file in reversed(files):  # the old one, opened late, changes nothing
+        client.take(slack.person("UMEMBER").download(file))
+    (entry,) = client.entries.values()
+    assert "Imaging at night" in entry["DESCRIPTION"]
+
+
 def test_the_button_sends_the_file_once_however_often_it_is_pressed(
     slack, group, worker, database, clock
 ):
@@ -277,7 +296,7 @@ def test_whoever_left_the_group_gets_no_change(slack, group, worker, database, c
     worker.deliver_due()
     with database.begin() as session:
         (person,) = members.in_group(session, group.sig.id, user_id="UMEMBER")
-        members.remove_membership(session, group.sig.id, person.id)
+        remove_membership(session, group.sig.id, person.id)
 
     group.move(meeting, in_days(12))
     worker.deliver_due()

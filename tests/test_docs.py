@@ -2,19 +2,38 @@
 
 import json
 import re
+from itertools import pairwise
 from pathlib import Path
+from urllib.parse import unquote
 
 import jsonschema
 import pytest
+from markdown_it import MarkdownIt
 from typer.main import get_command
 
 from bot import scopes
 from bot.cli import app
+from bot.playground.methods import GUESSED, METHODS
 from bot.settings import Settings
 from templates import help as helps
 
 ROOT = Path(__file__).parent.parent
 README = (ROOT / "README.md").read_text("utf-8")
+PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
+
+
+def page(*names):
+    """Return the text of pages of the manual."""
+    return "\n".join(
+        (ROOT / "docs" / f"{name}.md").read_text("utf-8") for name in names
+    )
+
+
+# What people do in Slack.
+MANUAL = page("members", "chairs", "white-paper")
+SETTINGS = page("settings")
+PERMISSIONS = page("privacy")
+COMMANDS = page("running")
 EXAMPLE = (ROOT / ".env.example").read_text("utf-8")
 MANIFESTS = ("manifest.json", "manifest.http.json")
 SCHEMA = json.loads((ROOT / "tests/data/manifest.schema.json").read_text("utf-8"))
@@ -30,9 +49,30 @@ def manifest(name):
     return json.loads((ROOT / name).read_text("utf-8"))
 
 
+@pytest.mark.parametrize(("method", "error"), GUESSED)
+def test_what_the_stand_in_guesses_is_listed(method, error):
+    assert re.search(rf"^\| `{method}` \| `{error}` ", page("slack"), re.MULTILINE)
+
+
+def test_the_errors_of_each_method_that_the_bot_calls_are_known():
+    groups = "auth|canvases|chat|conversations|users|views"
+    sources = [
+        each for part in ("bot", "handlers") for each in ROOT.glob(f"{part}/**/*.py")
+    ]
+    called = {
+        name.replace("_", ".")
+        for each in sources
+        if "playground" not in each.parts
+        for name in re.findall(rf"\.((?:{groups})_\w+)\b", each.read_text("utf-8"))
+    }
+
+    assert {"auth.test", "canvases.edit", "views.push"} < called
+    assert called - {*METHODS} == set()
+
+
 @pytest.mark.parametrize("name", sorted(Settings.model_fields))
 def test_every_setting_is_explained(name):
-    assert f"`{name.upper()}`" in README
+    assert f"`{name.upper()}`" in SETTINGS
     assert re.search(rf"^#?{name.upper()}=", EXAMPLE, re.MULTILINE)
 
 
@@ -45,13 +85,13 @@ def test_no_other_setting_is_explained():
 @pytest.mark.parametrize(
     "example", [line.example for lines in helps.COMMANDS.values() for line in lines]
 )
-def test_every_command_in_slack_is_in_the_readme(example):
-    assert f"`{example}`" in README
+def test_every_command_in_slack_is_in_the_manual(example):
+    assert f"`{example}`" in MANUAL
 
 
 @pytest.mark.parametrize("name", sorted(get_command(app).commands))
-def test_every_command_of_the_command_line_is_in_the_readme(name):
-    assert re.search(rf"`convenor {name}\b", README)
+def test_every_command_of_the_command_line_is_explained(name):
+    assert re.search(rf"`convenor {name}\b", COMMANDS)
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
@@ -65,7 +105,13 @@ def test_a_manifest_asks_for_the_scopes_that_are_explained(name):
 
     assert set(asked["bot"]) == {*scopes.REQUIRED, *scopes.OPTIONAL}
     assert set(asked["bot_optional"]) == set(scopes.OPTIONAL)
-    assert all(f"`{scope}`" in README for scope in asked["bot"])
+    rows = re.findall(r"^\| (`.*?`)( \(optional\))? \|", PERMISSIONS, re.MULTILINE)
+    explained = {
+        scope: bool(optional)
+        for names, optional in rows
+        for scope in re.findall(r"`(\S+)`", names)
+    }
+    assert explained == {each: each in scopes.OPTIONAL for each in asked["bot"]}
 
 
 @pytest.mark.parametrize("name", MANIFESTS)
@@ -91,7 +137,7 @@ def test_a_manifest_has_the_shortcuts_that_exist(name):
     shortcuts = manifest(name)["features"]["shortcuts"]
 
     assert [tuple(each.values()) for each in shortcuts] == list(scopes.SHORTCUTS)
-    assert all(f"*{each['name']}*" in README for each in shortcuts)
+    assert all(f"*{each['name']}*" in MANUAL for each in shortcuts)
 
 
 def test_the_manifests_differ_only_in_the_transport():
@@ -113,18 +159,56 @@ def test_the_first_screen_of_the_readme_has_both_commands():
     assert "make test" in screen
 
 
-def test_links_inside_the_documents_lead_somewhere():
-    for document in ("README.md", "CONTRIBUTING.md"):
-        text = (ROOT / document).read_text("utf-8")
-        for target in re.findall(r"\]\(([^)#:]+)\)", text):
-            assert (ROOT / target).exists(), target
+def links_and_anchors(text):
+    """Read a page as its readers see it: where it leads, and where one can arrive."""
+    links, anchors = [], set()
+    tokens = MarkdownIt().enable("table").parse(text)
+    for before, token in pairwise(tokens):
+        inside = token.children or []
+        links += [each.attrs["href"] for each in inside if each.type == "link_open"]
+        links += [each.attrs["src"] for each in inside if each.type == "image"]
+        if before.type == "heading_open":
+            words = "".join(each.content for each in inside).lower()
+            anchors.add(re.sub(r"[^\w\- ]", "", words).replace(" ", "-"))
+    return links, anchors
+
+
+@pytest.mark.parametrize("path", PAGES, ids=lambda path: path.name)
+def test_links_inside_the_documents_lead_somewhere(path):
+    links, _ = links_and_anchors(path.read_text("utf-8"))
+    for link in links:
+        if re.match(r"[a-z]+:", link):
+            continue
+        name, _, anchor = unquote(link).partition("#")
+        target = (path.parent / name).resolve() if name else path
+        assert target.exists(), link
+        assert target.is_relative_to(ROOT), link
+        if anchor:
+            assert anchor in links_and_anchors(target.read_text("utf-8"))[1], link
+
+
+def test_every_page_can_be_reached_from_the_readme():
+    reached, waiting = set(), [ROOT / "README.md"]
+    while waiting:
+        path = waiting.pop()
+        if path in reached or path.suffix != ".md":
+            continue
+        reached.add(path)
+        links, _ = links_and_anchors(path.read_text("utf-8"))
+        waiting += [
+            (path.parent / link.partition("#")[0]).resolve()
+            for link in links
+            if not re.match(r"[a-z]+:|#", link)
+        ]
+
+    assert reached >= set(PAGES)
 
 
 def test_the_project_names_no_foreign_place():
     suffixes = {".py", ".md", ".toml", ".json", ".lock", ".html", ".js", ".css", ".sh"}
     named = [".ci/run", "Makefile", ".env.example"]
     files = [ROOT / name for name in named]
-    for folder in ("bot", "handlers", "storage", "templates", "tests"):
+    for folder in ("bot", "docs", "handlers", "storage", "templates", "tests"):
         files += [p for p in (ROOT / folder).rglob("*") if p.suffix in suffixes]
     files += [p for p in ROOT.iterdir() if p.suffix in suffixes]
     found = [

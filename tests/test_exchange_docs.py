@@ -1,14 +1,17 @@
 """The document on the exchange format names every key of a file."""
 
+import os
 import re
 from pathlib import Path
 
+from exchange_fields import page
 from exchange_files import clock, give, take
 from exchange_full import the_full_group
 
 from bot.services import exchange
 
 DOCUMENT = Path(__file__).parent.parent / "docs" / "exchange-format.md"
+FIELDS = DOCUMENT.with_name("exchange-fields.md")
 # Kept as the sample says them, and known to nobody.
 _FOREIGN = {"_about", "field_limits", "expected"}
 # Names of sources, not keys.
@@ -44,3 +47,10 @@ def test_the_example_of_a_small_file_is_taken(sqlite_database):
     report = exchange.import_file(sqlite_database, clock, example.encode())
 
     assert dict(report.changed) == {"clusters": ("cl-ee",)}
+
+
+def test_the_reference_of_fields_is_that_of_the_program():
+    if os.environ.get("UPDATE_GOLDEN"):
+        FIELDS.write_text(page(), "utf-8")
+
+    assert FIELDS.read_text("utf-8") == page()

@@ -107,3 +107,13 @@ def test_the_database_is_known_without_any_token(monkeypatch):
     assert load_database_url("sqlite:///y.db", None) == "sqlite:///y.db"
     monkeypatch.delenv("DATABASE_URL")
     assert load_database_url(None, None) == "sqlite:///convenor.db"
+
+
+def test_a_file_that_may_not_be_read_is_said_to_be_so(tmp_path):
+    path = tmp_path / ".env"
+    path.symlink_to("/proc/self/mem")  # which no user can read from its beginning
+
+    with pytest.raises(
+        SettingsError, match=r"^cannot read .+: input/output error\. Run"
+    ):
+        load(path, **GOOD)

@@ -36,7 +36,7 @@ def slack():
 
 @pytest.fixture
 def client(slack):
-    return WebClient(slack.bot_token, base_url=slack.api_url, timeout=5)
+    return WebClient(slack.bot_token, base_url=slack.api_url, timeout=slack.patience)
 
 
 def a_file(slack, data=b"## Title", *, under=""):
@@ -115,3 +115,19 @@ def test_a_parcel_shows_how_far_it_is(slack, client):
     assert upload is Upload.DONE
     texts = [message.text for message in slack.person("U1").direct_messages()]
     assert texts == ["There", ""]
+
+
+@pytest.mark.parametrize(
+    ("error", "expected"),
+    [
+        ("storage_limit_reached", Upload.REFUSED),
+        ("nobody_has_heard_of_it", Upload.REFUSED),
+        ("account_inactive", Upload.REFUSED),
+        ("internal_error", Upload.UNCERTAIN),
+    ],
+)
+def test_a_refused_upload_is_not_called_uncertain(slack, client, error, expected):
+    slack.faults.refuse(error, method="files.getUploadURLExternal")
+    file = File(name="a.csv", title="A", content=b"x", description="A table.")
+
+    assert slack_files.Parcel(client, "U1").upload([file]) is expected

@@ -8,34 +8,26 @@ import threading
 from collections.abc import Iterator
 from datetime import datetime, time, timedelta
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated
 
 import typer
 
 from bot import app as composition
 from bot import scopes
 from bot.app import Convenor
-from bot.cli import demo_group
+from bot.cli import demo_group, story
 from bot.cli.demo_group import CAST, CHAIR, CHANNEL, ZONE
+from bot.cli.story import Stage, Watch
 from bot.domain.clock import Clock, system_clock
-from bot.domain.errors import ConvenorError, UnavailableError
+from bot.domain.errors import ConvenorError
 from bot.domain.zones import resolve, zone_of
+from bot.playground import manifest, page
+from bot.playground.server import Playground
 from bot.settings import Settings, load
 from storage import migrate
 from storage.database import open_database
 from templates import help as helps
 
-try:
-    from bot.cli import story
-    from bot.cli.story import Stage, Watch
-    from bot.playground import page
-    from bot.playground.server import Playground
-except ModuleNotFoundError as error:  # the extra is not installed
-    _MISSING: str | None = error.name
-else:
-    _MISSING = None
-
-_START_SECONDS = 20
 # When messages are due on a usual day: summaries at nine in both time zones of the
 # members, reminders of the meetings at ten and at two, the end of a poll.
 _HOURS = (
@@ -50,8 +42,8 @@ _WELCOME = (
     "Home. As the chair, I type /whitepaper draft to put it all into our paper."
 )
 _PAPER = (
-    "Our paper so far. Edit what stands between the marks in the file, and give it "
-    "back with /whitepaper import."
+    "Our paper so far. Edit the file, track changes or add comments if you like, and "
+    "share it here again."
 )
 
 
@@ -71,9 +63,6 @@ def demo(
     ] = False,
 ) -> None:
     """Try everything on this machine: a local Slack with a sample group."""
-    if _MISSING is not None:
-        message = f"The demo needs the package {_MISSING}: pip install '.[demo]'"
-        raise UnavailableError(message)
     try:
         _show(keep, port, once=once)
     except OSError as error:
@@ -100,12 +89,12 @@ def _show(keep: Path | None, port: int, *, once: bool) -> None:
 
 
 @contextlib.contextmanager
-def running(folder: Path, *, port: int = 0, watch: "Watch") -> Iterator["Stage"]:
+def running(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
     """Run the local Slack, with the sample group, and the bot connected to it."""
     slack = Playground(
         port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=watch.now
     )
-    slack.extra_routes += page.routes(slack, manifest=_menu())
+    slack.extra_routes += page.routes(slack, manifest=manifest.own())
     with slack:
         _populate(slack)
         meets_at, paper = _prepare(slack, folder, watch.now)
@@ -113,11 +102,12 @@ def running(folder: Path, *, port: int = 0, watch: "Watch") -> Iterator["Stage"]
         convenor.start()
         slack.next_day = lambda: _pass_day(watch, convenor)
         try:
-            slack.wait_for_bot(_START_SECONDS)
+            slack.wait_for_bot()
             chair = slack.person(CHAIR)
             chair.say(CHANNEL, _WELCOME)
-            markdown = paper.with_suffix(".md")
-            chair.upload(CHANNEL, markdown.name, markdown.read_bytes(), comment=_PAPER)
+            word, markdown = paper.with_suffix(".docx"), paper.with_suffix(".md")
+            file = word if word.exists() else markdown
+            chair.upload(CHANNEL, file.name, file.read_bytes(), comment=_PAPER)
             yield Stage(
                 slack=slack,
                 tick=convenor.tick,
@@ -131,7 +121,7 @@ def running(folder: Path, *, port: int = 0, watch: "Watch") -> Iterator["Stage"]
             convenor.close()
 
 
-def _pass_day(watch: "Watch", convenor: Convenor) -> None:
+def _pass_day(watch: Watch, convenor: Convenor) -> None:
     """Make it the next morning, and do on the way whatever is due, when it is due."""
     now = watch.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
     days = (now.date(), now.date() + timedelta(days=1))
@@ -142,7 +132,7 @@ def _pass_day(watch: "Watch", convenor: Convenor) -> None:
             convenor.tick()
 
 
-def _let_finish(slack: "Playground") -> None:
+def _let_finish(slack: Playground) -> None:
     """Wait until the bot has heard of everything that happened last."""
     with contextlib.suppress(TimeoutError):
         slack.wait_until(
@@ -151,26 +141,7 @@ def _let_finish(slack: "Playground") -> None:
         )
 
 
-def _menu() -> dict[str, Any]:
-    """Return what a manifest says, for the page's menus and the Home tab."""
-    commands = [
-        {
-            "command": command,
-            "description": examples[0][1],
-            "usage_hint": f"[{' | '.join(helps.subcommands(command))}]",
-        }
-        for command, examples in helps.COMMANDS.items()
-    ]
-    shortcuts = [
-        {"name": each.name, "type": each.kind, "callback_id": each.callback_id}
-        for each in scopes.SHORTCUTS
-    ]
-    home = {"home_tab_enabled": True}
-    menu = {"slash_commands": commands, "shortcuts": shortcuts, "app_home": home}
-    return {"features": menu}
-
-
-def _populate(slack: "Playground") -> None:
+def _populate(slack: Playground) -> None:
     for each in CAST:
         slack.workspace.add_user(
             id=each.user_id,
@@ -194,7 +165,7 @@ def _populate(slack: "Playground") -> None:
 
 
 def _prepare(
-    slack: "Playground", folder: Path, clock: Clock
+    slack: Playground, folder: Path, clock: Clock
 ) -> tuple[datetime | None, Path]:
     """Make the group and its paper; return when it meets and the paper's page."""
     url, team_id = _database_url(folder), slack.team_id
@@ -208,7 +179,7 @@ def _prepare(
     return meets_at, paper
 
 
-def _settings(slack: "Playground", folder: Path) -> Settings:
+def _settings(slack: Playground, folder: Path) -> Settings:
     return load(
         None,
         slack_bot_token=slack.bot_token,

@@ -1,28 +1,73 @@
-"""The demo's group: the sample file brought into the present, and what lies ahead."""
+"""Brings the sample group into the present: its dates move by whole weeks.
+
+So a Tuesday stays a Tuesday, 14:00 in Brussels stays 14:00 in Brussels whatever the
+clocks do, and everything keeps its order and its distance in days. What people wrote,
+and what is said of the world outside of the group (when a practice began, on which day
+its facts were true), stays as it is.
+"""
 
 import contextlib
 import json
 import re
 from collections.abc import Iterator, Mapping
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
+from itertools import cycle
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from bot.cli import demo_dates
 from bot.domain.clock import Clock
 from bot.domain.errors import NotFoundError
 from bot.domain.meeting_views import Scheduled
+from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.polls import Poll, PollAnswer
 from bot.domain.registers.typed import Values
-from bot.domain.whitepaper.exports import Format, Request
-from bot.services import exchange, sigs, whitepaper
+from bot.domain.whitepaper.editions import Format
+from bot.domain.zones import resolve
+from bot.services import callers, exchange, polls, rsvps, sigs, whitepaper
 from bot.services.meetings import scheduling
-from bot.services.members import Caller, Origin, callers, joining
-from bot.services.polls import opening
-from bot.services.whitepaper import exporting
+from bot.services.members import Caller, Origin, joining
+from bot.services.whitepaper import drafting
 from storage.database import Database
 from templates import documents
 from templates.documents import pictures
-from templates.documents.exporting import export, file_name
+from templates.documents.exporting import export, file_name, to_edit
+
+# The day on which the sample group is as its file says.
+AS_OF = date(2021, 11, 15)
+_WEEK = timedelta(weeks=1)
+_DAYS = frozenset({"due", "done_on", "given_on", "moved_from"})
+_WALL, _INSTANT = "starts_local", "starts_utc"
+
+
+def weeks_until(today: date) -> int:
+    """Return by how many weeks to move, so that ``AS_OF`` comes into this week."""
+    monday = today - timedelta(days=today.weekday())
+    return (monday - (AS_OF - timedelta(days=AS_OF.weekday()))) // _WEEK
+
+
+def moved(value: Any, weeks: int) -> Any:
+    """Return a value of the exchange format with its dates so many weeks later."""
+    if isinstance(value, list):
+        return [moved(each, weeks) for each in value]
+    if not isinstance(value, Mapping):
+        return value
+    changed = {key: _moved(key, each, weeks) for key, each in value.items()}
+    if _INSTANT in changed:
+        # The wall time counts; its instant may be another one in summer.
+        wall = datetime.fromisoformat(changed[_WALL])
+        instant = resolve(wall, changed["tz"]).starts_at
+        changed[_INSTANT] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
+    return changed
+
+
+def _moved(key: str, value: Any, weeks: int) -> Any:
+    if key in _DAYS and isinstance(value, str):
+        return (date.fromisoformat(value) + weeks * _WEEK).isoformat()
+    if key == _WALL:
+        later = datetime.fromisoformat(value) + weeks * _WEEK
+        return later.isoformat(timespec="minutes")
+    return moved(value, weeks)
+
 
 SAMPLE = Path(__file__).with_name("sample_group.json")
 CHANNEL = "CSIG"
@@ -47,6 +92,8 @@ _OFFERS = (
     ("need", "cl-dk", "ai", "Data to test a triage model with."),
 )
 _LOCKED = "executive_summary"
+# Whoever tries the demo as this person finds something to answer.
+_LATE = "UFRANCE"
 _DAYS_TO_CALL = 2
 
 
@@ -126,7 +173,12 @@ def settle(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
             )
     chair = _chair(db, team_id)
     planned = _plan_calls(db, clock, chair)
-    _ask_for_a_date(db, clock, chair)
+    poll = _ask_for_a_date(db, clock, chair)
+    for each in CAST:
+        has_answered = each.is_known and each.user_id != _LATE
+        who = callers.find(db, each.origin(team_id)) if has_answered else None
+        if who is not None and who.actor.cluster_id is not None:
+            _answer(db, clock, who, planned.meetings[0], poll)
     _draft(db, clock, chair)
     return planned.meetings[0].starts_at
 
@@ -134,26 +186,22 @@ def settle(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
 def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Path:
     """Write the newest edition as files; return the path of the page.
 
-    It is the stored one, so its Markdown can be edited and imported again.
+    It is the stored one, so it can be edited and imported again.
     """
-    request = Request(form=Format.HTML)
-    edition, drawn = exporting.edition(
-        db, clock, caller=_chair(db, team_id), request=request
-    )
+    edition, drawn = drafting.edition(db, clock, _chair(db, team_id), version="")
     for form in (Format.MARKDOWN, Format.HTML):
         path = folder / file_name(edition.version, form)
         path.write_bytes(export(edition, form, pictures=drawn).content)
-    for picture in drawn:
-        (folder / picture.name).write_bytes(picture.content)
+    pictures = {picture.name: picture.content for picture in drawn}
+    for name, content in (pictures | to_edit(edition, drawn)).items():
+        (folder / name).write_bytes(content)
     return path
 
 
 def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
     """Return the sample group, in the week of ``today``, with the demo's people."""
-    weeks = demo_dates.weeks_until(today)
-    sample: dict[str, Any] = demo_dates.moved(
-        json.loads(SAMPLE.read_text("utf-8")), weeks
-    )
+    weeks = weeks_until(today)
+    sample: dict[str, Any] = moved(json.loads(SAMPLE.read_text("utf-8")), weeks)
     sample["sig"] = {
         "name": "Digitalisation SIG (fictional)",
         "slack_team_id": team_id,
@@ -231,16 +279,24 @@ def _plan_calls(db: Database, clock: Clock, chair: Caller) -> Scheduled:
         "ahead": "1",
         "on_holiday": "skip",
     }
-    return scheduling.schedule(
-        db, clock, caller=chair, nonce="drafting call", typed=typed
-    )
+    return scheduling.schedule(db, clock, chair, nonce="drafting call", typed=typed)
 
 
-def _ask_for_a_date(db: Database, clock: Clock, chair: Caller) -> None:
-    blank = opening.blank(db, clock, caller=chair)
+def _ask_for_a_date(db: Database, clock: Clock, chair: Caller) -> Poll:
+    blank = polls.blank(db, clock, chair)
     titled = {**blank.values, "title": "Workshop: the priorities of next year"}
-    asked = opening.suggest(db, clock, caller=chair, values=titled, shown=blank.shown)
-    opening.open_poll(db, clock, caller=chair, nonce="workshop", values=asked.values)
+    asked = polls.suggest(db, clock, chair, values=titled, shown=blank.shown)
+    return polls.open_poll(db, clock, chair, nonce="workshop", values=asked.values)
+
+
+def _answer(
+    db: Database, clock: Clock, who: Caller, meeting: Meeting, poll: Poll
+) -> None:
+    """Let somebody come to the next call, and choose a date."""
+    rsvps.answer(db, clock, who, meeting_id=meeting.id, said=Rsvp.YES)
+    says = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
+    answers = {slot.id: next(says).value for slot in poll.slots}
+    polls.answer(db, clock, who, poll_id=poll.id, zone=poll.zone, answers=answers)
 
 
 def _draft(db: Database, clock: Clock, chair: Caller) -> None:

@@ -1,7 +1,6 @@
 """`convenor doctor`: is everything in place, and if not, what to do."""
 
 import logging
-import time
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from email.utils import parsedate_to_datetime
@@ -15,7 +14,9 @@ from slack_sdk.web import SlackResponse
 
 from bot import scopes
 from bot import settings as configuration
-from bot.delivery import NotSentError
+from bot.cli import extras
+from bot.delivery import NotSentError, refusals
+from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError
 from bot.mail import connected
 from bot.settings import Settings, SettingsError
@@ -24,8 +25,14 @@ from templates.documents import checking
 
 # Slack refuses signatures that are older than five minutes.
 _MAX_SKEW_SECONDS = 120
+_MAIL_SECONDS = 10
 _NO_ANSWER = (OSError, HTTPException, SlackClientError)
-_BAD_TOKEN = {"invalid_auth", "not_authed", "missing_scope", "not_allowed_token_type"}
+_INSTALL = (
+    "The app is not installed any more, or the workspace is switched off. Install the "
+    "app again (OAuth & Permissions) and copy its new token. Messages wait until then."
+)
+_ASK = "An admin of the workspace can tell more."
+_BAD_APP_TOKEN = refusals.WRONG_TOKEN | {"missing_scope"}
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 
@@ -78,6 +85,8 @@ def findings() -> Iterator[Finding]:
         retry_handlers=[],
     )
     yield from _slack(settings, client)
+    for extra, what in extras.missing().items():
+        yield Finding(f"{what} are off (optional; {extras.how_to_add(extra)})")
 
 
 def _templates(settings: Settings) -> Iterator[Finding]:
@@ -100,7 +109,7 @@ def _mail(settings: Settings) -> Iterator[Finding]:
         return
     name = f"Mail server {settings.mail_server.host}"
     try:
-        with connected(settings.mail_server):
+        with connected(settings.mail_server, seconds=_MAIL_SECONDS):
             yield Finding(name)
     except NotSentError as error:
         advice = f"{error}. Check CONVENOR_SMTP_URL: host, port, user and password."
@@ -108,12 +117,12 @@ def _mail(settings: Settings) -> Iterator[Finding]:
 
 
 def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
-    asked_at = time.time()
+    asked_at = system_clock().timestamp()
     try:
         answer = client.auth_test()
     except SlackApiError as error:
         advice = "Copy the Bot User OAuth Token (xoxb-) again."
-        yield Finding("Bot token", _said(error, _BAD_TOKEN, advice))
+        yield Finding("Bot token", _said(error, refusals.WRONG_TOKEN, advice))
         return
     except _NO_ANSWER as error:
         yield Finding("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
@@ -182,17 +191,22 @@ def _app_token(client: WebClient, token: str) -> Finding:
         client.apps_connections_open(app_token=token)
     except SlackApiError as error:
         advice = "It needs the permission connections:write (Basic Information)."
-        return Finding(name, _said(error, _BAD_TOKEN, advice))
+        return Finding(name, _said(error, _BAD_APP_TOKEN, advice))
     except _NO_ANSWER as error:
         return Finding(name, _reason(error))
     return Finding(name)
 
 
 def _said(error: SlackApiError, codes: Collection[str], advice: str) -> str:
-    """Give the advice where Slack's answer calls for it, else say to try again."""
-    code = error.response.get("error")
-    fits = code in codes
-    return f"Slack says {code}. {advice if fits else 'Try again in a minute.'}"
+    """Give the advice where Slack's answer calls for it, else say what helps."""
+    refusal = refusals.read(error)
+    if refusal.code in codes:
+        helps = advice
+    elif refusal.code in refusals.UNINSTALLED:
+        helps = _INSTALL
+    else:
+        helps = "Try again in a minute." if refusal.passes else _ASK
+    return f"Slack says {refusal.code}. {helps}"
 
 
 def _reason(error: Exception) -> str:

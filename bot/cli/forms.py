@@ -13,8 +13,8 @@ from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.practices import outside
 from bot.domain.practices.outside import MAX_BYTES, Reading
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from bot.services import practices, sigs
 from bot.services.practices import Kept
 from bot.settings import load_database_url
@@ -29,6 +29,10 @@ _DatabaseUrl = Annotated[
 _NAMELESS = "our group"
 _NO_GROUP = "There is no group here yet. Run: convenor import FILE.json"
 _PAPER = b"<!-- sig:begin "
+Encoding = Annotated[
+    str | None,
+    typer.Option(help="For a form whose letters can be read in two ways: cp1250 ..."),
+]
 _SigId = Annotated[
     int | None,
     typer.Option("--sig", help="Number of the group, where there are several."),
@@ -84,6 +88,7 @@ def import_command(
         str, typer.Option(help="The cluster whose voice answers for it.")
     ],
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    encoding: Encoding = None,
     database_url: _DatabaseUrl = None,
     sig: _SigId = None,
 ) -> None:
@@ -93,7 +98,7 @@ def import_command(
     file is taken in, or nothing; the same file twice is the same draft.
     """
     url = load_database_url(database_url)
-    import_form(url, file, sponsor=sponsor, yes=yes, sig_id=sig)
+    import_form(url, file, sponsor=sponsor, yes=yes, sig_id=sig, encoding=encoding)
 
 
 def is_form(file: Path) -> bool:
@@ -106,7 +111,13 @@ def is_form(file: Path) -> bool:
 
 
 def import_form(
-    database_url: str, file: Path, *, sponsor: str, yes: bool, sig_id: int | None
+    database_url: str,
+    file: Path,
+    *,
+    sponsor: str,
+    yes: bool,
+    sig_id: int | None,
+    encoding: str | None = None,
 ) -> None:
     """Read a form, show what is in it, ask, and take it in.
 
@@ -121,7 +132,7 @@ def import_form(
         chosen = sigs.only(database, sig_id)
         themes, _ = practices.form_for(database, chosen.id)
         asked = forms_outside.questions(themes)
-        reading = outside.read(file.name, _bytes_of(file), asked)
+        reading = outside.read(file.name, _bytes_of(file), asked, page=encoding)
         typer.echo(views.plain_text(file.name, reading))
         if not reading.is_fine:
             typer.echo("Nothing was imported.", err=True)

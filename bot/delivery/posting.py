@@ -1,17 +1,51 @@
-"""Posts to Slack, and finds what was posted by its key."""
+"""Other ways to a recipient than Slack: one carrier for each kind of address."""
 
 import uuid
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
-from typing import Any
+from http.client import HTTPException
+from typing import Any, Protocol
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError
+from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.delivery import refusals
 from bot.domain.outbox import Message
 from templates.messages import Post
+
+
+class RefusedError(Exception):
+    """The message can never arrive; the text says why, in a few words."""
+
+
+class NotSentError(Exception):
+    """It was not sent, for certain, and may be tried again after ``wait``."""
+
+    def __init__(self, reason: str, *, wait: timedelta) -> None:
+        self.wait = wait
+        super().__init__(reason)
+
+
+class Carrier(Protocol):
+    """Takes messages to recipients whose address begins with a scheme (``mailto:``).
+
+    A carrier renders the message itself, from what is true when it is sent. It returns
+    an id of what it sent, or None when the reason of the message is gone.
+
+    Where it cannot find out whether something arrived it raises an ``OSError`` (those
+    of ``smtplib`` are some). The message then comes again after the lease, with
+    ``is_uncertain`` set: whether repeating it does harm is the carrier's to know. What
+    Slack refuses (``SlackApiError``) the worker understands by itself.
+
+    Raises:
+        NotSentError: not yet, for certain.
+        RefusedError: it can never arrive.
+    """
+
+    def __call__(self, message: Message) -> str | None:
+        """Send it."""
+
 
 EVENT_TYPE = "convenor_message"
 # For client_msg_id, a second belt: Slack may drop a repetition by it.
@@ -84,6 +118,14 @@ class Poster:
                 raise DoubtfulError from None
             raise
         return None
+
+    def is_deactivated(self, user_id: str) -> bool:
+        """Whether somebody's account is switched off, as far as Slack says so."""
+        try:
+            user = self.client.users_info(user=user_id)["user"]
+        except (SlackClientError, OSError, HTTPException):
+            return False
+        return bool(user.get("deleted"))
 
     def _history(
         self, message: Message, place: Place, channel: str

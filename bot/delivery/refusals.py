@@ -1,82 +1,112 @@
-"""What an error of Slack means for the message that met it."""
+"""What Slack's answer no means: the one place that knows, for every method.
 
+An answer with ``ok: false`` says that nothing was done. So there is one short list of
+what passes, one of what concerns the app as a whole, and all else, known or not, is
+final (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
+"""
+
+import re
 from dataclasses import dataclass
+from enum import StrEnum
 from http import HTTPStatus
 
 from slack_sdk.errors import SlackApiError
 
 from bot.domain.sigs import ChannelStatus
 
-_PERMANENT = {
-    "channel_not_found",
-    "is_archived",
-    "not_in_channel",
-    "account_inactive",
-    "user_not_found",
-    "user_not_visible",
-    "invalid_user_combination",
-    "not_enough_users",
-    "too_many_users",
-    "user_disabled",
-    "cannot_dm_bot",
-    "messages_tab_disabled",
-    "restricted_action",
-    "thread_not_found",
-    "cannot_reply_to_message",
-    "restricted_action_thread_locked",
-    "invalid_blocks",
-    "invalid_arguments",
-    "msg_too_long",
-    "msg_blocks_too_long",
-    "no_text",
-    "missing_scope",
-    "unknown_method",
+_BUSY = {"ratelimited", "rate_limited"}
+# Of these Slack says that a part of it may have been done all the same.
+_DOUBTFUL = {"internal_error", "fatal_error"}
+_PASSING = _BUSY | _DOUBTFUL | {"service_unavailable", "request_timeout"}
+UNINSTALLED = frozenset({"account_inactive", "token_revoked", "token_expired"})
+WRONG_TOKEN = frozenset({"invalid_auth", "not_authed", "not_allowed_token_type"})
+# The workspace is on its way to another organization, or keeps this network out.
+_CLOSED = {
+    "team_added_to_org",
+    "org_login_required",
+    "team_access_not_granted",
+    "accesslimited",
+    "two_factor_setup_required",
 }
+_MISSING_SCOPE = "missing_scope"
+_OFF = UNINSTALLED | WRONG_TOKEN | _CLOSED | {_MISSING_SCOPE}
+# Without this scope the bot can tell nobody that one is missing.
+_TO_SPEAK = "chat:write"
 # What the bot was not told about a channel, because it did not run, shows here.
 _LOST = {
     "is_archived": ChannelStatus.ARCHIVED,
+    "is_inactive": ChannelStatus.ARCHIVED,
     "not_in_channel": ChannelStatus.LEFT,
 }
-_UNCHANGEABLE = {"message_not_found", "cant_update_message", "edit_window_closed"}
-_RATE_LIMITED = {"ratelimited", "rate_limited"}
-_CANNOT_LOOK = {"missing_scope", "unknown_method"}
+_CANNOT_LOOK = {_MISSING_SCOPE, "unknown_method"}
+_WORD = re.compile(r"[a-z0-9_]{1,80}")
 _WAIT_SECONDS = 30.0
+
+
+class Meaning(StrEnum):
+    """What is to be done about a refusal."""
+
+    LATER = "later"  # it passes: the same is asked again, some times
+    OFF = "off"  # the app is switched off: everything waits until it is back
+    NEVER = "never"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Refusal:
     """Slack's answer no: ``code`` is its word for why.
 
-    ``wait`` are the seconds after which to ask again; ``lost`` what became of the
-    channel. A refusal that is neither permanent nor says how long to wait leaves open
-    whether the message was posted.
+    ``wait`` are the seconds after which Slack wants to be asked again; ``lost`` is what
+    became of the channel. Where it ``is_doubtful`` the thing may have been done.
     """
 
     code: str
+    meaning: Meaning
     wait: float | None = None
-    is_permanent: bool = False
-    is_unchangeable: bool = False
+    is_doubtful: bool = False
     cannot_look: bool = False
     lost: ChannelStatus | None = None
+
+    @property
+    def passes(self) -> bool:
+        """Whether the same may be asked again soon."""
+        return self.meaning is Meaning.LATER
 
 
 def read(error: SlackApiError) -> Refusal:
     """Return what an error means.
 
     Slack asks to wait with one of two words, or with the status 429 alone
-    (https://docs.slack.dev/apis/web-api/rate-limits).
+    (https://docs.slack.dev/apis/web-api/rate-limits). What is no word of Slack's comes
+    from something before it: a page that says that there is trouble.
     """
     code = str(error.response.get("error"))
     status = error.response.status_code
-    is_busy = status == HTTPStatus.TOO_MANY_REQUESTS or code in _RATE_LIMITED
+    if status == HTTPStatus.TOO_MANY_REQUESTS or code in _BUSY:
+        return Refusal(code=code, meaning=Meaning.LATER, wait=_seconds(error))
+    if not _WORD.fullmatch(code):
+        return Refusal(
+            code="service_unavailable", meaning=Meaning.LATER, is_doubtful=True
+        )
     return Refusal(
         code=code,
-        wait=_seconds(error) if is_busy else None,
-        is_permanent=not is_busy and code in _PERMANENT,
-        is_unchangeable=code in _UNCHANGEABLE,
+        meaning=_meaning(code, needed=error.response.get("needed")),
+        is_doubtful=code in _DOUBTFUL,
         cannot_look=code in _CANNOT_LOOK,
         lost=_LOST.get(code),
     )
+
+
+def is_off(code: str) -> bool:
+    """Whether it says that the app is switched off, and nothing of what was asked."""
+    return code in _OFF
+
+
+def _meaning(code: str, *, needed: str | None) -> Meaning:
+    if code in _PASSING:
+        return Meaning.LATER
+    if code == _MISSING_SCOPE and needed and _TO_SPEAK not in needed:
+        return Meaning.NEVER
+    return Meaning.OFF if is_off(code) else Meaning.NEVER
 
 
 def _seconds(error: SlackApiError) -> float:

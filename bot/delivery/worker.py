@@ -11,9 +11,15 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.delivery import refusals
-from bot.delivery.carriers import Carrier, NotSentError, RefusedError
-from bot.delivery.posting import DoubtfulError, Place, Poster
-from bot.delivery.refusals import Refusal
+from bot.delivery.posting import (
+    Carrier,
+    DoubtfulError,
+    NotSentError,
+    Place,
+    Poster,
+    RefusedError,
+)
+from bot.delivery.refusals import Meaning, Refusal
 from bot.domain.clock import Clock
 from bot.domain.outbox import LATE, Message, MessageState
 from bot.rendering import INSTEAD, RENDER, UPDATES
@@ -32,6 +38,9 @@ _MARGIN = 3
 _UNCERTAIN = (OSError, HTTPException, SlackClientError)
 _NEVER_POSTED = {MessageState.CANCELLED, MessageState.MISSED, MessageState.FAILED}
 _TOO_LATE = "too late to be useful"
+# What passes is asked again after 1, 1, 3, 7 minutes and so on, for almost a day.
+_TRIES = 28
+_LONGEST_PAUSE = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,6 +49,7 @@ class Delivery:
 
     ``blocked`` says until when Slack wants nothing for a recipient; ``carriers`` takes
     what goes elsewhere, by the scheme that the recipient begins with (``mailto``).
+    ``by_mail``: it takes e-mails only, or all but them; None takes everything.
     """
 
     db: Database
@@ -49,6 +59,7 @@ class Delivery:
     blocked: dict[str, datetime]
     lease: timedelta = LEASE
     carriers: Mapping[str, Carrier] = field(default_factory=dict)
+    by_mail: bool | None = None
 
     def deliver_due(self) -> int:
         """Send everything that is due now; return how many rows were handled."""
@@ -65,7 +76,14 @@ class Delivery:
                 del self.blocked[recipient]
         with self.db.begin() as session:
             without = list(self.blocked)
-            return rows.claim(session, now, self.lease, self.worker, without=without)
+            return rows.claim(
+                session,
+                now,
+                self.lease,
+                self.worker,
+                without=without,
+                by_mail=self.by_mail,
+            )
 
     def _handle(self, message: Message) -> None:
         scheme, _, address = message.recipient.partition(":")
@@ -99,7 +117,6 @@ class Delivery:
         except DoubtfulError:
             self._fail(message, "I cannot find out whether it was posted")
         except _UNCERTAIN as error:
-            # Slack may have it; the lease runs out, then it is looked up.
             self._note_doubt(message, type(error).__name__)
 
     def _update(self, message: Message) -> None:
@@ -124,7 +141,7 @@ class Delivery:
             channel, ts = self._poster.change(earlier, post)
         except SlackApiError as error:
             refusal = refusals.read(error)
-            if refusal.is_permanent or refusal.is_unchangeable:
+            if refusal.code == "message_not_found":
                 self._finish(message, MessageState.CANCELLED, refusal.code)
             else:
                 self._refused(message, refusal)
@@ -145,10 +162,12 @@ class Delivery:
                 sent = carrier(message)
             except NotSentError as error:
                 logger.warning("Message %s waits: %s", message.id, error)
-                self._release(message, self.clock() + error.wait)
+                self._wait(message, self.clock() + error.wait)
             except RefusedError as error:
                 self._fail(message, str(error))
-            except OSError as error:
+            except SlackApiError as error:
+                self._refused(message, refusals.read(error))
+            except _UNCERTAIN as error:
                 self._note_doubt(message, type(error).__name__)
             else:
                 if sent is None:
@@ -168,21 +187,48 @@ class Delivery:
         return self.clock() - since <= self.lease - self.lease / _MARGIN
 
     def _refused(self, message: Message, refusal: Refusal) -> None:
-        if refusal.wait is not None:
-            until = self.clock() + timedelta(seconds=refusal.wait)
-            self.blocked[message.recipient] = until
-            self._release(message, until)
-        elif refusal.lost is not None and outbox_cases.channel_lost(
+        """Let it wait, try it later, or give it up, as the refusal means."""
+        now = self.clock()
+        if refusal.lost is not None and outbox_cases.channel_lost(
             self.db, self.clock, message, refusal.lost
         ):
-            self._release(message, None)
-        elif refusal.is_permanent:
-            self._fail(message, refusal.code)
+            self._wait(message, None, is_try=False)
+        elif refusal.meaning is Meaning.OFF:
+            logger.warning(
+                "Message %s waits: Slack says %s. Run: convenor doctor",
+                message.id,
+                refusal.code,
+            )
+            self._wait(message, now + self.lease, is_try=False)
+        elif not refusal.passes or message.attempts >= _TRIES:
+            self._fail(message, self._reason(message, refusal))
         else:
-            self._note_doubt(message, refusal.code)
+            logger.info("Message %s is tried again: %s", message.id, refusal.code)
+            said = timedelta(seconds=refusal.wait) if refusal.wait else self.lease
+            if refusal.wait is not None:
+                self.blocked[message.recipient] = now + said
+            again = now + max(said, self._pause(message))
+            self._wait(message, again, is_doubtful=refusal.is_doubtful)
+
+    def _reason(self, message: Message, refusal: Refusal) -> str:
+        """Return Slack's word for why; of a person it says too little."""
+        place = message.recipient
+        is_person = place[0] in "UW" and "," not in place
+        if refusal.code != "channel_not_found" or not is_person:
+            return refusal.code
+        is_gone = self._poster.is_deactivated(place)
+        return "user_disabled" if is_gone else "user_not_found"
+
+    def _pause(self, message: Message) -> timedelta:
+        """Return how long to wait at least after so many tries: ever longer."""
+        doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
+        return min(self.lease * doubled, _LONGEST_PAUSE)
 
     def _note_doubt(self, message: Message, why: str) -> None:
+        """Let it rest for a lease: Slack may have it, then it is looked up."""
         logger.warning("Message %s is uncertain: %s", message.id, why)
+        again = self.clock() + self.lease
+        self._wait(message, again, is_doubtful=True, is_try=False)
 
     def _when(self, ts: str, message: Message) -> datetime:
         """Return when a message that was looked up was posted, as Slack says.
@@ -205,11 +251,28 @@ class Delivery:
                 now=now or self.clock(),
             )
 
-    def _release(self, message: Message, retry_at: datetime | None) -> None:
-        if message.is_uncertain:
-            return  # Slack may have it: only the look-up after the lease may tell
+    def _wait(
+        self,
+        message: Message,
+        until: datetime | None,
+        *,
+        is_doubtful: bool = False,
+        is_try: bool = True,
+    ) -> None:
+        """Let it come again; what Slack may have is looked up before it is posted."""
         with self.db.begin() as session:
-            rows.release(session, message, worker=self.worker, retry_at=retry_at)
+            if not (is_doubtful or message.is_uncertain):
+                rows.release(
+                    session,
+                    message,
+                    worker=self.worker,
+                    retry_at=until,
+                    is_try=is_try,
+                )
+            elif until is not None:
+                rows.hold(
+                    session, message, worker=self.worker, until=until, is_try=is_try
+                )
 
     def _finish(self, message: Message, state: MessageState, reason: str) -> None:
         with self.db.begin() as session:

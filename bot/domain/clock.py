@@ -8,4 +8,4 @@ Clock = Callable[[], datetime]
 
 def system_clock() -> datetime:
     """Return the present as an aware datetime in UTC."""
-    return datetime.now(UTC)
+    return datetime.now(UTC)  # noqa: TID251 - here, and nowhere else

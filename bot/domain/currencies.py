@@ -3,6 +3,11 @@
 Codes for metals, funds, testing and settlement between banks are not in it.
 """
 
+from collections.abc import Sequence
+from functools import cache
+
+from bot.domain import names
+
 _NAMES = """
 AED UAE dirham|AFN Afghan afghani|ALL Albanian lek|AMD Armenian dram|AOA Angolan kwanza
 ARS Argentine peso|AUD Australian dollar|AWG Aruban florin|AZN Azerbaijani manat
@@ -58,3 +63,49 @@ EUROPEAN: tuple[str, ...] = (
     *("GIP", "HUF", "ISK", "MDL", "MKD", "NOK", "PLN", "RON", "RSD", "RUB", "SEK"),
     *("TRY", "UAH"),
 )
+# Signs and words for the money of Europe, as people write them beside an amount.
+_ALSO = """
+EUR €, euros, euro's, euroa, eurot, eurų, eiro, eura, euri, evro, euró, eurów, eur.
+GBP £, pound, pounds, sterling, pounds sterling, British pounds, UK pounds
+CHF Fr., SFr, Franken, Schweizer Franken, francs suisses, Swiss francs, franchi svizzeri
+PLN zł, złoty, złote, złotych, zlotys, Polish zlotys
+CZK Kč, koruna, koruny, korun, Czech korunas, Czech crowns, korun českých
+HUF Ft, forint, forints, Hungarian forints
+SEK kr, krona, kronor, Swedish kronor, Swedish krone, Swedish crowns, svenska kronor
+DKK kr, krone, kroner, Danish kroner, Danish crowns, danske kroner
+NOK kr, krone, kroner, Norwegian kroner, Norwegian crowns, norske kroner
+ISK kr, króna, krónur, krona
+RON leu, lei, Romanian lei
+MDL leu, lei, Moldovan lei
+BGN lev, leva, lv, Bulgarian leva
+TRY ₺, TL, lira, liras, Turkish liras
+UAH ₴, hryvnia, hryvnias, hryven
+RSD dinar, dinars, dinara, Serbian dinars
+MKD denar, denars, denari
+ALL lek, lekë
+GEL ₾, lari
+USD $, US$, dollars, US dollars
+CAD dollars, Canadian dollars
+AUD dollars, Australian dollars
+"""
+
+
+def meant(
+    typed: str, country: str | None = None, *, is_whole: bool = False
+) -> Sequence[str]:
+    """Return the codes that a word or a sign stands for; kr has several.
+
+    In their own country (the first two letters of a code) they have one.
+    """
+    found = names.named(typed, _known(), is_whole=is_whole)
+    at_home = tuple(code for code in found if code[:2] == country)
+    return at_home or found
+
+
+@cache
+def _known() -> names.Index[str]:
+    also = [entry.split(" ", 1) for entry in _ALSO.strip().split("\n")]
+    return names.index(
+        [(word, code) for code, name in CURRENCIES.items() for word in (code, name)]
+        + [(name, code) for code, listed in also for name in listed.split(", ")]
+    )

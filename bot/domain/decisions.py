@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
@@ -190,12 +190,6 @@ def read_older(text: str) -> int | None:
         return parse(text, Kind.DECISION)
     said = "Write the name of a decision, for example D-5."
     raise InvalidInputError({"supersedes": said})
-
-
-def end_of(day: date, zone: str) -> datetime:
-    """Return the moment at which a day is over in a zone, in UTC."""
-    after = datetime.combine(day + timedelta(days=1), time(), ZoneInfo(zone))
-    return after.astimezone(UTC)
 
 
 def check(proposal: Proposal, *, now: datetime, zone: str) -> None:

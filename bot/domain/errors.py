@@ -39,6 +39,17 @@ class UnavailableError(ConvenorError):
     """An optional part (a scope, a package) is missing."""
 
 
+class NotInstalledError(UnavailableError):
+    """An optional package is missing; ``extra`` of this program brings it."""
+
+    def __init__(self, what: str, *, extra: str) -> None:
+        self.extra = extra
+        super().__init__(
+            f"{what} not set up here. Whoever runs Convenor can add them: "
+            "convenor doctor says how."
+        )
+
+
 class InvalidInputError(ConvenorError):
     """One or more fields are not acceptable.
 

@@ -2,16 +2,17 @@
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
+from typing import Annotated
 from zoneinfo import ZoneInfo
 
 from dateutil.relativedelta import relativedelta
 
-from bot.domain import quiet
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.members import Entry, Member, speaks_for_a_cluster
 from bot.domain.permissions import TABLE, Permission, Role
+from bot.domain.records import Asks
 from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Membership, Person, Sig
@@ -30,12 +31,12 @@ LEADERS = TABLE[Permission.MANAGE_MEMBERS]
 class Terms:
     """What an external is invited for; ``meetings`` are numbers, None for all."""
 
-    sponsor_cluster_id: int
+    sponsor_cluster_id: Annotated[int, Asks("sponsor", says="invited by {}")]
     organisation: str
     purpose: str
-    expires_on: date
-    may_submit: bool
-    meetings: tuple[int, ...] | None = None
+    expires_on: Annotated[date, Asks(says="until {}")]
+    may_submit: Annotated[bool, Asks()]
+    meetings: Annotated[tuple[int, ...] | None, Asks(says="only {}")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,15 +141,7 @@ def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     """Return when to warn: the morning a week before, in the reader's zone, as UTC."""
     zone = person.zone or sig.zone
     morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
-    return quiet.when_awake(
-        morning, zone, quiet_from=sig.quiet_from, quiet_until=sig.quiet_until
-    )
-
-
-def end_of(expires_on: date, sig: Sig) -> datetime:
-    """Return the moment when a last day in the group's home zone is over, as UTC."""
-    after = datetime.combine(expires_on + timedelta(days=1), time(), ZoneInfo(sig.zone))
-    return after.astimezone(UTC)
+    return sig.when_awake(morning, zone)
 
 
 def _speaks_for(member: Member, cluster_id: int | None) -> bool:

@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
+from bot.domain.calls import Standing
 from bot.domain.consensus import Proposed
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.polls import Poll
@@ -22,7 +23,7 @@ QUORUM_WATCHED = timedelta(days=7)
 
 
 class Part(StrEnum):
-    """The lists of Home that have pages."""
+    """The lists of Home that have pages; ``REST`` is all that stands below *More*."""
 
     ACTIONS = "actions"
     PRACTICES = "practices"
@@ -30,6 +31,7 @@ class Part(StrEnum):
     POLLS = "polls"
     ROUNDS = "rounds"
     SECTIONS = "sections"
+    REST = "rest"
 
 
 # Together with all else at most a hundred blocks: an action takes two
@@ -169,7 +171,8 @@ class Home:
     """Everything on one person's Home; ``holes`` only for those who lead.
 
     ``has_finished``: an action was finished by them, or was theirs and is done.
-    ``rounds`` wait for the word of the cluster that the person speaks for.
+    ``rounds`` wait for the word of the cluster that the person speaks for; ``calls``
+    are all that run. ``is_unfolded``: they pressed *More*.
     """
 
     sig: Sig
@@ -183,15 +186,22 @@ class Home:
     rounds: Page[Proposed]
     sections: Page[OwnSection]
     edition: LastEdition | None
+    calls: tuple[Standing, ...] = ()
     holes: Holes | None = None
     may_submit: bool = False
     may_record: bool = False
     has_finished: bool = False
+    is_unfolded: bool = False
+
+    @property
+    def unanswered(self) -> tuple[Standing, ...]:
+        """The calls that wait for the word of this person's cluster."""
+        return tuple(each for each in self.calls if each.is_waiting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tab:
-    """What is known of somebody's Home: see ``storage.tables.home``."""
+    """What is known of somebody's Home: see ``storage.tables.delivery``."""
 
     person_id: int
     sig_id: int | None = None
@@ -208,15 +218,13 @@ class Screen:
     """What somebody is shown who opens Home.
 
     Without ``groups`` they are in none. Without ``home`` they have to come into
-    ``sig`` first, or ``refused`` says why they cannot; ``shows_notice`` and
-    ``asks_cluster`` are what happens then. ``event`` is the last event of the audit
-    trail that is in it.
+    ``sig`` first, or ``refused`` says why they cannot; ``asks_cluster``: they are asked
+    for theirs then. ``event`` is the last event of the audit trail that is in it.
     """
 
     groups: tuple[Sig, ...] = ()
     sig: Sig | None = None
     home: Home | None = None
-    shows_notice: bool = False
     asks_cluster: bool = False
     refused: str = ""
     tab: Tab | None = None

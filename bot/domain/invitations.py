@@ -6,11 +6,11 @@ How it is written down (RFC 5545) is in ``templates.invitations``.
 import re
 import uuid
 from dataclasses import dataclass, field
-from datetime import date, datetime
+from datetime import UTC, date, datetime
 from enum import StrEnum
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings import AgendaState, Meeting, MeetingStatus
 from bot.domain.sigs import Sig
 from bot.domain.text import normalise_line
 
@@ -18,6 +18,8 @@ from bot.domain.text import normalise_line
 _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")
 # Reserved: no such domain will ever exist, so nobody can get this mail (RFC 6761, 6.4).
 _NOWHERE = "convenor.invalid"
+# Changes are counted in seconds from here on: it fits 32 bits until 2088.
+_FIRST_CHANGE = datetime(2020, 1, 1, tzinfo=UTC)
 _COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
 _ADDRESS = re.compile(
     r"[A-Za-z0-9.!#$%&'*+/=?^_{|}~-]{1,64}@"
@@ -44,16 +46,40 @@ class Invitation:
     """A meeting as calendars are told of it.
 
     ``uid`` never changes. ``made_at`` is the time of this file for an invitation, of
-    the last change for a feed. ``attendee`` is the one whom an e-mail invites;
-    without it the whole group is.
+    the last change for a feed; ``changed_at`` that of the last change of anything that
+    it says. ``attendee`` is the one whom an e-mail invites; without it this is for
+    everybody, and nobody is asked to answer.
     """
 
     meeting: Meeting
     sig: Sig
     uid: str
-    method: Method
     made_at: datetime
+    changed_at: datetime
     attendee: str = ""
+
+    @property
+    def method(self) -> Method:
+        """What calendars are to do: a request is only for whom it names."""
+        if self.meeting.status is MeetingStatus.CANCELLED:
+            return Method.CANCEL
+        return Method.REQUEST if self.attendee else Method.PUBLISH
+
+    @property
+    def sequence(self) -> int:
+        """0 for a meeting as it was made, a higher number after each change.
+
+        Calendars keep the entry they have where a new one has no higher number (RFC
+        5546, 2.1.5). The meeting's own number only says how often people were told of
+        a change, which they are not of a new agenda. The time of the change counts
+        too, so that it goes on rising on another machine, or from a restored backup.
+        """
+        meeting = self.meeting
+        said = [each for each in meeting.agenda if each.state != AgendaState.PROPOSED]
+        if meeting.version == 1 and not meeting.sequence and not said:
+            return 0
+        seconds = int((self.changed_at - _FIRST_CHANGE).total_seconds())
+        return max(seconds, 0) + meeting.sequence + sum(each.version for each in said)
 
     @property
     def file_name(self) -> str:
@@ -127,12 +153,6 @@ def uid_of(sig: Sig, meeting: Meeting) -> str:
     return str(uuid.uuid5(_NAMESPACE, name))
 
 
-def method_for(meeting: Meeting) -> Method:
-    """Return what calendars are to do now."""
-    is_off = meeting.status is MeetingStatus.CANCELLED
-    return Method.CANCEL if is_off else Method.REQUEST
-
-
 def is_told(meeting: Meeting, *, now: datetime) -> bool:
     """Say whether calendars still have to hear of a meeting: it has not begun."""
     is_open = meeting.status in _COMING or meeting.status is MeetingStatus.CANCELLED
@@ -146,11 +166,6 @@ def organiser_of(sig: Sig, mail_from: str | None) -> str:
     than ``mailto:``, so a group without an address gets one in a reserved domain.
     """
     return mail_from or f"group-{sig.id}@{_NOWHERE}"
-
-
-def members_of(sig: Sig) -> str:
-    """Return the address that stands for everybody in the group."""
-    return f"group-{sig.id}-members@{_NOWHERE}"
 
 
 def read_address(text: str) -> str:

@@ -3,6 +3,11 @@
 Codes that were withdrawn are not in it, such as ``sh`` of 2000.
 """
 
+from collections.abc import Sequence
+from functools import cache
+
+from bot.domain import names
+
 _NAMES = """
 aa Afar|ab Abkhazian|ae Avestan|af Afrikaans|ak Akan|am Amharic|an Aragonese|ar Arabic
 as Assamese|av Avaric|ay Aymara|az Azerbaijani|ba Bashkir|be Belarusian|bg Bulgarian
@@ -43,3 +48,26 @@ bg bs ca cs cy da de el en es et eu fi fo fr ga gl hr hu hy is it ka lb lt lv mk
 nl nn no pl pt rm ro se sk sl sq sr sv tr uk
 """
 EUROPEAN: tuple[str, ...] = tuple(sorted(_OF_EUROPE.split(), key=LANGUAGES.__getitem__))
+# What they call themselves, where the English name would not be found.
+_OWN = """
+bg balgarski|bs bosanski|cs čeština, český|da dansk|de Deutsch|el Ellinika|es español
+et eesti|fi suomi|fr français|ga Gaeilge|hr hrvatski|hu magyar|is íslenska|it italiano
+lb Lëtzebuergesch|lt lietuvių|lv latviešu|mk makedonski|mt Malti|no norsk
+nl Nederlands, Flemish, Vlaams
+pl polski|pt português|ro română|sk slovenčina|sl slovenščina|sq shqip|sr srpski
+sv svenska|tr Türkçe|uk ukrayinska
+"""
+
+
+def meant(typed: str) -> Sequence[str]:
+    """Return the codes of the languages that a text names."""
+    return names.named(typed, _known())
+
+
+@cache
+def _known() -> names.Index[str]:
+    own = [entry.split(" ", 1) for entry in _OWN.strip().replace("\n", "|").split("|")]
+    return names.index(
+        [(word, code) for code, name in LANGUAGES.items() for word in (code, name)]
+        + [(name, code) for code, listed in own for name in listed.split(", ")]
+    )

@@ -3,8 +3,37 @@
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from enum import StrEnum
+from typing import Annotated
 
+from bot.domain.records import (
+    KEY,
+    PARTY,
+    SLUG,
+    Address,
+    Asks,
+    Choice,
+    Code,
+    Count,
+    Day,
+    Flag,
+    Line,
+    Lines,
+    Moment,
+    Named,
+    Numbered,
+    Record,
+    Records,
+    Refers,
+    RefersAll,
+    WallTime,
+    Words,
+    Zone,
+)
 from bot.domain.references import Kind, label
+
+_DAY = 24 * 60  # minutes
+_VOTES = Count(0, 1000)
+_UID = Code(r"[!-~]{1,255}", "Use up to 255 letters, digits and signs, no spaces.")
 
 
 class MeetingStatus(StrEnum):
@@ -64,14 +93,18 @@ class AgendaItem:
     """
 
     id: int = 0
-    position: int
-    kind: str
-    title: str
-    minutes: int
-    presenter: str | None = None
-    practice: int | None = None
-    network: str | None = None
-    state: AgendaState = AgendaState.ACCEPTED
+    position: Annotated[int, Count(1, 1000), Asks("place", first=True)]
+    kind: Annotated[str, SLUG, Asks(says="{}")]
+    title: Annotated[str, Line(120), Asks(first=True)]
+    minutes: Annotated[int, Count(0, _DAY), Asks(first=True)]
+    presenter: Annotated[
+        str | None, PARTY, Asks("person", first=True), Asks("cluster")
+    ] = None
+    practice: Annotated[int | None, Refers(Kind.PRACTICE), Asks()] = None
+    network: Annotated[str | None, Refers("network"), Asks()] = None
+    state: Annotated[AgendaState, Choice(AgendaState), Asks(first=True)] = (
+        AgendaState.ACCEPTED
+    )
     proposed_by: int | None = None
     carried_from_id: int | None = None
     version: int = 1
@@ -81,9 +114,9 @@ class AgendaItem:
 class Votes:
     """Votes by cluster, one each."""
 
-    in_favour: int
-    against: int
-    abstain: int
+    in_favour: Annotated[int, _VOTES, Named("for_")]
+    against: Annotated[int, _VOTES]
+    abstain: Annotated[int, _VOTES]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,18 +128,20 @@ class Decision:
     """
 
     id: int = 0
-    number: int
-    key: str | None = None
-    text: str
-    kind: str
-    status: DecisionStatus
-    votes: Votes | None = None
-    supersedes: int | None = None
-    dissent: str = ""
-    decided_on: date | None = None
-    due_at: datetime | None = None
-    quorum_met: bool | None = None
-    agenda_item_id: int | None = None
+    number: Annotated[int, Numbered(Kind.DECISION)]
+    key: Annotated[str | None, KEY, Named("id")] = None
+    text: Annotated[str, Words(2000), Asks(first=True)]
+    kind: Annotated[str, SLUG, Asks(first=True)]
+    status: Annotated[DecisionStatus, Choice(DecisionStatus)]
+    votes: Annotated[Votes | None, Record(Votes)] = None
+    supersedes: Annotated[
+        int | None, Refers(Kind.DECISION), Asks(says="in the place of {}")
+    ] = None
+    dissent: Annotated[str, Words(2000), Asks()] = ""
+    decided_on: Annotated[date | None, Day()] = None
+    due_at: Annotated[datetime | None, Moment(), Asks("ends_on")] = None
+    quorum_met: Annotated[bool | None, Flag()] = None
+    agenda_item_id: Annotated[int | None, Asks("item", says="about: {}")] = None
     author_id: int | None = None
     version: int = 1
 
@@ -120,10 +155,10 @@ class Decision:
 class Attendance:
     """Who was there: cluster keys, and keys of external persons."""
 
-    present: tuple[str, ...] = ()
-    apologies: tuple[str, ...] = ()
-    absent: tuple[str, ...] = ()
-    external_present: tuple[str, ...] = ()
+    present: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
+    apologies: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
+    absent: Annotated[tuple[str, ...], RefersAll("cluster")] = ()
+    external_present: Annotated[tuple[str, ...], RefersAll("person")] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -137,31 +172,40 @@ class Meeting:
     """
 
     id: int = 0
-    number: int
-    key: str | None = None
-    title: str
-    starts_local: datetime
-    zone: str
-    starts_at: datetime
-    duration_minutes: int
-    mode: str
-    status: MeetingStatus
-    minutes_status: MinutesStatus
-    agenda: tuple[AgendaItem, ...] = ()
-    decisions: tuple[Decision, ...] = ()
-    attendance: Attendance = field(default_factory=Attendance)
-    note: str | None = None
-    moved_from: date | None = None
+    number: Annotated[int, Numbered(Kind.MEETING)]
+    key: Annotated[str | None, KEY, Named("id")] = None
+    title: Annotated[str, Line(150), Asks(first=True)]
+    starts_local: Annotated[
+        datetime, WallTime(), Asks("day", first=True), Asks("time", first=True)
+    ]
+    zone: Annotated[str, Zone(), Named("tz"), Asks(again=True, says="{} time")]
+    starts_at: Annotated[datetime, Moment(), Named("starts_utc")]
+    duration_minutes: Annotated[
+        int,
+        Count(1, _DAY),
+        Named("duration_min"),
+        Asks("duration", again=True, says="{} minutes"),
+    ]
+    mode: Annotated[str, SLUG, Asks(again=True, says="{}")]
+    status: Annotated[MeetingStatus, Choice(MeetingStatus)]
+    minutes_status: Annotated[MinutesStatus, Choice(MinutesStatus)]
+    agenda: Annotated[tuple[AgendaItem, ...], Records(AgendaItem)] = ()
+    decisions: Annotated[tuple[Decision, ...], Records(Decision)] = ()
+    attendance: Annotated[Attendance, Record(Attendance)] = field(
+        default_factory=Attendance
+    )
+    note: Annotated[str | None, Words(1000)] = None
+    moved_from: Annotated[date | None, Day()] = None
     series_id: int | None = None
-    occurs_on: date | None = None
-    uid: str | None = None
-    sequence: int = 0
-    join_url: str = ""
-    place: str = ""
-    cancelled_reason: str = ""
-    began_at: datetime | None = None
-    ended_at: datetime | None = None
-    guests: tuple[str, ...] = ()
+    occurs_on: Annotated[date | None, Day()] = None
+    uid: Annotated[str | None, _UID] = None
+    sequence: Annotated[int, Count()] = 0
+    join_url: Annotated[str, Address(), Asks(again=True, says="{}")] = ""
+    place: Annotated[str, Line(200), Asks(again=True, says="{}")] = ""
+    cancelled_reason: Annotated[str, Line(300)] = ""
+    began_at: Annotated[datetime | None, Moment()] = None
+    ended_at: Annotated[datetime | None, Moment()] = None
+    guests: Annotated[tuple[str, ...], Lines(120)] = ()
     thread_channel_id: str | None = None
     thread_ts: str | None = None
     version: int = 1

@@ -58,6 +58,14 @@ class TakesIn:
     decision: int = 0
     action: int = 0
 
+    def goes_beyond(self, other: "TakesIn") -> bool:
+        """Whether there is something that the other does not have."""
+        return (
+            self.note > other.note
+            or self.decision > other.decision
+            or self.action > other.action
+        )
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Version:

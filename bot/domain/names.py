@@ -56,6 +56,11 @@ _LATIN = re.compile(r"[A-Za-z]")
 _BETWEEN = re.compile(r"[^a-z0-9]+")
 _WORD = re.compile(r"\w+")
 _CLOSE = 0.6
+# A name in a text has so many words at most, and more letters than a code.
+_LONGEST = 6
+_SHORT = 3
+_MOST_WORDS = 100
+Index = Mapping[str, tuple[H, ...]]
 
 
 # The names of a group and the words of forms are compared again and again.
@@ -103,6 +108,35 @@ def find(typed: str, known: Collection[tuple[str, H]]) -> H | None:
     return found[0] if len(found) == 1 else None
 
 
+def index(known: Iterable[tuple[str, H]]) -> Index[H]:
+    """Return who has which name, for ``named``."""
+    found: dict[str, tuple[H, ...]] = {}
+    for name, owner in known:
+        for key in _keys_of_any(name):
+            found[key] = tuple(dict.fromkeys((*found.get(key, ()), owner)))
+    return found
+
+
+def named(typed: str, known: Index[H], *, is_whole: bool = False) -> tuple[H, ...]:
+    """Return who is named by a text as a whole, or else by words in it."""
+    whole = [owner for key in _keys_of_any(typed) for owner in known.get(key, ())]
+    if whole or is_whole:
+        return tuple(dict.fromkeys(whole))
+    words, found = typed.split()[:_MOST_WORDS], dict[H, None]()
+    while words:
+        # The longest name counts: Northern Ireland is not Ireland.
+        for end in range(min(len(words), _LONGEST), 0, -1):
+            part = keys(" ".join(words[:end]))
+            owners = [
+                o for key in part if len(key) > _SHORT for o in known.get(key, ())
+            ]
+            if owners:
+                break
+        found |= dict.fromkeys(owners)
+        words = words[end:]
+    return tuple(found)
+
+
 def close(typed: str, known: Iterable[str]) -> list[str]:
     """Return the names that are most like the typed one, the best first."""
     names = {min(keys(name), default=""): name for name in known}
@@ -123,6 +157,11 @@ def unused(slug: str, taken: Collection[str], between: str = "-") -> str:
         number += 1
         found = f"{slug}{between}{number}"
     return found
+
+
+def _keys_of_any(name: str) -> Collection[str]:
+    """Return the keys of a name, or of a sign such as € the sign itself."""
+    return keys(name) if _WORD.search(name) else {name.strip()}
 
 
 def _without_accents(text: str) -> str:

@@ -1,11 +1,18 @@
 """Messages that must reach Slack exactly once: their kinds and states."""
 
+import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
+from typing import Annotated
+
+from bot.domain.records import Column
+from bot.domain.references import Kind, label
 
 # A message that is this late says so to its readers.
 LATE = timedelta(minutes=10)
+# What goes somewhere as a file names its recipient after this word and a colon.
+FILE = "file"
 
 
 class MessageKind(StrEnum):
@@ -22,6 +29,7 @@ class MessageKind(StrEnum):
     PRACTICE_WITHDRAWN = "practice_withdrawn"
     PRACTICE_PUBLISHED = "practice_published"
     PRACTICE_SUPERSEDED = "practice_superseded"
+    PRACTICE_QUESTION = "practice_question"
     PRACTICE_IMPORTED = "practice_imported"
     REVIEW_ASKED = "review_asked"
     REVIEW_NUDGE = "review_nudge"
@@ -35,6 +43,7 @@ class MessageKind(StrEnum):
     EXTERNAL_ENDING = "external_ending"
     CHAIR_GONE = "chair_gone"
     BOT_GREETING = "bot_greeting"
+    MEMBER_GREETING = "member_greeting"
     GROUP_SET_UP = "group_set_up"
     CHANNEL_ARCHIVED = "channel_archived"
     CHANNEL_DELETED = "channel_deleted"
@@ -96,6 +105,13 @@ class MessageKind(StrEnum):
     POLL_RESULT = "poll_result"
     POLL_RESULT_REFRESH = "poll_result_refresh"
     POLL_ZONE = "poll_zone"
+    CALL_OPENED = "call_opened"
+    CALL_REFRESH = "call_refresh"
+    CALL_ASKED = "call_asked"
+    CALL_REMINDER = "call_reminder"
+    CALL_OVER = "call_over"
+    CALL_RESULT = "call_result"
+    CALL_FILES = "call_files"
     COMMENTS_OPENED = "comments_opened"
     COMMENTS_REMINDER = "comments_reminder"
     COMMENT_ANSWERED = "comment_answered"
@@ -121,6 +137,7 @@ class Message:
     for what is said where no group is yet; ``object_id`` is the row it speaks of;
     ``recipient`` a Slack channel or user id, or the ids of several people who get it
     together, sorted and with commas between them; after ``not_after`` it is of no use.
+    ``attempts`` counts how often it was tried while the app was on and Slack there.
     All times are aware UTC. ``is_uncertain`` means that an earlier claim ran out: Slack
     may have it already.
 
@@ -141,7 +158,61 @@ class Message:
     thread_key: str | None = None
     state: MessageState = MessageState.PENDING
     attempts: int = 0
-    is_uncertain: bool = False
+    is_uncertain: Annotated[bool, Column("uncertain")] = False
     first_tried_at: datetime | None = None
     channel_id: str | None = None
     ts: str | None = None
+
+
+SHOWN = 10
+_KINDS = {"meeting": Kind.MEETING, "practice": Kind.PRACTICE}
+_ABOUT = re.compile(r"(?P<what>meeting|practice):(?P<id>\d+):")
+_REMINDER = re.compile(r"meeting:\d+:reminder:(?P<minutes>\d+):")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Subject:
+    """What a message is about, as its key names it: the kind of thing, and its id."""
+
+    kind: Kind
+    id: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LogLine:
+    """One message: never its text, nor who got it.
+
+    ``about`` is the thing it speaks of (``M-4``) or empty; ``minutes`` how long before
+    a meeting a reminder comes; ``reason`` why it was not sent, in Slack's word or ours.
+    """
+
+    kind: MessageKind
+    state: MessageState
+    due_at: datetime
+    is_private: bool
+    sent_at: datetime | None = None
+    about: str = ""
+    minutes: int | None = None
+    reason: str = ""
+
+    @property
+    def is_late(self) -> bool:
+        """Whether it was sent, and later than it should have been."""
+        return self.sent_at is not None and self.sent_at - self.due_at > LATE
+
+
+def subject_of(key: str) -> Subject | None:
+    """Return what a message with this key is about, where the key names it."""
+    match = _ABOUT.match(key)
+    return Subject(kind=_KINDS[match["what"]], id=int(match["id"])) if match else None
+
+
+def minutes_of(key: str) -> int | None:
+    """Return how long before its meeting a reminder with this key comes."""
+    match = _REMINDER.match(key)
+    return int(match["minutes"]) if match else None
+
+
+def name_of(subject: Subject | None, number: int | None) -> str:
+    """Return the name people say for what a message is about."""
+    return label(subject.kind, number) if subject and number else ""

@@ -43,6 +43,7 @@ class Permission(StrEnum):
     MANAGE_CLUSTERS = "add and change clusters"
     MERGE_CLUSTERS = "merge, split, rename or replace clusters"
     MANAGE_NETWORKS = "add and change networks"
+    MANAGE_SCHEMES = "add, change and remove funding schemes"
     RECORD_CONTACT = "note a contact with a network"
     MANAGE_THEMES = "add, merge and rename themes"
     STATE_OFFER = "say what their cluster looks for or offers"
@@ -51,6 +52,8 @@ class Permission(StrEnum):
     SCHEDULE_MEETINGS = "schedule, move and cancel meetings"
     POLL_DATES = "ask the group for a date"
     ANSWER_POLL = "answer a poll"
+    ASK_CLUSTERS = "ask all clusters something"
+    ANSWER_CALL = "answer for their cluster"
     ANSWER_MEETING = "answer an invitation"
     READ_RSVP = "see who comes to a meeting"
     PROPOSE_AGENDA = "propose a point for an agenda"
@@ -120,6 +123,7 @@ TABLE: dict[Permission, frozenset[Role]] = {
     Permission.MANAGE_CLUSTERS: _LEADERS,
     Permission.MERGE_CLUSTERS: _LEADERS,
     Permission.MANAGE_NETWORKS: _EDITORS,
+    Permission.MANAGE_SCHEMES: _EDITORS,
     Permission.RECORD_CONTACT: _VOICES,
     Permission.MANAGE_THEMES: _EDITORS,
     Permission.STATE_OFFER: _VOICES,
@@ -128,6 +132,8 @@ TABLE: dict[Permission, frozenset[Role]] = {
     Permission.SCHEDULE_MEETINGS: _LEADERS,
     Permission.POLL_DATES: _LEADERS,
     Permission.ANSWER_POLL: CLUSTER_VOICES,
+    Permission.ASK_CLUSTERS: _LEADERS,
+    Permission.ANSWER_CALL: CLUSTER_VOICES,
     Permission.ANSWER_MEETING: _INVITED,
     Permission.READ_RSVP: _INSIDE,
     Permission.PROPOSE_AGENDA: _INVITED,

@@ -1,22 +1,57 @@
-"""Public holidays of many countries, from the ``holidays`` library."""
+"""Public holidays of countries and their regions, from the ``holidays`` library.
 
-from collections.abc import Collection, Mapping
+A place is a country (``DE``), or a part of one that has more of them (``DE-BY``).
+"""
+
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache, lru_cache
 
 import holidays
 
+from bot.domain.countries import COUNTRIES, from_nuts_prefix
+
 _SATURDAY = 5
+# The parts of a country as the library calls them, by the NUTS codes that lie in them.
+# Those of Italy and Portugal that are missing have the feast of one town only, which
+# no NUTS code tells; the other countries of the Union have no regional holidays.
+_NUTS = """
+DE1:BW DE2:BY DE271:Augsburg DE3:BE DE4:BB DE5:HB DE6:HH DE7:HE DE8:MV DE9:NI DEA:NW
+DEB:RP DEC:SL DED:SN DEE:ST DEF:SH DEG:TH
+ES11:GA ES12:AS ES13:CB ES21:PV ES22:NC ES23:RI ES24:AR ES3:MD ES41:CL ES42:CM ES43:EX
+ES51:CT ES52:VC ES53:IB ES61:AN ES62:MC ES63:CE ES64:ML ES7:CN
+FI2:01 FRF1:6AE FRF33:57 FRY1:971 FRY2:972 FRY3:973 FRY4:974 FRY5:976
+ITH1:BZ PT2:20 PT3:30
+CH011:VD CH012:VS CH013:GE CH021:BE CH022:FR CH023:SO CH024:NE CH025:JU CH031:BS
+CH032:BL CH033:AG CH04:ZH CH051:GL CH052:SH CH053:AR CH054:AI CH055:SG CH056:GR CH057:TG
+CH061:LU CH062:UR CH063:SZ CH064:OW CH065:NW CH066:ZG CH07:TI
+UKC:ENG UKD:ENG UKE:ENG UKF:ENG UKG:ENG UKH:ENG UKI:ENG UKJ:ENG UKK:ENG UKL:WLS UKM:SCT
+UKN:NIR
+"""
+_PARTS = {
+    nuts: f"{from_nuts_prefix(nuts)}-{part}"
+    for nuts, _, part in (each.partition(":") for each in _NUTS.split())
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holiday:
-    """A public holiday; ``country`` is an ISO 3166-1 alpha-2 code."""
+    """A public holiday; ``country`` is an ISO 3166-1 alpha-2 code.
+
+    ``region`` is the name of the part of it that alone has this holiday, if so.
+    """
 
     day: date
     country: str
     name: str
+    region: str = ""
+
+    @property
+    def where(self) -> str:
+        """Who has the day off, in words."""
+        country = COUNTRIES.get(self.country, self.country)
+        return f"{self.region}, {country}" if self.region else country
 
 
 @cache
@@ -25,17 +60,34 @@ def countries() -> frozenset[str]:
     return frozenset(holidays.list_supported_countries(include_aliases=False))
 
 
-def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
-    """Return the holidays of these countries on a day; unknown countries have none."""
-    return tuple(
-        Holiday(day=day, country=country, name=name)
-        for country in among
-        if country in countries() and (name := _year(country, day.year).get(day))
+def places(among: Iterable[str], regions: Iterable[str | None] = ()) -> tuple[str, ...]:
+    """Return countries with those parts of them in which NUTS ``regions`` lie."""
+    countries_ = tuple(among)
+    parts = {_part_of(region) for region in regions if region}
+    return (
+        *countries_,
+        *sorted(part for part in parts if part and part[:2] in countries_),
     )
 
 
+def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
+    """Return the holidays of these places on a day; unknown countries have none.
+
+    What a whole country has is not said of its regions again.
+    """
+    found: dict[str, Holiday] = {}
+    for place in sorted(among, key=lambda place: "-" in place):
+        country, _, part = place.partition("-")
+        if country not in countries() or country in found:
+            continue
+        if name := _year(place, day.year).get(day):
+            region = _name(country, part) if part else ""
+            found[place] = Holiday(day=day, country=country, name=name, region=region)
+    return tuple(found.values())
+
+
 def is_working_day(day: date, among: Collection[str]) -> bool:
-    """Whether people of all these countries work on a day."""
+    """Whether people in all these places work on a day."""
     return day.weekday() < _SATURDAY and not on(day, among)
 
 
@@ -47,9 +99,24 @@ def next_working_day(day: date, among: Collection[str]) -> date:
     return after
 
 
+def _part_of(nuts: str) -> str | None:
+    codes = (nuts[:length].upper() for length in range(len(nuts), 2, -1))
+    return next((_PARTS[code] for code in codes if code in _PARTS), None)
+
+
 @lru_cache(maxsize=2048)
-def _year(country: str, year: int) -> Mapping[date, str]:
+def _year(place: str, year: int) -> Mapping[date, str]:
+    country, _, part = place.partition("-")
     found: Mapping[date, str] = dict(
-        holidays.country_holidays(country, years=year, language="en_US")
+        holidays.country_holidays(
+            country, subdiv=part or None, years=year, language="en_US"
+        )
     )
     return found
+
+
+@cache
+def _name(country: str, part: str) -> str:
+    """Return what a part of a country is called: the longest of its names."""
+    names = holidays.country_holidays(country).subdivisions_aliases.items()
+    return max((name for name, code in names if code == part), key=len, default=part)

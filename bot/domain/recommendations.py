@@ -2,8 +2,23 @@
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Annotated
 
 from bot.domain.practices import Provenance
+from bot.domain.records import (
+    KEY,
+    SLUG,
+    Asks,
+    Choice,
+    Choices,
+    Line,
+    Named,
+    Numbered,
+    Records,
+    Refers,
+    RefersAll,
+    Words,
+)
 from bot.domain.references import Kind, label
 
 # In the order in which the paper groups them.
@@ -41,19 +56,23 @@ class Recommendation:
     ``endorsed_by`` are the keys of clusters that said yes aloud in its last round.
     """
 
-    number: int
-    key: str | None = None
-    title: str
-    statement: str
-    rationale: str
-    addressees: tuple[str, ...] = ()
-    evidence: tuple[int, ...] = ()
-    themes: tuple[str, ...] = ()
-    horizon: str | None = None
-    status: RecommendationStatus = RecommendationStatus.PROPOSED
-    decision: int | None = None
-    dissent: str | None = None
-    provenance: tuple[Provenance, ...] = ()
+    number: Annotated[int, Numbered(Kind.RECOMMENDATION)]
+    key: Annotated[str | None, KEY, Named("id")] = None
+    title: Annotated[str, Line(200), Asks(first=True)]
+    statement: Annotated[str, Words(3000), Asks(first=True)]
+    rationale: Annotated[str, Words(3000), Asks(first=True)]
+    addressees: Annotated[tuple[str, ...], Choices(ADDRESSEES), Asks(first=True)] = ()
+    evidence: Annotated[
+        tuple[int, ...], RefersAll(Kind.PRACTICE), Named("evidence_practices"), Asks()
+    ] = ()
+    themes: Annotated[tuple[str, ...], RefersAll("theme"), Asks()] = ()
+    horizon: Annotated[str | None, SLUG, Asks()] = None
+    status: Annotated[RecommendationStatus, Choice(RecommendationStatus)] = (
+        RecommendationStatus.PROPOSED
+    )
+    decision: Annotated[int | None, Refers(Kind.DECISION)] = None
+    dissent: Annotated[str | None, Words()] = None
+    provenance: Annotated[tuple[Provenance, ...], Records(Provenance)] = ()
     endorsed_by: tuple[str, ...] = ()
 
     @property

@@ -5,12 +5,27 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
 from itertools import islice
+from typing import Annotated
 
 from dateutil.relativedelta import relativedelta
 from dateutil.rrule import MONTHLY, WEEKLY, rrule, weekday
 
 from bot.domain import public_holidays
 from bot.domain.public_holidays import Holiday
+from bot.domain.records import (
+    SLUG,
+    Address,
+    Asks,
+    Choice,
+    Clock,
+    Count,
+    Counts,
+    Day,
+    Line,
+    Lines,
+    Named,
+    Zone,
+)
 from bot.domain.zones import Moment, resolve
 
 # A rule that never comes to a meeting (a holiday each time) is looked at this far.
@@ -18,6 +33,8 @@ _HORIZON = relativedelta(years=30)
 _DAYS_OF_WEEK = 7
 # So many meetings of a series exist beforehand, unless the chair says otherwise.
 USUAL_AHEAD = 3
+# Minutes before a meeting: the first reminder is four weeks earlier at most.
+_LONGEST = 28 * 24 * 60
 
 
 class Cadence(StrEnum):
@@ -55,32 +72,47 @@ class Series:
     ``weekday`` (Monday is 0), on ``month_day`` (1 to 31), or on ``weekday`` of the
     week. ``starts_on`` and ``ends_on`` belong to it; ``local_time`` is wall time in
     the IANA ``zone``. ``skip_months`` are 1 to 12, ``holiday_countries`` ISO 3166-1
-    alpha-2. ``ahead`` meetings exist beforehand. ``reminder_minutes`` are lengths of
-    time before the start; None is the usual ladder.
+    alpha-2; ``regions`` are the NUTS codes of the group's clusters, whose holidays
+    count in those countries. ``ahead`` meetings exist beforehand. ``reminder_minutes``
+    are lengths of time before the start; None is the usual ladder.
     """
 
     id: int = 0
-    title: str
-    cadence: Cadence
-    every: int = 1
-    weekday: int | None = None
-    nth: int | None = None
-    month_day: int | None = None
-    starts_on: date
-    ends_on: date | None = None
-    local_time: time
-    zone: str
-    duration_minutes: int
-    mode: str
-    join_url: str = ""
-    place: str = ""
-    skip_months: tuple[int, ...] = ()
-    holiday_countries: tuple[str, ...] = ()
-    on_holiday: OnHoliday = OnHoliday.SKIP
-    ahead: int = USUAL_AHEAD
-    reminder_minutes: tuple[int, ...] | None = None
+    title: Annotated[str, Line(150, blank=True)]
+    cadence: Annotated[Cadence, Choice(Cadence), Asks("repeats", first=True)]
+    every: Annotated[int, Count(1, 52), Asks()] = 1
+    weekday: Annotated[int | None, Count(0, 6)] = None
+    nth: Annotated[int | None, Count(1, 5, also=-1)] = None
+    month_day: Annotated[int | None, Count(1, 31)] = None
+    starts_on: Annotated[date, Day()]
+    ends_on: Annotated[date | None, Day(), Asks(says="until {}")] = None
+    local_time: Annotated[time, Clock()]
+    zone: Annotated[str, Zone(), Named("tz")]
+    duration_minutes: Annotated[int, Count(1, 24 * 60), Named("duration_min")]
+    mode: Annotated[str, SLUG] = "online"
+    join_url: Annotated[str, Address()] = ""
+    place: Annotated[str, Line(200)] = ""
+    skip_months: Annotated[
+        tuple[int, ...], Counts(1, 12), Asks(again=True, says="not in {}")
+    ] = ()
+    holiday_countries: Annotated[
+        tuple[str, ...], Lines(), Asks(again=True, says="public holidays of {}")
+    ] = ()
+    on_holiday: Annotated[OnHoliday, Choice(OnHoliday), Asks(again=True)] = (
+        OnHoliday.SKIP
+    )
+    ahead: Annotated[int, Count(1, 12)] = USUAL_AHEAD
+    reminder_minutes: Annotated[
+        tuple[int, ...] | None, Counts(0, _LONGEST), Asks("reminders", again=True)
+    ] = None
     replaces_id: int | None = None
+    regions: tuple[str, ...] = ()
     version: int = 1
+
+    @property
+    def holiday_places(self) -> tuple[str, ...]:
+        """Whose public holidays count."""
+        return public_holidays.places(self.holiday_countries, self.regions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -176,12 +208,12 @@ def _turn(series: Series, day: date, *, exists: bool, following: date) -> Turn:
         return Turn(occurs_on=day, fate=Fate.NO_SUCH_DAY)
     if day.month in series.skip_months:
         return Turn(occurs_on=day, fate=Fate.SKIPPED_MONTH)
-    found = public_holidays.on(day, series.holiday_countries)
+    found = public_holidays.on(day, series.holiday_places)
     if not found:
         return _meets(series, day, on=day, fate=Fate.MEETS)
     if series.on_holiday is OnHoliday.ASK:
         return _meets(series, day, on=day, fate=Fate.ASKS, holidays=found)
-    later = public_holidays.next_working_day(day, series.holiday_countries)
+    later = public_holidays.next_working_day(day, series.holiday_places)
     fits = later < following and later.month not in series.skip_months
     if series.on_holiday is OnHoliday.SKIP or not fits:
         return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=found)

@@ -11,6 +11,7 @@ from enum import StrEnum
 from itertools import pairwise
 
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.outbox import Message, MessageKind
 from bot.domain.quiet import when_awake
 from bot.domain.quorum import Forecast
 from bot.domain.sigs import Sig
@@ -60,6 +61,20 @@ class Due:
     key: str
     due_at: datetime
     not_after: datetime
+
+    def message(
+        self, kind: MessageKind, sig: Sig, about: int, to: str | None
+    ) -> Message:
+        """Return what a channel or a person is told then about a record."""
+        return Message(
+            key=self.key,
+            kind=kind,
+            sig_id=sig.id,
+            object_id=about,
+            recipient=str(to),
+            due_at=self.due_at,
+            not_after=self.not_after,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

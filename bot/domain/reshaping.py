@@ -9,6 +9,7 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.recurrence import Cadence, Series, Turn, meetings
+from bot.domain.schedules import details_of
 
 _MOVABLE = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
 
@@ -55,19 +56,8 @@ def following(meeting: Meeting, turn: Turn, series: Series) -> Meeting:
     """Return a meeting as the new rule has it."""
     if turn.moment is None:
         return meeting
-    return replace(
-        meeting,
-        title=series.title,
-        starts_local=turn.moment.starts_local,
-        starts_at=turn.moment.starts_at,
-        zone=series.zone,
-        duration_minutes=series.duration_minutes,
-        mode=series.mode,
-        join_url=series.join_url,
-        place=series.place,
-        series_id=series.id,
-        occurs_on=turn.occurs_on,
-    )
+    moved = details_of(series, turn.moment).on(meeting)
+    return replace(moved, series_id=series.id, occurs_on=turn.occurs_on)
 
 
 def from_the_first(series: Series, *, before: int, after: datetime) -> Series:

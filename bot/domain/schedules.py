@@ -2,13 +2,14 @@
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
+from typing import Any
 
 from bot.domain import public_holidays, zones
 from bot.domain.countries import COUNTRIES
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.recurrence import USUAL_AHEAD, Cadence, OnHoliday, Series, on_day
 from bot.domain.registers.typed import Typed
 from bot.domain.reminders import LADDER
@@ -79,16 +80,36 @@ class Details:
     join_url: str = ""
     place: str = ""
 
+    def on(self, meeting: Meeting) -> Meeting:
+        """Return a meeting that is like that."""
+        return replace(meeting, **self._values)
+
+    def new(self) -> Meeting:
+        """Return a new meeting that is like that."""
+        return Meeting(
+            number=0,
+            status=MeetingStatus.SCHEDULED,
+            minutes_status=MinutesStatus.NONE,
+            **self._values,
+        )
+
+    @property
+    def _values(self) -> dict[str, Any]:
+        return {
+            "title": self.title,
+            "starts_local": self.moment.starts_local,
+            "starts_at": self.moment.starts_at,
+            "zone": self.moment.zone,
+            "duration_minutes": self.duration_minutes,
+            "mode": self.mode,
+            "join_url": self.join_url,
+            "place": self.place,
+        }
+
     def fits(self, meeting: Meeting) -> bool:
         """Whether the meeting is like that already."""
-        return (
-            meeting.title == self.title
-            and meeting.starts_at == self.moment.starts_at
-            and meeting.zone == self.moment.zone
-            and meeting.duration_minutes == self.duration_minutes
-            and meeting.mode == self.mode
-            and meeting.join_url == self.join_url
-            and meeting.place == self.place
+        return self.on(meeting) == replace(
+            meeting, starts_local=self.moment.starts_local
         )
 
     def is_moved(self, meeting: Meeting) -> bool:
@@ -168,6 +189,19 @@ def read_schedule(form: Typed, *, now: datetime) -> Schedule:
         reminder_minutes=_reminders(form),
     )
     return Schedule(details=details, series=on_day(series, day, is_last=is_last))
+
+
+def details_of(series: Series, moment: Moment) -> Details:
+    """Return when and where a meeting of a series is that begins at this moment."""
+    return Details(
+        title=series.title,
+        moment=moment,
+        wall=moment.starts_local,
+        duration_minutes=series.duration_minutes,
+        mode=series.mode,
+        join_url=series.join_url,
+        place=series.place,
+    )
 
 
 def typed_of_meeting(meeting: Meeting) -> dict[str, str | tuple[str, ...]]:

@@ -1,10 +1,26 @@
 """The special interest group itself and the people in it."""
 
 from dataclasses import dataclass
-from datetime import date, datetime, time
+from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
+from typing import Annotated
+from zoneinfo import ZoneInfo
 
+from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Role
+from bot.domain.quiet import when_awake
+from bot.domain.records import (
+    LANGUAGE,
+    Clock,
+    Code,
+    Count,
+    Line,
+    Lines,
+    Named,
+    Words,
+    Zone,
+)
+from bot.domain.zones import zone_of
 
 DEFAULT_LICENCE = "CC-BY-4.0"
 DEFAULT_ZONE = "Europe/Brussels"
@@ -15,6 +31,8 @@ DEFAULT_NAME = "Special interest group"
 QUIET_FROM = time(20)
 QUIET_UNTIL = time(7)
 QUORUM_PERCENT = 50
+_QUIET = Clock("Please choose a time such as 20:00.")
+_SLACK_ID = Code(r"[A-Z0-9]{2,20}")
 
 
 class SigState(StrEnum):
@@ -70,23 +88,40 @@ class Sig:
     """
 
     id: int = 0
-    name: str = DEFAULT_NAME
-    objectives: str = ""
-    licence: str = DEFAULT_LICENCE
-    zone: str = DEFAULT_ZONE
-    language: str = "en"
-    min_clusters: int = 5
-    max_clusters: int = 10
-    team_id: str | None = None
-    channel_id: str | None = None
+    name: Annotated[str, Line(150)] = DEFAULT_NAME
+    objectives: Annotated[str, Words(3000)] = ""
+    licence: Annotated[str, Line(40)] = DEFAULT_LICENCE
+    zone: Annotated[str, Zone(), Named("tz")] = DEFAULT_ZONE
+    language: Annotated[str, LANGUAGE] = "en"
+    min_clusters: Annotated[int, Count(1, 1000)] = 5
+    max_clusters: Annotated[int, Count(1, 1000)] = 10
+    team_id: Annotated[str | None, _SLACK_ID, Named("slack_team_id")] = None
+    channel_id: Annotated[str | None, _SLACK_ID, Named("slack_channel_id")] = None
     chairs_channel_id: str | None = None
     state: SigState = SigState.ACTIVE
     is_shared: bool = False
-    holiday_countries: tuple[str, ...] = ()
-    quiet_from: time = QUIET_FROM
-    quiet_until: time = QUIET_UNTIL
-    quorum_percent: int = QUORUM_PERCENT
+    holiday_countries: Annotated[tuple[str, ...], Lines()] = ()
+    quiet_from: Annotated[time, _QUIET] = QUIET_FROM
+    quiet_until: Annotated[time, _QUIET] = QUIET_UNTIL
+    quorum_percent: Annotated[int, Count(1, 100)] = QUORUM_PERCENT
     version: int = 1
+
+    def end_of(self, day: date) -> datetime:
+        """Return the moment at which a day is over in the home zone, in UTC."""
+        after = datetime.combine(day + timedelta(days=1), time(), ZoneInfo(self.zone))
+        return after.astimezone(UTC)
+
+    def clock_of(self, zone: str | None) -> ZoneInfo:
+        """Return somebody's time zone; the home zone where it is not known."""
+        try:
+            return zone_of(zone or self.zone)
+        except InvalidInputError:  # Slack may know more zones than this machine
+            return ZoneInfo(self.zone)
+
+    def when_awake(self, moment: datetime, zone: str | None) -> datetime:
+        """Return the moment or, where it is night in somebody's zone, the morning."""
+        hours = {"quiet_from": self.quiet_from, "quiet_until": self.quiet_until}
+        return when_awake(moment, self.clock_of(zone).key, **hours)
 
 
 class ProposalState(StrEnum):
@@ -144,3 +179,8 @@ class Membership:
     meetings: tuple[int, ...] | None = None
     invited_by: int | None = None
     version: int = 1
+
+    @property
+    def home_cluster_id(self) -> int | None:
+        """The cluster the person speaks for, or that invited them."""
+        return self.cluster_id or self.sponsor_cluster_id

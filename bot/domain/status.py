@@ -7,8 +7,8 @@ from datetime import date, datetime, timedelta
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.clusters import Cluster, Network, OrganisationStatus
-from bot.domain.delivery_log import LogLine
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.outbox import LogLine
 from bot.domain.practices import PracticeStatus
 from bot.domain.references import Kind, label
 from bot.domain.sigs import Sig, SigState
@@ -149,6 +149,7 @@ _ORDER = (
     PracticeStatus.SUBMITTED,
     PracticeStatus.UNDER_REVIEW,
     PracticeStatus.CHANGES_REQUESTED,
+    PracticeStatus.IDEA,
     PracticeStatus.REJECTED,
     PracticeStatus.SUPERSEDED,
     PracticeStatus.WITHDRAWN,

@@ -105,11 +105,12 @@ def in_words(name: str) -> str:
     return place if place in _NO_PLACES else f"{place} time"
 
 
-def agree(moment: datetime, one: str, other: str) -> bool:
-    """Whether clocks in two zones show the same at an instant."""
+def same_day(moment: datetime, one: str, other: str) -> bool:
+    """Whether calendars in two zones show the same day at an instant."""
     if not is_known(one) or not is_known(other):
         return False
-    return _offset(moment, one) == _offset(moment, other)
+    there, elsewhere = (moment.astimezone(zone_of(zone)) for zone in (one, other))
+    return there.date() == elsewhere.date()
 
 
 def resolve(wall: datetime, zone: str) -> Moment:

@@ -10,12 +10,12 @@ from collections.abc import Iterator
 from typing import Any
 
 from bot.playground import schema
-from bot.playground.blocks import SLOTS, choices, elements
 from bot.playground.errors import SlackError
 from bot.playground.records import Json
+from bot.playground.schema import SLOTS, choices, elements
 
 TEXT_LIMIT = 40_000
-UPDATE_TEXT_LIMIT = 4_000
+UPDATE_TEXT_LIMIT = 4_000  # bytes, where the methods' page says characters
 MARKDOWN_LIMIT = 12_000  # over all markdown blocks of a message
 TABLE_LIMIT = 10_000  # over all tables of a message
 # Nowhere documented; measured by others at 13,172 to 13,297 characters
@@ -37,8 +37,8 @@ _MODALS_ONLY = {"alert"}
 _URLS = ("url", "image_url", "thumb_url", "video_url", "thumbnail_url", "title_url")
 
 
-def check_message(content: Json, *, text_limit: int = TEXT_LIMIT) -> None:
-    """Refuse what `chat.postMessage` refuses in the content of a message.
+def check_message(content: Json, *, is_change: bool = False) -> None:
+    """Refuse what `chat.postMessage`, or `chat.update`, refuses as a message.
 
     Raises:
         SlackError: with `no_text`, `msg_too_long`, `invalid_blocks`, ...
@@ -49,7 +49,8 @@ def check_message(content: Json, *, text_limit: int = TEXT_LIMIT) -> None:
     blank = not "".join(texts).strip()
     if blank and not content.get("blocks") and not content.get("attachments"):
         raise SlackError("no_text")
-    if len(content.get("text") or "") > text_limit:
+    text = content.get("text") or ""
+    if len(text) > TEXT_LIMIT or (is_change and len(text.encode()) > UPDATE_TEXT_LIMIT):
         raise SlackError("msg_too_long")
     if len(content.get("markdown_text") or "") > MARKDOWN_LIMIT:
         raise SlackError("msg_too_long")

@@ -1,25 +1,15 @@
-"""Misbehaviour on request: slowness, refusals, lost answers, broken sockets."""
+"""Misbehaviour on request: slowness, refusals, lost answers; sockets have their own."""
 
 import random
 import threading
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Any
 
+from bot.playground.methods import METHODS
 
-class BreakableSockets(Protocol):
-    """What faults can do to open WebSocket connections."""
-
-    def drop(self, *, reset: bool) -> None:
-        """Close them all, or reset them."""
-
-    def refresh(self) -> None:
-        """Ask the bot to connect anew."""
-
-    def deafen(self) -> None:
-        """Keep them open, but let nothing through."""
-
-    def mend(self) -> None:
-        """Let everything through again."""
+# The errors that a method may answer.
+Errors = Callable[[str], Sequence[str]]
 
 
 @dataclass(slots=True)
@@ -29,6 +19,7 @@ class _Fault:
     value: Any
     method: str | None
     channel: str | None
+    after: int = 0  # calls that it lets pass before
 
     def fits(self, kind: str, method: str | None, channel: str | None) -> bool:
         return (
@@ -38,6 +29,16 @@ class _Fault:
         )
 
 
+def errors_of(method: str) -> Sequence[str]:
+    """Return what Slack documents for a method."""
+    return METHODS[method].errors if method in METHODS else ()
+
+
+_HALF_DONE = {"internal_error", "fatal_error"}
+_HALF = 0.5
+_NONE: tuple[float, random.Random, Errors] = (0.0, random.Random(0), errors_of)  # noqa: S311
+
+
 class Faults:
     """What the next calls and connections suffer.
 
@@ -45,12 +46,13 @@ class Faults:
     thread, also while calls are under way.
     """
 
-    def __init__(self, sockets: BreakableSockets) -> None:
-        self._sockets = sockets
+    def __init__(self, mend: Callable[[], None]) -> None:
+        self._mend = mend
         self._lock = threading.Lock()
         self._waiting: list[_Fault] = []
         self._latency: dict[str | None, float] = {}
         self._losses: dict[str | None, tuple[float, random.Random]] = {}
+        self._refusals = _NONE
 
     def latency(self, seconds: float, *, method: str | None = None) -> None:
         """Let each call take that long before it is looked at."""
@@ -86,9 +88,40 @@ class Faults:
         *,
         method: str | None = None,
         channel: str | None = None,
+        after: int = 0,
     ) -> None:
-        """Answer the next calls with one of Slack's errors, doing nothing."""
-        self._add("refuse", times, error, method=method, channel=channel)
+        """Answer the next calls with one of Slack's errors, doing nothing.
+
+        The first ones `after` it was said are answered as always.
+        """
+        self._add("refuse", times, error, method=method, channel=channel, after=after)
+
+    def refuse_some(
+        self, share: float, *, seed: int = 0, errors: Errors = errors_of
+    ) -> None:
+        """Refuse calls at random, with errors that their methods document.
+
+        Where Slack says that a part may have been done, it was done half of the times.
+        """
+        with self._lock:
+            # Reproducible chance, nothing to do with secrets.
+            self._refusals = share, random.Random(seed), errors  # noqa: S311
+
+    def has_done_it(self, error: str) -> bool:
+        """Whether a call that was refused at random was carried out all the same."""
+        with self._lock:
+            share, chance, _ = self._refusals
+            return bool(share) and error in _HALF_DONE and chance.random() < _HALF
+
+    def refusal_of(self, method: str, *, channel: str | None = None) -> str | None:
+        """Return the error with which this call is refused."""
+        if error := self.take("refuse", method, channel=channel):
+            return str(error)
+        with self._lock:
+            share, chance, errors = self._refusals
+            if not share or chance.random() >= share:
+                return None
+            return chance.choice(errors(method) or [None])
 
     def lose_answer(
         self, times: int = 1, *, method: str | None = None, channel: str | None = None
@@ -112,29 +145,14 @@ class Faults:
         """Deliver the next interactions and events twice at once."""
         self._add("duplicate", times, "twice")
 
-    def drop_sockets(self, *, reset: bool = False) -> None:
-        """Close all WebSocket connections properly, or reset them."""
-        self._sockets.drop(reset=reset)
-
-    def refresh_sockets(self) -> None:
-        """Tell the bot `disconnect` with reason `refresh_requested`."""
-        self._sockets.refresh()
-
-    def deafen_sockets(self) -> None:
-        """Keep the connections open but let nothing through, not even pings."""
-        self._sockets.deafen()
-
-    def mend_sockets(self) -> None:
-        """End the deafness."""
-        self._sockets.mend()
-
     def clear(self) -> None:
         """Behave well again."""
         with self._lock:
             self._waiting.clear()
             self._latency.clear()
             self._losses.clear()
-        self._sockets.mend()
+            self._refusals = _NONE
+        self._mend()
 
     def latency_of(self, method: str) -> float:
         """Return how long a call of `method` has to wait."""
@@ -148,6 +166,9 @@ class Faults:
         with self._lock:
             for fault in self._waiting:
                 if fault.fits(kind, method, channel):
+                    if fault.after > 0:
+                        fault.after -= 1
+                        continue
                     fault.times -= 1
                     if fault.times <= 0:
                         self._waiting.remove(fault)
@@ -172,6 +193,7 @@ class Faults:
         *,
         method: str | None = None,
         channel: str | None = None,
+        after: int = 0,
     ) -> None:
         with self._lock:
-            self._waiting.append(_Fault(kind, times, value, method, channel))
+            self._waiting.append(_Fault(kind, times, value, method, channel, after))

@@ -3,10 +3,11 @@
 import copy
 import hashlib
 import json
+import re
 from dataclasses import dataclass, field
 from typing import Any
 
-from bot.playground import blocks
+from bot.playground import schema
 
 Json = dict[str, Any]
 
@@ -83,7 +84,6 @@ class Message:
     ephemeral_to: str | None = None
     bot_id: str | None = None
     client_msg_id: str | None = None
-    reactions: dict[str, list[str]] = field(default_factory=dict)
 
     @property
     def ephemeral(self) -> bool:
@@ -91,10 +91,8 @@ class Message:
         return self.ephemeral_to is not None
 
     def snapshot(self) -> "Message":
-        """Return a copy that later edits and reactions leave alone."""
-        kept = copy.copy(self)
-        kept.reactions = {name: list(who) for name, who in self.reactions.items()}
-        return kept
+        """Return a copy that later edits leave alone."""
+        return copy.copy(self)
 
     def to_json(self, *, full_metadata: bool = False) -> Json:
         """Return the message as history and interaction payloads show it.
@@ -112,7 +110,6 @@ class Message:
             "thread_ts": self.thread_ts,
             "files": [file.to_json() for file in self.files],
             "edited": self.edited and {"user": self.user, "ts": self.edited},
-            "reactions": self._reactions(),
         }
         shown |= {key: value for key, value in optional.items() if value}
         if self.metadata is not None:
@@ -121,12 +118,6 @@ class Message:
                 whole if full_metadata else {"event_type": whole["event_type"]}
             )
         return shown
-
-    def _reactions(self) -> list[Json]:
-        return [
-            {"name": name, "users": list(who), "count": len(who)}
-            for name, who in self.reactions.items()
-        ]
 
 
 @dataclass(slots=True, kw_only=True)
@@ -188,6 +179,7 @@ class Channel:
             "topic": {"value": self.topic, "creator": "", "last_set": 0},
             "purpose": {"value": "", "creator": "", "last_set": 0},
             "num_members": len(self.members),
+            "properties": {"canvas": {"file_id": self.canvas}} if self.canvas else {},
         }
 
 
@@ -208,8 +200,9 @@ class File:
 
     @property
     def path(self) -> str:
-        """Where it is downloaded from."""
-        return f"/files-pri/{self.id}/download/{self.name}"
+        """Where it is downloaded from; other signs of its name are no address."""
+        name = re.sub(r"[^a-z0-9._-]", "_", self.name.lower())
+        return f"/files-pri/{self.id}/download/{name}"
 
     def to_json(self) -> Json:
         """Return the file object of `files.info`."""
@@ -283,7 +276,7 @@ class Publication:
 
     def __contains__(self, text: str) -> bool:
         """Whether any text of it contains `text`, as Slack would show it."""
-        return any(text in piece for piece in blocks.texts(self.body))
+        return any(text in piece for piece in schema.texts(self.body))
 
 
 def _copied(value: Json) -> Json:

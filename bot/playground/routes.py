@@ -1,7 +1,6 @@
 """The HTTP face of the local Slack: Web API, uploads, downloads, response URLs."""
 
 import json
-import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from http import HTTPStatus
@@ -12,14 +11,14 @@ from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, R
 from starlette.routing import BaseRoute, Route, WebSocketRoute
 
 from bot.playground import api
-from bot.playground.answers import use_response_url
 from bot.playground.delivery.sockets import Sockets
 from bot.playground.errors import SlackError
+from bot.playground.events import use_response_url
 from bot.playground.faults import Faults
-from bot.playground.multipart import form_fields
+from bot.playground.methods import METHODS, is_known
 from bot.playground.records import Json
 from bot.playground.site import Site
-from bot.playground.wire import Wire
+from bot.playground.wire import Wire, form_fields
 
 _SIGN_IN = "<!DOCTYPE html><html><title>Sign in</title><p>Sign in to see this file."
 
@@ -32,7 +31,6 @@ class Call:
     args: Json
     ok: bool
     error: str | None
-    at: float
     answered: bool = True
 
 
@@ -64,7 +62,7 @@ class Endpoints:
         except SlackError as error:
             return JSONResponse(error.to_json())
         await self.wire.pause(self.faults.latency_of(name))
-        if response := self._misbehave(name, args):
+        if response := self._misbehave(name, token, args):
             return response
         body = self._run(name, token, args)
         if self.faults.loses_answer(name, channel=args.get("channel")):
@@ -77,6 +75,8 @@ class Endpoints:
         try:
             return api.call(self.site, name, token=token, args=args)
         except SlackError as error:
+            if name in METHODS and not is_known(name, error.error):
+                self.site.complain(f"{name}: Slack does not document {error.error}")
             return error.to_json()
 
     def _response(self, name: str, body: Json) -> Response:
@@ -86,7 +86,9 @@ class Endpoints:
             headers["x-oauth-scopes"] = ",".join(scopes)
         return JSONResponse(body, headers=headers)
 
-    def _misbehave(self, name: str, args: api.Args) -> Response | None:
+    def _misbehave(
+        self, name: str, token: str | None, args: api.Args
+    ) -> Response | None:
         channel = args.get("channel")
         if seconds := self.faults.take("rate_limit", name, channel=channel):
             body = {"ok": False, "error": "ratelimited"}
@@ -96,11 +98,22 @@ class Endpoints:
         if status := self.faults.take("server_error", name, channel=channel):
             self._note(name, args, {"ok": False, "error": f"http_{status}"})
             return PlainTextResponse("upstream error", status)
-        if error := self.faults.take("refuse", name, channel=channel):
-            body = {"ok": False, "error": error}
-            self._note(name, args, body)
-            return JSONResponse(body)
+        if error := self.faults.refusal_of(name, channel=channel):
+            if self.faults.has_done_it(error):
+                self._run(name, token, args)
+            return self._refuse(name, args, error)
         return None
+
+    def _refuse(self, name: str, args: api.Args, error: str) -> Response:
+        """Refuse a call, with what Slack says besides."""
+        body = {"ok": False, "error": error}
+        if error == "missing_scope" and name in METHODS and METHODS[name].scope:
+            body["needed"] = str(METHODS[name].scope).replace("*", "channels")
+        self._note(name, args, body)
+        if error == "ratelimited":
+            headers = {"Retry-After": "30"}
+            return JSONResponse(body, HTTPStatus.TOO_MANY_REQUESTS, headers)
+        return JSONResponse(body)
 
     def _note(
         self, name: str, args: api.Args, body: Json, *, answered: bool = True
@@ -111,7 +124,6 @@ class Endpoints:
                 args=dict(args),
                 ok=bool(body["ok"]),
                 error=body.get("error"),
-                at=time.time(),
                 answered=answered,
             )
         )

@@ -11,7 +11,6 @@ from starlette.routing import BaseRoute
 
 from bot.playground import schema
 from bot.playground.admin import Admin
-from bot.playground.blocks import texts
 from bot.playground.delivery import payloads
 from bot.playground.delivery.courier import Courier
 from bot.playground.delivery.records import Carrier, Delivery
@@ -22,13 +21,14 @@ from bot.playground.faults import Faults
 from bot.playground.people import Person
 from bot.playground.records import Json, User
 from bot.playground.routes import Call, Endpoints
+from bot.playground.schema import texts
 from bot.playground.site import Installation, Site
 from bot.playground.wire import Wire
 from bot.playground.workspace import Clock, Workspace
 
 
 def _now() -> datetime:
-    return datetime.now(UTC)
+    return datetime.now(UTC)  # noqa: TID251 - unless another clock is given
 
 
 class Playground:
@@ -42,6 +42,8 @@ class Playground:
 
     # Lets a day pass, where the clock can be put forward; the page offers it then.
     next_day: Callable[[], object] | None = None
+    # How many seconds whoever waits for something does so, unless told otherwise.
+    patience = 60.0
 
     def __init__(
         self,
@@ -53,7 +55,7 @@ class Playground:
         events: Iterable[str] | None = None,
         shortcuts: Iterable[str] | None = None,
         events_url: str | None = None,
-        deliver_timeout: float = 3.0,
+        deliver_timeout: float | None = None,
         clock: Clock = _now,
         extra_routes: Iterable[BaseRoute] = (),
     ) -> None:
@@ -81,7 +83,7 @@ class Playground:
         self.sockets = Sockets(
             app_id=app.app_id, wire=self._wire, refuses_ticket=self._refuses_ticket
         )
-        self.faults = Faults(self.sockets)
+        self.faults = Faults(self.sockets.mend)
         self.site = Site(
             workspace=self.workspace,
             installation=app,
@@ -90,7 +92,7 @@ class Playground:
         )
         self.admin = Admin(self.site)
         self._webhooks = events_url and Webhooks(
-            url=events_url, secret=app.signing_secret, wire=self._wire
+            url=events_url, site=self.site, wire=self._wire
         )
         carrier: Carrier = self._webhooks or self.sockets
         self.courier = Courier(
@@ -147,7 +149,7 @@ class Playground:
         """What the SDK calls `base_url`."""
         return f"{self.url}/api/"
 
-    def wait_for_bot(self, timeout: float = 10.0) -> None:
+    def wait_for_bot(self, timeout: float | None = None) -> None:
         """Wait until a socket is connected, or the request URL answers.
 
         Raises:
@@ -157,7 +159,7 @@ class Playground:
         if not webhooks:
             self.wait_until(lambda: self.sockets.lines, timeout=timeout)
             return
-        deadline = time.monotonic() + timeout
+        deadline = time.monotonic() + (timeout or self.patience)
         while not webhooks.is_answering():
             if time.monotonic() > deadline:
                 raise TimeoutError(f"{webhooks.url} does not answer\n{self.dump()}")
@@ -215,15 +217,18 @@ class Playground:
         found = [p for p in self.workspace.published if text in p]
         return [{"kind": p.kind, "to": p.to, "body": p.body} for p in found]
 
-    def wait_until(self, predicate: Callable[[], object], timeout: float = 20.0) -> Any:
+    def wait_until(
+        self, predicate: Callable[[], object], timeout: float | None = None
+    ) -> Any:
         """Wait until something holds, woken by every change; return its value.
 
         Raises:
             TimeoutError: with a description of what there is instead.
         """
-        if value := self.workspace.wait_until(predicate, timeout):
+        seconds = timeout or self.patience
+        if value := self.workspace.wait_until(predicate, seconds):
             return value
-        raise TimeoutError(f"not within {timeout} s\n{self.dump()}")
+        raise TimeoutError(f"not within {seconds} s\n{self.dump()}")
 
     def dump(self) -> str:
         """Describe the last calls, deliveries and messages."""

@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
+from bot.playground import manifest
 from bot.playground.delivery.records import Delivery
 from bot.playground.errors import SlackError
 from bot.playground.records import File, Json
@@ -13,32 +14,6 @@ from bot.playground.workspace import Workspace
 
 RESPONSE_URL_USES = 5
 RESPONSE_URL_SECONDS = 30 * 60
-
-# The bot scopes a Playground grants when nothing else is asked for.
-DEFAULT_SCOPES = (
-    "commands",
-    "chat:write",
-    "chat:write.public",
-    "channels:read",
-    "channels:history",
-    "groups:read",
-    "groups:history",
-    "im:read",
-    "im:write",
-    "im:history",
-    "mpim:read",
-    "mpim:write",
-    "mpim:history",
-    "users:read",
-    "files:read",
-    "files:write",
-    "canvases:read",
-    "canvases:write",
-    "reactions:read",
-    "reactions:write",
-    "team:read",
-    "app_mentions:read",
-)
 
 
 @dataclass(slots=True, kw_only=True)
@@ -50,7 +25,7 @@ class Installation:
     app_token: str = "xapp-playground-app"  # noqa: S105 - no secret, a stand-in's token
     signing_secret: str = "playground-signing-secret"  # noqa: S105 - the same
     verification_token: str = "playground-verification"  # noqa: S105 - the same
-    scopes: set[str] = field(default_factory=lambda: set(DEFAULT_SCOPES))
+    scopes: set[str] = field(default_factory=manifest.scopes)
     commands: set[str] | None = None  # None: whatever is typed
     events: set[str] | None = None  # None: everything this stand-in knows
     shortcuts: set[str] | None = None  # callback ids; None: whatever is chosen
@@ -77,8 +52,9 @@ class Triggers:
     https://docs.slack.dev/interactivity/handling-user-interaction
     """
 
-    def __init__(self, lifetime: float = 3.0) -> None:
-        self.lifetime = lifetime
+    lifetime = 3.0
+
+    def __init__(self) -> None:
         self._given: dict[str, Trigger] = {}
         self._numbers = itertools.count(1)
 

@@ -1,4 +1,4 @@
-"""The event loop in its own thread, the HTTP server in it, and cut wires."""
+"""Reading multipart/form-data with the standard library's mail parser."""
 
 import asyncio
 import logging
@@ -8,10 +8,26 @@ import threading
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import suppress
+from email import policy
+from email.parser import BytesParser
 from typing import Any, TypeVar
 
 import uvicorn
 from starlette.applications import Starlette
+
+
+def form_fields(body: bytes, content_type: str) -> dict[str, bytes]:
+    """Return the fields of a form, files included, by name."""
+    head = f"Content-Type: {content_type}\r\n\r\n".encode()
+    form = BytesParser(policy=policy.HTTP).parsebytes(head + body)
+    fields = {}
+    for part in form.iter_parts():
+        name = part.get_param("name", header="content-disposition")
+        content = part.get_payload(decode=True)
+        if isinstance(name, str) and isinstance(content, bytes):
+            fields[name] = content
+    return fields
+
 
 Result = TypeVar("Result")
 Client = tuple[str, int]

@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.playground.blocks import completed, state_of
 from bot.playground.records import (
     Channel,
     File,
@@ -18,6 +17,7 @@ from bot.playground.records import (
     User,
     View,
 )
+from bot.playground.schema import completed, state_of
 
 MODAL_STACK = 3  # https://docs.slack.dev/surfaces/modals
 _LOOK_AGAIN = 0.02  # seconds
@@ -42,6 +42,7 @@ class Workspace:
         self.channels: dict[str, Channel] = {}
         self.files: dict[str, File] = {}
         self.canvases: dict[str, Json] = {}
+        self.is_free = False  # a plan with one canvas for each channel
         self.modals: dict[str, list[View]] = {}  # per person, the stack
         self.homes: dict[str, View] = {}
         self.ephemerals: dict[str, list[Message]] = {}
@@ -161,9 +162,11 @@ class Workspace:
             )
 
     def user_named(self, name: str) -> User | None:
-        """Return the person with that handle."""
+        """Return the person with that handle, or the name that others see."""
         with self._changed:
-            return next((u for u in self.users.values() if u.name == name), None)
+            known = list(self.users.values())
+        handles = {each.name: each for each in known}
+        return handles.get(name) or {each.real_name: each for each in known}.get(name)
 
     def channel_named(self, name: str) -> Channel | None:
         """Return the channel with that name."""

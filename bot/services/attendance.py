@@ -2,156 +2,97 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
-from datetime import datetime
 
 from sqlmodel import Session
 
 from bot.domain import attendance as rules
 from bot.domain.attendance import Marked, Sheet
-from bot.domain.clock import Clock
 from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.permissions import Permission, Role, may
-from bot.domain.quorum import Count, counted
+from bot.domain.permissions import Permission, Role
+from bot.domain.quorum import Count
 from bot.domain.registers.clusters import ordered
 from bot.domain.registers.edited import Edited
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Sig
-from bot.services.meetings.common import asked, numbered
-from bot.services.members import Caller, require_permission, today
+from bot.services.meetings import common
+from bot.services.meetings.common import asked, invited, numbered
 from bot.services.rsvps import forecast_of
+from bot.services.work import Asked, reads, saves
 from storage import attendance as rows
-from storage import audit, externals, meeting_rows, successions
 from storage import clusters as cluster_rows
-from storage import meetings as meetings_rows
+from storage import externals, meeting_rows, successions
 from storage import members as member_rows
 from storage import rsvps as rsvp_rows
-from storage.database import Database, alone
+from storage.database import alone
 from storage.directory import directory
 
 _NONE = "No meeting has begun yet, so there is nothing to note."
 
 
-def shown(db: Database, clock: Clock, *, caller: Caller, text: str) -> Sheet:
-    """Return who was at the meeting that the text names, else at the last one.
-
-    Raises:
-        InvalidInputError: the text names no meeting.
-        NotFoundError: the group has no such meeting.
-        NotAllowedError: only members of the group may.
-    """
-    require_permission(clock, caller, Permission.READ_RSVP)
-    with db.read() as session:
-        return _sheet(session, clock, caller, _asked(session, clock, caller, text))
+@reads(Permission.READ_RSVP)
+def shown(work: Asked, *, text: str) -> Sheet:
+    """Return who was at the meeting that the text names, else at the last one."""
+    return _sheet(work, _asked(work, text))
 
 
-def markable(db: Database, clock: Clock, *, caller: Caller, text: str) -> Sheet:
-    """Return what the form shows: what is noted, else what the answers suggest.
-
-    Raises:
-        InvalidInputError: the text names no meeting.
-        NotFoundError: the group has no such meeting.
-        NotAllowedError: only the chair and the secretariat may.
-        InvalidTransitionError: the meeting has not begun, was cancelled, or its
-            minutes are approved.
-    """
-    require_permission(clock, caller, Permission.MARK_ATTENDANCE)
-    with db.read() as session:
-        meeting = _asked(session, clock, caller, text)
-        rules.require_markable(meeting, now=clock())
-        return _sheet(session, clock, caller, meeting)
+@reads(Permission.MARK_ATTENDANCE)
+def markable(work: Asked, *, text: str) -> Sheet:
+    """Return what the form shows: what is noted, else what the answers suggest."""
+    meeting = _asked(work, text)
+    rules.require_markable(meeting, now=work.now)
+    return _sheet(work, meeting)
 
 
-def mark(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    digest: str,
-    typed: Values,
-) -> Edited[Marked]:
+@saves(Permission.MARK_ATTENDANCE)
+def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Marked]:
     """Store who was there, as the form says; nothing is taken from the answers.
 
     ``digest`` is that of what was stored when the form was opened.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotFoundError: the group has no such meeting.
-        NotAllowedError: only the chair and the secretariat may.
-        InvalidTransitionError: the meeting has not begun, was cancelled, or its
-            minutes are approved.
     """
-    require_permission(clock, caller, Permission.MARK_ATTENDANCE)
-    form, now = Typed(typed), clock()
-    with db.begin() as session:
-        alone(session)
-        meeting = numbered(session, caller, number)
-        rules.require_markable(meeting, now=now)
-        stored = rules.of_meeting(meeting)
-        marked = rules.read(
-            form,
-            clusters=_clusters(session, caller.sig.id, meeting),
-            externals=_externals(session, caller.sig.id, meeting),
-        )
-        form.require()
-        if marked == stored:
-            return Edited(stored=stored)  # the same save twice
-        if stored.digest != digest:
-            return Edited(stored=stored, typed=marked)
-        _save(session, caller, meeting, marked=marked, now=now)
-        return Edited(stored=marked)
+    session, sig_id, form = work.session, work.sig.id, Typed(typed)
+    alone(session)
+    meeting = numbered(work, number)
+    rules.require_markable(meeting, now=work.now)
+    stored = rules.of_meeting(meeting)
+    marked = rules.read(
+        form,
+        clusters=_clusters(session, sig_id, meeting),
+        externals=_externals(session, sig_id, meeting),
+    )
+    form.require()
+    if marked == stored:
+        return Edited(stored=stored)  # the same save twice
+    if stored.digest != digest:
+        return Edited(stored=stored, typed=marked)
+    rows.save(session, sig_id, meeting.id, marked.attendance)
+    meeting_rows.change(session, sig_id, replace(meeting, guests=marked.guests))
+    work.log("marked attendance", "meeting", meeting.id)
+    return Edited(stored=marked)
 
 
 def count_of(session: Session, sig: Sig, meeting: Meeting) -> Count:
     """Return how many clusters were at a meeting, one voice each."""
-    return counted(
-        meeting.attendance.present,
-        clusters=[each.key for each in cluster_rows.active(session, sig.id)],
-        lineage=successions.lineage(session, sig.id),
-        percent=sig.quorum_percent,
-    )
+    return common.count_of(session, sig, meeting.attendance.present)
 
 
-def _save(
-    session: Session, caller: Caller, meeting: Meeting, *, marked: Marked, now: datetime
-) -> None:
-    rows.save(session, caller.sig.id, meeting.id, marked.attendance)
-    meeting_rows.change(session, caller.sig.id, replace(meeting, guests=marked.guests))
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb="marked attendance",
-        object_kind="meeting",
-        object_id=meeting.id,
-        now=now,
-    )
-
-
-def _asked(session: Session, clock: Clock, caller: Caller, text: str) -> Meeting:
+def _asked(work: Asked, text: str) -> Meeting:
     """Return the meeting that is meant: with no name the one that began last."""
     if text.strip():
-        return asked(session, caller, text, now=clock())
-    known = meetings_rows.all_meetings(session, caller.sig.id)
-    now = clock()
-    begun = [
-        each
-        for each in known
-        if rules.is_markable(each, now=now) and caller.actor.may_attend(each.number)
-    ]
+        return asked(work, text)
+    begun = [each for each in invited(work) if rules.is_markable(each, now=work.now)]
     if not begun:
         raise NotFoundError(_NONE)
     return max(begun, key=lambda each: (each.starts_at, each.number))
 
 
-def _sheet(session: Session, clock: Clock, caller: Caller, meeting: Meeting) -> Sheet:
-    sig, day = caller.sig, today(clock, caller.sig)
+def _sheet(work: Asked, meeting: Meeting) -> Sheet:
+    session, sig = work.session, work.sig
     clusters = _clusters(session, sig.id, meeting)
     guests = _externals(session, sig.id, meeting)
     stored = rules.of_meeting(meeting)
     is_marked = stored != Marked()
-    may_mark = may(caller.actor, Permission.MARK_ATTENDANCE, today=day)
+    may_mark = work.may(Permission.MARK_ATTENDANCE)
     answered = rules.suggested(
         forecast_of(session, sig, meeting),
         clusters=tuple(clusters),
@@ -165,7 +106,7 @@ def _sheet(session: Session, clock: Clock, caller: Caller, meeting: Meeting) -> 
         clusters=clusters,
         externals=guests,
         is_suggested=not is_marked and answered != Marked(),
-        may_mark=may_mark and rules.is_markable(meeting, now=clock()),
+        may_mark=may_mark and rules.is_markable(meeting, now=work.now),
     )
 
 

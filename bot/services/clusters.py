@@ -1,272 +1,164 @@
 """The register of clusters: list, show, add, edit."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
-
-from sqlmodel import Session
 
 from bot.domain import names
-from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster, Network
-from bot.domain.errors import InvalidInputError, NotFoundError
-from bot.domain.permissions import Permission, may
+from bot.domain.errors import NotFoundError
+from bot.domain.permissions import Permission
 from bot.domain.registers import clusters as rules
 from bot.domain.registers.clusters import ClusterCard, ClusterList
 from bot.domain.registers.edited import Edited
 from bot.domain.registers.finding import find as find_in
 from bot.domain.registers.typed import Typed, Values
-from bot.services.members import Caller, require_permission, today
-from storage import audit, inbound
+from bot.services.registers import added_before
+from bot.services.work import Asked, reads, saves
 from storage import clusters as rows
+from storage import inbound
 from storage import networks as network_rows
-from storage.database import Database, alone
+from storage.database import alone
 from storage.practices.indexing import reindex
 
 _KEY = 40
-_SENT = (
-    "This form was sent already: look at /sig clusters. To add another, open it new."
-)
 
 
-def listed(db: Database, clock: Clock, *, caller: Caller) -> ClusterList:
-    """Return all clusters of the group.
-
-    Raises:
-        NotAllowedError: only people inside the group may.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    with db.read() as session:
-        found = rows.clusters(session, caller.sig.id)
+@reads(Permission.READ_GROUP)
+def listed(work: Asked) -> ClusterList:
+    """Return all clusters of the group."""
+    found = rows.clusters(work.session, work.sig.id)
     active = sum(not rules.is_former(each) for each in found)
-    low, high = caller.sig.min_clusters, caller.sig.max_clusters
     return ClusterList(
         clusters=rules.ordered(found),
-        note=rules.size_note(active, low, high),
-        may_add=_may(clock, caller, Permission.MANAGE_CLUSTERS),
+        note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
+        may_add=work.may(Permission.MANAGE_CLUSTERS),
     )
 
 
-def find(db: Database, clock: Clock, *, caller: Caller, name: str) -> ClusterCard:
-    """Return the cluster that somebody means: by key, name, acronym or a part.
-
-    Raises:
-        NotAllowedError: only people inside the group may.
-        NotFoundError: none is meant, or several; the message names the nearest.
-    """
-    known = _meant(name, listed(db, clock, caller=caller).clusters)
+@reads(Permission.READ_GROUP)
+def find(work: Asked, *, name: str) -> ClusterCard:
+    """Return the cluster that somebody means: by key, name, acronym or a part."""
+    known = _meant(name, rules.ordered(rows.clusters(work.session, work.sig.id)))
     words = [(word, each.name, each) for each in known for word in _words(each)]
-    found = find_in("cluster", name, words)
-    return read(db, clock, caller=caller, cluster_id=found.id)
+    return _card(work, find_in("cluster", name, words))
 
 
-def read(db: Database, clock: Clock, *, caller: Caller, cluster_id: int) -> ClusterCard:
-    """Return one cluster of the group.
-
-    Raises:
-        NotAllowedError: only people inside the group may.
-        NotFoundError: there is no such cluster in the group.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    sig_id = caller.sig.id
-    with db.read() as session:
-        cluster = rows.cluster(session, sig_id, cluster_id)
-        networks = network_rows.networks(session, sig_id)
-        people = rows.people_counts(session, sig_id)
-        practices = rows.practice_counts(session, sig_id)
-    return ClusterCard(
-        cluster=cluster,
-        networks=tuple(each for each in networks if each.slug in cluster.networks),
-        people=people.get(cluster_id, 0),
-        practices=practices.get(cluster_id, 0),
-        advice=rules.advice(cluster, today(clock, caller.sig)),
-        may_edit=_may_edit(clock, caller, cluster),
-    )
+@reads(Permission.READ_GROUP)
+def read(work: Asked, *, record_id: int) -> ClusterCard:
+    """Return one cluster of the group."""
+    return _card(work, rows.cluster(work.session, work.sig.id, record_id))
 
 
-def own(db: Database, clock: Clock, *, caller: Caller) -> ClusterCard:
-    """Return the cluster that the caller speaks for.
-
-    Raises:
-        NotAllowedError: only people inside the group may.
-        NotFoundError: the caller speaks for none.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    if caller.actor.cluster_id is None:
+@reads(Permission.READ_GROUP)
+def own(work: Asked) -> ClusterCard:
+    """Return the cluster that the caller speaks for."""
+    cluster_id = work.caller.actor.cluster_id
+    if cluster_id is None:
         raise NotFoundError(
             "Which one? Type its name after it, such as: /sig clusters edit Medtech."
         )
-    return read(db, clock, caller=caller, cluster_id=caller.actor.cluster_id)
+    return _card(work, rows.cluster(work.session, work.sig.id, cluster_id))
 
 
-def networks(db: Database, clock: Clock, *, caller: Caller) -> tuple[Network, ...]:
-    """Return the networks that a profile can name.
-
-    Raises:
-        NotAllowedError: only people inside the group may.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    with db.read() as session:
-        return network_rows.networks(session, caller.sig.id)
+@reads(Permission.READ_GROUP)
+def networks(work: Asked) -> tuple[Network, ...]:
+    """Return the networks that a profile can name."""
+    return network_rows.networks(work.session, work.sig.id)
 
 
-def require_editable(clock: Clock, caller: Caller, cluster: Cluster) -> None:
-    """Let those pass who may change this cluster.
-
-    Raises:
-        NotAllowedError: it is not the caller's own, and the caller leads nobody.
-    """
-    if not _may_edit(clock, caller, cluster):
-        require_permission(clock, caller, Permission.MANAGE_CLUSTERS)
+@reads(Permission.READ_GROUP)
+def editable(work: Asked, *, record_id: int) -> Cluster:
+    """Return a cluster that the caller may change: their own, or any as a leader."""
+    cluster = rows.cluster(work.session, work.sig.id, record_id)
+    _require_editable(work, cluster)
+    return cluster
 
 
-def require_addable(clock: Clock, caller: Caller) -> None:
-    """Let those pass who may add clusters.
-
-    Raises:
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.MANAGE_CLUSTERS)
-
-
-def add(
-    db: Database, clock: Clock, *, caller: Caller, nonce: str, typed: Values
-) -> Edited[Cluster]:
-    """Add a cluster from the first step of the form; the same nonce adds it once.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.MANAGE_CLUSTERS)
-    form, now = Typed(typed), clock()
+@saves(Permission.MANAGE_CLUSTERS)
+def add(work: Asked, *, nonce: str, typed: Values) -> Cluster:
+    """Add a cluster from the first step of the form; the same nonce adds it once."""
+    alone(work.session)
+    form, sig_id = Typed(typed), work.sig.id
     new = rules.read_basics(form, Cluster(key="", name="", country=""))
-    with db.begin() as session:
-        alone(session)
-        sig_id = caller.sig.id
-        if not inbound.first_time(session, f"cluster:{sig_id}:{nonce}", now):
-            return Edited(stored=_added_before(new, rows.clusters(session, sig_id)))
-        for field, sentence in _same_name(new, rows.clusters(session, sig_id)).items():
-            form.complain(field, sentence)
-        form.require()
-        return Edited(stored=_add(session, caller, new, now=now))
-
-
-def edit_basics(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    cluster_id: int,
-    version: int,
-    typed: Values,
-) -> Edited[Cluster]:
-    """Save the first step of the form: name, place, kind.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: only those who lead the group, and its own people, may.
-        NotFoundError: there is no such cluster in the group.
-    """
-    form, now = Typed(typed), clock()
-    with db.begin() as session:
-        alone(session)
-        stored = rows.lock(session, caller.sig.id, cluster_id)
-        require_editable(clock, caller, stored)
-        changed = rules.read_basics(form, stored)
-        known = rows.clusters(session, caller.sig.id)
-        for field, sentence in _same_name(changed, known).items():
-            form.complain(field, sentence)
-        form.require()
-        return _save(session, caller, (stored, changed), version=version, now=now)
-
-
-def edit_profile(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    cluster_id: int,
-    version: int,
-    typed: Values,
-) -> Edited[Cluster]:
-    """Save the second step of the form: the profile.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: only those who lead the group, and its own people, may.
-        NotFoundError: there is no such cluster in the group.
-    """
-    form, now = Typed(typed), clock()
-    with db.begin() as session:
-        stored = rows.lock(session, caller.sig.id, cluster_id)
-        require_editable(clock, caller, stored)
-        known = network_rows.networks(session, caller.sig.id)
-        changed = rules.read_profile(
-            form,
-            stored,
-            networks={network.slug for network in known},
-            today=today(clock, caller.sig),
-        )
-        form.require()
-        return _save(session, caller, (stored, changed), version=version, now=now)
-
-
-def _add(session: Session, caller: Caller, new: Cluster, *, now: datetime) -> Cluster:
-    sig_id = caller.sig.id
+    if not inbound.first_time(work.session, f"cluster:{sig_id}:{nonce}", work.now):
+        known = rows.clusters(work.session, sig_id)
+        return added_before("cluster", new.name, [(each.name, each) for each in known])
+    _check_names(work, form, new)
     word = names.slug(new.acronym or new.name, _KEY) or "cluster"
-    key = names.unused(f"cl-{word}", rows.taken_keys(session, sig_id))
-    added = rows.add_cluster(session, sig_id, replace(new, key=key))
-    _log(session, caller, "added", added, now)
+    key = names.unused(f"cl-{word}", rows.taken_keys(work.session, sig_id))
+    added = rows.add_cluster(work.session, sig_id, replace(new, key=key))
+    work.log("added", "cluster", added.id)
     return added
 
 
-def _save(
-    session: Session,
-    caller: Caller,
-    texts: tuple[Cluster, Cluster],
-    *,
-    version: int,
-    now: datetime,
+@saves(Permission.READ_GROUP)
+def edit_basics(
+    work: Asked, *, record_id: int, version: int, typed: Values
 ) -> Edited[Cluster]:
-    stored, changed = texts
+    """Save the first step of the form: name, place, kind."""
+    alone(work.session)
+    form, stored = Typed(typed), rows.lock(work.session, work.sig.id, record_id)
+    _require_editable(work, stored)
+    changed = rules.read_basics(form, stored)
+    _check_names(work, form, changed)
+    return _save(work, stored, changed, version=version)
+
+
+@saves(Permission.READ_GROUP)
+def edit_profile(
+    work: Asked, *, record_id: int, version: int, typed: Values
+) -> Edited[Cluster]:
+    """Save the second step of the form: the profile."""
+    form, stored = Typed(typed), rows.lock(work.session, work.sig.id, record_id)
+    _require_editable(work, stored)
+    known = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
+    changed = rules.read_profile(form, stored, networks=known, today=work.today)
+    form.require()
+    return _save(work, stored, changed, version=version)
+
+
+def _card(work: Asked, cluster: Cluster) -> ClusterCard:
+    networks = network_rows.networks(work.session, work.sig.id)
+    return ClusterCard(
+        cluster=cluster,
+        networks=tuple(each for each in networks if each.slug in cluster.networks),
+        people=rows.people_counts(work.session, work.sig.id).get(cluster.id, 0),
+        practices=rows.practice_counts(work.session, work.sig.id).get(cluster.id, 0),
+        advice=rules.advice(cluster, work.today),
+        may_edit=_may_edit(work, cluster),
+    )
+
+
+def _save(
+    work: Asked, stored: Cluster, changed: Cluster, *, version: int
+) -> Edited[Cluster]:
     if changed == stored:
         return Edited(stored=stored)  # nothing new, or the same save twice
     if stored.version != version:
         return Edited(stored=stored, typed=changed)
-    rows.update_cluster(session, caller.sig.id, changed)
+    rows.update_cluster(work.session, work.sig.id, changed)
     if changed.name != stored.name:
-        reindex(session, caller.sig.id)
-    _log(session, caller, "edited", changed, now)
-    return Edited(stored=rows.cluster(session, caller.sig.id, changed.id))
+        reindex(work.session, work.sig.id)
+    work.log("edited", "cluster", changed.id)
+    return Edited(stored=rows.cluster(work.session, work.sig.id, changed.id))
 
 
-def _same_name(cluster: Cluster, known: Iterable[Cluster]) -> dict[str, str]:
-    """Return a sentence for each name that another cluster has already."""
+def _check_names(work: Asked, form: Typed, cluster: Cluster) -> None:
+    """Let a form pass that says no name which another cluster has already."""
     others = [
         (name, each)
-        for each in known
+        for each in rows.clusters(work.session, work.sig.id)
         if each.id != cluster.id
         for name in (each.name, each.name_original)
         if name
     ]
-    problems = {}
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
         if value and (found := names.same_as(value, others)):
             past = ", a former cluster" if rules.is_former(found) else ""
-            problems[field] = (
-                f"This reads the same as {found.name}{past}. "
-                f"See /sig clusters show {found.key}."
-            )
-    return problems
-
-
-def _added_before(new: Cluster, known: Iterable[Cluster]) -> Cluster:
-    found = names.same_as(new.name, [(each.name, each) for each in known])
-    if found is None:
-        raise InvalidInputError({"name": _SENT})
-    return found
+            said = f"This reads the same as {found.name}{past}."
+            form.complain(field, f"{said} See /sig clusters show {found.key}.")
+    form.require()
 
 
 def _meant(name: str, known: Sequence[Cluster]) -> Sequence[Cluster]:
@@ -285,26 +177,13 @@ def _words(cluster: Cluster) -> list[str]:
     return [word for word in words if word]
 
 
-def _may(clock: Clock, caller: Caller, permission: Permission) -> bool:
-    return may(caller.actor, permission, today=today(clock, caller.sig))
+def _require_editable(work: Asked, cluster: Cluster) -> None:
+    if not _may_edit(work, cluster):
+        work.require(Permission.MANAGE_CLUSTERS)
 
 
-def _may_edit(clock: Clock, caller: Caller, cluster: Cluster) -> bool:
-    if _may(clock, caller, Permission.MANAGE_CLUSTERS):
+def _may_edit(work: Asked, cluster: Cluster) -> bool:
+    if work.may(Permission.MANAGE_CLUSTERS):
         return True
-    is_own = caller.actor.cluster_id == cluster.id and not rules.is_former(cluster)
-    return is_own and _may(clock, caller, Permission.EDIT_OWN_CLUSTER)
-
-
-def _log(
-    session: Session, caller: Caller, verb: str, cluster: Cluster, now: datetime
-) -> None:
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="cluster",
-        object_id=cluster.id,
-        now=now,
-    )
+    is_own = work.caller.actor.cluster_id == cluster.id and not rules.is_former(cluster)
+    return is_own and work.may(Permission.EDIT_OWN_CLUSTER)

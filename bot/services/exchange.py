@@ -3,14 +3,15 @@
 import json
 import shutil
 import tempfile
-from collections.abc import Mapping
-from dataclasses import dataclass
-from datetime import date, timedelta
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, date, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
+from bot.domain.actions.returning import changed
 from bot.domain.clock import Clock
 from bot.domain.errors import (
     ConvenorError,
@@ -21,23 +22,34 @@ from bot.domain.errors import (
 from bot.domain.exchange import (
     Difference,
     Document,
-    SigRecord,
+    Entry,
+    PracticeRecord,
     compare,
     complete,
     decode,
+    doubts,
     read,
+    sheets,
     write,
 )
 from bot.domain.exchange.decoding import MAX_BYTES
-from bot.domain.exchange.doubts import doubts
+from bot.domain.exchange.documents import REFERS_TO
+from bot.domain.exchange.group import SigRecord
 from bot.domain.exchange.lists import markdown
+from bot.domain.exchange.shapes import Json, written
 from bot.domain.exchange.tables import csv_files
+from bot.domain.exchange.work import ActionRecord
+from bot.domain.permissions import Permission
+from bot.domain.references import Kind, label
+from bot.domain.returned import Change
 from bot.domain.sigs import Sig
-from bot.services.members import replan
+from bot.services.members import Caller, replan, require_permission
+from bot.services.practices.reading import may_read
 from storage import audit
 from storage import exchange as rows
 from storage import sigs as sig_rows
 from storage.database import Database, alone
+from storage.mapping import record_of
 
 JSON_NAME = "convenor.json"
 MARKDOWN_NAME = "convenor.md"
@@ -56,6 +68,8 @@ _WORDS = {
     "action_items": ("action item", "action items"),
     "recommendations": ("recommendation", "recommendations"),
     "offers": ("need or offer", "needs and offers"),
+    "funding_schemes": ("funding scheme", "funding schemes"),
+    "calls": ("question to all clusters", "questions to all clusters"),
 }
 # Of these there is one each.
 _SINGLE = {
@@ -65,6 +79,9 @@ _SINGLE = {
     "file": "what is said at the top of the file",
 }
 # Far in the east it is tomorrow already.
+_FEW = 5
+# What a file for programs holds that people take out of Slack.
+_PRACTICES = ("schema_version", "practices", REFERS_TO)
 _FAR_EAST = timedelta(hours=14)
 
 
@@ -120,19 +137,108 @@ def import_file(
     """
     data = source if isinstance(source, bytes) else _bytes_of(Path(source))
     raw = decode(data)
+    return _import(db, clock, lambda _: raw, sig_id)
+
+
+def is_table(file_name: str, text: str) -> bool:
+    """Whether a file is one of the tables that an export writes."""
+    return sheets.name_of(file_name, text) is not None
+
+
+def import_table(
+    db: Database, clock: Clock, file_name: str, text: str, *, sig_id: int | None = None
+) -> ImportReport:
+    """Take a table of an export back, changed or not.
+
+    Raises:
+        ImportRejectedError: with every problem of the file; nothing was saved.
+        NotFoundError: there are several groups to choose from.
+        NotSavedError: the database refused; nothing was saved.
+    """
+    name = sheets.name_of(file_name, text) or ""
+    return _import(
+        db, clock, lambda group: sheets.read_sheet(name, text, write(group)), sig_id
+    )
+
+
+def practices_in(
+    db: Database, clock: Clock, *, caller: Caller, data: bytes
+) -> tuple[PracticeRecord, ...]:
+    """Return the practices in a file, as the group would have them then.
+
+    Raises:
+        ImportRejectedError: with every problem of the file.
+        NotAllowedError: the caller may not read practices.
+        NotFoundError: the file names one that is not for the caller.
+    """
+    require_permission(clock, caller, Permission.READ_PRACTICES)
+    with db.read() as session:
+        group = rows.load(session, caller.sig.id)
+    raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
+    held = group.known("practices")
+    today = (clock() + _FAR_EAST).date()
+    document, problems, _ = read(raw, group, today=today)
+    records = complete(document, group).all(PracticeRecord)
+    for each in records:
+        if each.number in held and not may_read(clock, caller, held[each.number].value):
+            raise NotFoundError(f"There is no practice {each.ref} for you.")
+    if problems:
+        raise ImportRejectedError(" ".join(problems[:_FEW]), problems)
+    return tuple(records)
+
+
+def import_changes(
+    db: Database, clock: Clock, changes: Sequence[Change], *, sig_id: int
+) -> ImportReport:
+    """Save what a table changes that somebody took out of Slack.
+
+    Raises:
+        ImportRejectedError: with every problem of the file; nothing was saved.
+        InvalidInputError: a reason is missing, or a day is over; likewise.
+        InvalidTransitionError: an action item cannot come there; likewise.
+        NotSavedError: the database refused; nothing was saved.
+    """
+    return _import(db, clock, lambda group: _changed(group, changes, clock), sig_id)
+
+
+def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
+    keys = {kind: group.keys(kind) for kind in Kind}
+    zone = ZoneInfo(group.sig.value.zone) if group.sig else UTC
+    today = clock().astimezone(zone).date()
+    said: Json = {}
+    for change in changes:
+        if "content" in change.values:
+            known = group.known("practices")[change.record.number].value
+            new = replace(known, **change.values)
+            said.setdefault("practices", []).append(written(new, keys))
+            continue
+        if change.record:
+            item = group.known("action_items")[change.record.number].value
+        else:
+            number = max(keys[Kind.ACTION], default=0) + 1
+            keys[Kind.ACTION][number] = label(Kind.ACTION, number)
+            item = ActionRecord(number=number, title="")
+        item = changed(item, change.values, today=today)
+        said.setdefault("action_items", []).append(written(item, keys))
+    return said
+
+
+def _import(
+    db: Database, clock: Clock, said: Callable[[Document], Json], sig_id: int | None
+) -> ImportReport:
     with db.begin() as session:
         alone(session)  # two first imports at once would make two groups
         sig = _choose(session, sig_id)
         is_new = sig is None
         group = Document() if sig is None else rows.load(session, sig.id)
         today = (clock() + _FAR_EAST).date()
-        document, problems, misspelt = read(raw, group, today=today)
+        document, problems, misspelt = read(said(group), group, today=today)
         if problems:
             raise ImportRejectedError(_summary(len(problems)), problems)
         if sig is None:
-            said = document.sig.value.sig if document.sig else Sig()
-            sig = sig_rows.add(session, said)
-            group = rows.load(session, sig.id)
+            new = document.sig.value if document.sig else Sig()
+            sig = sig_rows.add(session, new)
+            group = Document(sig=Entry(value=record_of(SigRecord, sig)))
         difference = compare(complete(document, group), group)
         _store(session, clock, sig, difference)
         sig = sig_rows.get(session, sig.id)
@@ -216,16 +322,16 @@ def _store(session: Session, clock: Clock, sig: Sig, difference: Difference) -> 
         return
     entry = difference.to_store.sig
     said = entry.value if entry else None
-    if said and said.sig.objectives != sig.objectives:
+    if said and said.objectives != sig.objectives:
         _keep_objectives(session, sig, said)
     try:
         rows.save(session, sig.id, document=difference.to_store)
     except InvalidInputError as error:
         problems = tuple(error.fields.values())
         raise ImportRejectedError(_summary(len(problems)), problems) from error
-    if said and said.sig.objectives != sig.objectives:
-        today = clock().astimezone(ZoneInfo(said.sig.zone)).date()
-        _add_objectives(session, sig.id, said.sig.objectives, today)
+    if said and said.objectives != sig.objectives:
+        today = clock().astimezone(ZoneInfo(said.zone)).date()
+        _add_objectives(session, sig.id, said.objectives, today)
     audit.record(
         session,
         sig.id,

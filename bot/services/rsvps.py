@@ -1,25 +1,24 @@
 """Answers to invitations, and the forecast of the quorum that they make."""
 
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from sqlmodel import Session
 
 from bot.domain import rsvps as rules
-from bot.domain.clock import Clock
 from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import CLUSTER_VOICES, Permission, may
+from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.quorum import Answer, Forecast, forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.domain.sigs import Sig
 from bot.services.meetings.common import asked, numbered
-from bot.services.members import Caller, require_permission, today
-from storage import audit, outbox, successions
+from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
+from storage import outbox, successions
 from storage import rsvps as rows
 from storage.database import Database
 from storage.rsvps import Reply
@@ -38,90 +37,44 @@ _REFRESH = ":answers:"
 _GONE = "There is no such meeting in this group. /meeting list shows yours."
 
 
+@saves(Permission.ANSWER_MEETING)
 def answer(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    meeting_id: int,
-    said: Rsvp,
-    represented_by: str = "",
+    work: Asked, *, meeting_id: int, said: Rsvp, represented_by: str = ""
 ) -> Replies:
-    """Store what the caller answers, in place of what they said before.
-
-    Raises:
-        NotFoundError: the group has no such meeting, or the caller is not invited.
-        NotAllowedError: only people of the group may.
-        InvalidTransitionError: the meeting has begun, or was cancelled.
-    """
-    require_permission(clock, caller, Permission.ANSWER_MEETING)
-    now = clock()
-    with db.begin() as session:
-        meeting = _invited(session, caller, meeting_id)
-        rules.require_open(meeting, now=now)
-        is_voice = caller.actor.role in CLUSTER_VOICES
-        reply = Reply(
-            person_id=caller.person.id,
-            cluster_id=caller.actor.cluster_id if is_voice else None,
-            answer=said,
-            represented_by=represented_by if said is Rsvp.REPRESENTED else "",
-        )
-        if rows.answer(session, meeting.id, reply):
-            audit.record(
-                session,
-                caller.sig.id,
-                caller.person.id,
-                verb="answered",
-                object_kind="meeting",
-                object_id=meeting.id,
-                now=now,
-            )
-            refresh(session, caller.sig.id, meeting, now=now)
-        return _replies(session, clock, caller, meeting)
+    """Store what the caller answers, in place of what they said before."""
+    meeting, caller = _invited(work, meeting_id), work.caller
+    rules.require_open(meeting, now=work.now)
+    is_voice = caller.actor.role in CLUSTER_VOICES
+    reply = Reply(
+        person_id=caller.person.id,
+        cluster_id=caller.actor.cluster_id if is_voice else None,
+        answer=said,
+        represented_by=represented_by if said is Rsvp.REPRESENTED else "",
+    )
+    if rows.answer(work.session, meeting.id, reply):
+        work.log("answered", "meeting", meeting.id)
+        _refresh(work, meeting)
+    return _replies(work, meeting)
 
 
-def answerable(
-    db: Database, clock: Clock, *, caller: Caller, meeting_id: int
-) -> Replies:
-    """Return a meeting that the caller can answer now, for a form that asks more.
-
-    Raises:
-        NotFoundError: the group has no such meeting, or the caller is not invited.
-        NotAllowedError: only people of the group may.
-        InvalidTransitionError: the meeting has begun, or was cancelled.
-    """
-    require_permission(clock, caller, Permission.ANSWER_MEETING)
-    with db.read() as session:
-        meeting = _invited(session, caller, meeting_id)
-        rules.require_open(meeting, now=clock())
-        return _replies(session, clock, caller, meeting)
+@reads(Permission.ANSWER_MEETING)
+def answerable(work: Asked, *, meeting_id: int) -> Replies:
+    """Return a meeting that the caller can answer now, for a form that asks more."""
+    meeting = _invited(work, meeting_id)
+    rules.require_open(meeting, now=work.now)
+    return _replies(work, meeting)
 
 
-def shown(db: Database, clock: Clock, *, caller: Caller, text: str) -> Replies:
-    """Return what the caller answered, and what they may see of the others.
-
-    Raises:
-        InvalidInputError: the text names no meeting.
-        NotFoundError: the group has no such meeting, or the caller is not invited.
-        NotAllowedError: only people of the group may.
-    """
-    require_permission(clock, caller, Permission.ANSWER_MEETING)
-    with db.read() as session:
-        meeting = asked(session, caller, text, now=clock())
-        return _replies(session, clock, caller, meeting)
+@reads(Permission.ANSWER_MEETING)
+def shown(work: Asked, *, text: str) -> Replies:
+    """Return what the caller answered, and what they may see of the others."""
+    return _replies(work, asked(work, text))
 
 
-def people(db: Database, clock: Clock, *, caller: Caller, meeting_id: int) -> Replies:
-    """Return who answered what, by person.
-
-    Raises:
-        NotFoundError: the group has no such meeting.
-        NotAllowedError: only members of the group may.
-    """
-    require_permission(clock, caller, Permission.READ_RSVP)
-    with db.read() as session:
-        meeting = _invited(session, caller, meeting_id)
-        return _replies(session, clock, caller, meeting)
+@reads(Permission.READ_RSVP)
+def people(work: Asked, *, meeting_id: int) -> Replies:
+    """Return who answered what, by person."""
+    return _replies(work, _invited(work, meeting_id))
 
 
 def forecast_of(session: Session, sig: Sig, meeting: Meeting) -> Forecast:
@@ -129,24 +82,20 @@ def forecast_of(session: Session, sig: Sig, meeting: Meeting) -> Forecast:
     return _forecast(session, sig, rows.of_meeting(session, meeting.id))
 
 
-def refresh(session: Session, sig_id: int, meeting: Meeting, *, now: datetime) -> None:
+def _refresh(work: Work, meeting: Meeting) -> None:
     """Let the messages that show how many come say it anew, once for many answers."""
-    step = int(_AT_MOST_EVERY.total_seconds())
+    step, now = int(_AT_MOST_EVERY.total_seconds()), work.now
     turn = int(now.timestamp()) // step + 1
     due_at = now + timedelta(seconds=turn * step - now.timestamp())
-    shown_in = rows.shown_in(session, sig_id, meeting.id, kinds=SHOWN_IN)
+    shown_in = rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
     for key, place in shown_in.items():
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"{key}{_REFRESH}{turn}",
-                kind=MessageKind.MEETING_ANSWERS,
-                sig_id=sig_id,
-                object_id=meeting.id,
-                recipient=place,
-                due_at=due_at,
-                not_after=due_at + _USEFUL,
-            ),
+        work.send(
+            MessageKind.MEETING_ANSWERS,
+            meeting.id,
+            to=place,
+            key=f"{key}{_REFRESH}{turn}",
+            due=due_at,
+            until=due_at + _USEFUL,
         )
 
 
@@ -156,16 +105,12 @@ def earlier_of(db: Database, message: Message) -> Message | None:
         return outbox.by_key(session, message.key.partition(_REFRESH)[0])
 
 
-def _invited(session: Session, caller: Caller, meeting_id: int) -> Meeting:
-    """Return a meeting of the caller's group to which they are invited.
-
-    Raises:
-        NotFoundError: there is no such.
-    """
-    found = meeting_rows.find_by_id(session, meeting_id)
-    if found is None or found[0] != caller.sig.id:
+def _invited(work: Asked, meeting_id: int) -> Meeting:
+    """Return a meeting of the caller's group to which they are invited."""
+    found = meeting_rows.find_by_id(work.session, meeting_id)
+    if found is None or found[0] != work.sig.id:
         raise NotFoundError(_GONE)
-    return numbered(session, caller, found[1].number)
+    return numbered(work, found[1].number)
 
 
 def _forecast(session: Session, sig: Sig, replies: tuple[Reply, ...]) -> Forecast:
@@ -188,14 +133,12 @@ def _forecast(session: Session, sig: Sig, replies: tuple[Reply, ...]) -> Forecas
     )
 
 
-def _replies(
-    session: Session, clock: Clock, caller: Caller, meeting: Meeting
-) -> Replies:
-    day, sig = today(clock, caller.sig), caller.sig
+def _replies(work: Asked, meeting: Meeting) -> Replies:
+    session, sig, person_id = work.session, work.sig, work.caller.person.id
     given = rows.of_meeting(session, meeting.id)
-    own = next((each for each in given if each.person_id == caller.person.id), None)
+    own = next((each for each in given if each.person_id == person_id), None)
     expected = _forecast(session, sig, given)
-    may_see = may(caller.actor, Permission.READ_RSVP, today=day)
+    may_see = work.may(Permission.READ_RSVP)
     lineage = successions.lineage(session, sig.id)
     known = cluster_rows.clusters(session, sig.id) if may_see else ()
     roster = {each.person.id: each for each in member_rows.roster(session, sig.id)}
@@ -219,7 +162,7 @@ def _replies(
             if each.person_id in roster
             and roster[each.person_id].place.role not in CLUSTER_VOICES
         ),
-        is_open=rules.is_open(meeting, now=clock()),
+        is_open=rules.is_open(meeting, now=work.now),
         may_see_people=may_see,
     )
 

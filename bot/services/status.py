@@ -4,9 +4,8 @@ from datetime import date, datetime
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
-from bot.domain.delivery_log import SHOWN, LogLine
-from bot.domain.permissions import Permission, may
+from bot.domain.outbox import SHOWN, LogLine
+from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
 from bot.domain.status import (
     DELIVERY_WINDOW,
@@ -21,47 +20,34 @@ from bot.domain.status import (
     silent,
 )
 from bot.domain.whitepaper import assemble
-from bot.services.members import Caller, require_permission, today
+from bot.services.work import Asked, reads
 from storage import sigs as sig_rows
 from storage import status as rows
-from storage.database import Database
 from storage.delivery_log import latest
 from storage.practices.outlines import outlines
 
 
-def read(db: Database, clock: Clock, *, caller: Caller) -> Status:
+@reads(Permission.READ_STATUS)
+def read(work: Asked) -> Status:
     """Return how the group is doing now.
 
     What concerns single people and the bot's own work is only for those who manage
     members.
-
-    Raises:
-        NotAllowedError: only members of the group see it.
     """
-    require_permission(clock, caller, Permission.READ_STATUS)
-    now, day = clock(), today(clock, caller.sig)
-    leads = may(caller.actor, Permission.MANAGE_MEMBERS, today=day)
-    with db.read() as session:
-        sig = sig_rows.get(session, caller.sig.id)
-        leaders = _for_leaders(session, sig.id, now=now, day=day) if leads else None
-        return _status(session, sig, now=now, day=day, leaders=leaders)
+    session, sig = work.session, sig_rows.get(work.session, work.sig.id)
+    leads = work.may(Permission.MANAGE_MEMBERS)
+    now, day = work.now, work.today
+    leaders = _for_leaders(session, sig.id, now=now, day=day) if leads else None
+    return _status(session, sig, now=now, day=day, leaders=leaders)
 
 
-def delivery_log(
-    db: Database, clock: Clock, *, caller: Caller
-) -> tuple[Delivery, tuple[LogLine, ...]]:
-    """Return the figures of the messages of thirty days, and the last of them.
-
-    Raises:
-        NotAllowedError: only those who lead the group see it.
-    """
-    require_permission(clock, caller, Permission.READ_DELIVERY)
-    now, sig_id = clock(), caller.sig.id
+@reads(Permission.READ_DELIVERY)
+def delivery_log(work: Asked) -> tuple[Delivery, tuple[LogLine, ...]]:
+    """Return the figures of the messages of thirty days, and the last of them."""
+    session, sig_id, now = work.session, work.sig.id, work.now
     since = now - DELIVERY_WINDOW
-    with db.read() as session:
-        found = rows.delivery(session, sig_id, since=since, now=now)
-        lines = latest(session, sig_id, since=since, now=now, limit=SHOWN)
-    return found, lines
+    found = rows.delivery(session, sig_id, since=since, now=now)
+    return found, latest(session, sig_id, since=since, now=now, limit=SHOWN)
 
 
 def _status(

@@ -4,14 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 
-from sqlmodel import Session
-
-from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidTransitionError, NotFoundError
 from bot.domain.names import slug, unused
 from bot.domain.outbox import Message, MessageKind, MessageState
-from bot.domain.permissions import Permission, may
+from bot.domain.permissions import Permission
 from bot.domain.successions import (
     Lineage,
     Part,
@@ -24,15 +21,16 @@ from bot.domain.successions import (
     heir,
     joined_hubs,
     joined_networks,
+    plans,
     tidied,
-    undoing,
 )
-from bot.domain.successions.undoing import Listed, Page
-from bot.services.members import Caller, replan, require_permission, today
+from bot.domain.successions.plans import Listed, Page
+from bot.services.members import replan
 from bot.services.members.reassigning import asking_for_owners
-from storage import audit, outbox
+from bot.services.work import Asked, reads, saves
 from storage import clusters as cluster_rows
 from storage import networks as network_rows
+from storage import outbox
 from storage import successions as rows
 from storage.database import Database, alone
 from storage.practices.indexing import reindex
@@ -61,146 +59,69 @@ class _Found:
     preview: Preview
 
 
-def choices(db: Database, clock: Clock, *, caller: Caller) -> Choices:
-    """Return what the form offers.
-
-    Raises:
-        NotAllowedError: only the chair and the secretariat change clusters.
-    """
-    require_permission(clock, caller, Permission.MERGE_CLUSTERS)
-    with db.read() as session:
-        clusters = cluster_rows.active(session, caller.sig.id)
-    return Choices(clusters=clusters, today=today(clock, caller.sig))
+@reads(Permission.MERGE_CLUSTERS)
+def choices(work: Asked) -> Choices:
+    """Return what the form offers."""
+    clusters = cluster_rows.active(work.session, work.sig.id)
+    return Choices(clusters=clusters, today=work.today)
 
 
-def preview(db: Database, clock: Clock, *, caller: Caller, plan: Plan) -> Preview:
-    """Return what a plan would do; nothing is changed.
-
-    Raises:
-        NotAllowedError: only the chair and the secretariat change clusters.
-        InvalidInputError: with a sentence for each field.
-    """
-    require_permission(clock, caller, Permission.MERGE_CLUSTERS)
-    with db.read() as session:
-        return _look(session, clock, caller, plan).preview
+@reads(Permission.MERGE_CLUSTERS)
+def preview(work: Asked, *, plan: Plan) -> Preview:
+    """Return what a plan would do; nothing is changed."""
+    return _look(work, plan).preview
 
 
-def commit(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    plan: Plan,
-    nonce: str,
-    digest: str,
-) -> Succession | Preview:
+@saves(Permission.MERGE_CLUSTERS)
+def commit(work: Asked, *, plan: Plan, nonce: str, digest: str) -> Succession | Preview:
     """Carry a plan out as a whole, and tell the channel; the same nonce does it once.
 
     ``digest`` is that of the preview which was agreed to. When something has changed
     since, nothing is done and the new preview is returned.
-
-    Raises:
-        NotAllowedError: only the chair and the secretariat change clusters.
-        InvalidInputError: with a sentence for each field.
     """
-    require_permission(clock, caller, Permission.MERGE_CLUSTERS)
-    now = clock()
-    with db.begin() as session:
-        alone(session)  # two people may do this at once, and names must stay free
-        rows.lock(session, caller.sig.id)
-        if known := rows.by_nonce(session, caller.sig.id, nonce):
-            return known
-        found = _look(session, clock, caller, plan)
-        if found.preview.digest != digest:
-            return found.preview
-        with asking_for_owners(session, caller.sig, f"succession:{nonce}", now=now):
-            made = _carry_out(session, caller, found, nonce=nonce, now=now)
-        reindex(session, caller.sig.id)
-        replan(session, caller.sig, now)
-        _record(session, caller, made, verb=made.kind.value, now=now)
-        _tell(session, caller, made, MessageKind.CLUSTERS_CHANGED, now=now)
+    alone(work.session)  # two people may do this at once, and names must stay free
+    rows.lock(work.session, work.sig.id)
+    if known := rows.by_nonce(work.session, work.sig.id, nonce):
+        return known
+    found = _look(work, plan)
+    if found.preview.digest != digest:
+        return found.preview
+    with asking_for_owners(work, f"succession:{nonce}"):
+        made = _carry_out(work, found, nonce)
+    _follow(work, made, MessageKind.CLUSTERS_CHANGED, made.kind.value)
     return made
 
 
-def undo(
-    db: Database, clock: Clock, *, caller: Caller, succession_id: int
-) -> Succession:
-    """Take a succession back as if it had never been; the second time changes nothing.
-
-    Raises:
-        NotAllowedError: only the chair and the secretariat change clusters.
-        NotFoundError: the group has no such succession.
-        InvalidTransitionError: something depends on it; the message says what.
-    """
-    require_permission(clock, caller, Permission.MERGE_CLUSTERS)
-    now = clock()
-    with db.begin() as session:
-        alone(session)  # a name that comes back must be free
-        rows.lock(session, caller.sig.id)
-        known = rows.get(session, caller.sig.id, succession_id)
-        if known.undone_at is not None:
-            return known
-        lineage = rows.lineage(session, caller.sig.id)
-        if reason := _obstacle(session, caller, known, lineage=lineage):
-            raise InvalidTransitionError(reason)
-        undone = rows.restore(session, caller.sig.id, known, now=now)
-        reindex(session, caller.sig.id)
-        replan(session, caller.sig, now)
-        _record(session, caller, undone, verb="undone", now=now)
-        _tell(session, caller, undone, MessageKind.CLUSTERS_RESTORED, now=now)
+@saves(Permission.MERGE_CLUSTERS)
+def undo(work: Asked, *, succession_id: int) -> Succession:
+    """Take a succession back as if it had never been; again changes nothing."""
+    alone(work.session)  # a name that comes back must be free
+    rows.lock(work.session, work.sig.id)
+    known = rows.get(work.session, work.sig.id, succession_id)
+    if known.undone_at is not None:
+        return known
+    lineage = rows.lineage(work.session, work.sig.id)
+    if reason := _obstacle(work, known, lineage):
+        raise InvalidTransitionError(reason)
+    undone = rows.restore(work.session, work.sig.id, known, now=work.now)
+    _follow(work, undone, MessageKind.CLUSTERS_RESTORED, "undone")
     return undone
 
 
-def read(
-    db: Database, clock: Clock, *, caller: Caller, succession_id: int
-) -> Succession:
-    """Return a succession of the caller's group.
-
-    Raises:
-        NotAllowedError: the caller may not see the clusters of the group.
-        NotFoundError: the group has no such succession.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    with db.read() as session:
-        return rows.get(session, caller.sig.id, succession_id)
-
-
-def listed(
-    db: Database, clock: Clock, *, caller: Caller, limit: int, offset: int = 0
-) -> Page:
-    """Return past successions, newest first, with what speaks against undoing each.
-
-    Raises:
-        NotAllowedError: the caller may not see the clusters of the group.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    day = today(clock, caller.sig)
-    may_undo = may(caller.actor, Permission.MERGE_CLUSTERS, today=day)
-    with db.read() as session:
-        known = rows.all_successions(session, caller.sig.id, undone=True)[::-1]
-        offset = offset if 0 <= offset < len(known) else 0
-        lineage = rows.lineage(session, caller.sig.id)
-        return Page(
-            items=tuple(
-                _listed(session, caller, each, lineage=lineage)
-                if may_undo and each.undone_at is None
-                else Listed(succession=each)
-                for each in known[offset : offset + limit]
-            ),
-            offset=offset,
-            total=len(known),
-        )
-
-
-def lineage(db: Database, clock: Clock, *, caller: Caller) -> Lineage:
-    """Return which cluster speaks for which, for lists and for counting voices.
-
-    Raises:
-        NotAllowedError: the caller may not see the clusters of the group.
-    """
-    require_permission(clock, caller, Permission.READ_GROUP)
-    with db.read() as session:
-        return rows.lineage(session, caller.sig.id)
+@reads(Permission.READ_GROUP)
+def listed(work: Asked, *, limit: int, offset: int = 0) -> Page:
+    """Return past successions, newest first, with what speaks against undoing each."""
+    may_undo = work.may(Permission.MERGE_CLUSTERS)
+    known = rows.all_successions(work.session, work.sig.id, undone=True)[::-1]
+    offset = offset if 0 <= offset < len(known) else 0
+    lineage = rows.lineage(work.session, work.sig.id)
+    items = []
+    for each in known[offset : offset + limit]:
+        is_asked = may_undo and each.undone_at is None
+        reason = _obstacle(work, each, lineage) if is_asked else ""
+        can_undo = is_asked and not reason
+        items.append(Listed(succession=each, obstacle=reason, can_undo=can_undo))
+    return Page(items=tuple(items), offset=offset, total=len(known))
 
 
 def for_message(db: Database, message: Message) -> Succession | None:
@@ -222,38 +143,35 @@ def for_message(db: Database, message: Message) -> Succession | None:
     return found if is_news else None
 
 
-def _look(session: Session, clock: Clock, caller: Caller, plan: Plan) -> _Found:
+def _look(work: Asked, plan: Plan) -> _Found:
     """Check a plan and find out what it would change."""
-    plan = tidied(plan)
-    known = cluster_rows.clusters(session, caller.sig.id)
-    lineage = rows.lineage(session, caller.sig.id)
-    day = today(clock, caller.sig)
-    parties = check(plan, known, lineage, today=day)
+    plan, sig_id = tidied(plan), work.sig.id
+    lineage = rows.lineage(work.session, sig_id)
+    known = cluster_rows.clusters(work.session, sig_id)
+    parties = check(plan, known, lineage, today=work.today)
     old = parties.predecessors
-    networks = network_rows.networks(session, caller.sig.id)
+    networks = network_rows.networks(work.session, sig_id)
     names = {each.slug: each.name for each in networks}
     stock = replace(
-        rows.stock(session, caller.sig.id, [each.id for each in old]),
+        rows.stock(work.session, sig_id, [each.id for each in old]),
         networks=tuple(names[slug] for slug in joined_networks(old)),
         hubs=joined_hubs(old),
     )
     new_names = (*(each.name for each in parties.existing), *plan.new)
-    effective_on = plan.effective_on or day  # checked: it is there
+    day = plan.effective_on or work.today  # checked: it is there
     return _Found(
         plan=plan,
         parties=parties,
         lineage=lineage,
-        day=effective_on,
+        day=day,
         preview=Preview(
             kind=plan.kind,
-            effective_on=effective_on,
+            effective_on=day,
             old_names=tuple(each.name for each in old),
             new_names=new_names,
             voices_before=len(old) + len(parties.existing),
             voices_after=len(new_names),
-            sample=_sample(
-                plan, parties, new_names, lineage, day=effective_on, now=clock()
-            ),
+            sample=_sample(plan, parties, new_names, lineage, day=day, now=work.now),
             stock=stock,
         ),
     )
@@ -288,15 +206,13 @@ def _sample(
     return after.historic_name(first.key)
 
 
-def _carry_out(
-    session: Session, caller: Caller, found: _Found, *, nonce: str, now: datetime
-) -> Succession:
+def _carry_out(work: Asked, found: _Found, nonce: str) -> Succession:
     plan, old = found.plan, found.parties.predecessors
-    created = _found_new(session, caller, found)
+    created = _found_new(work, found)
     new = (*found.parties.existing, *created)
     moved = rows.move(
-        session,
-        caller.sig.id,
+        work.session,
+        work.sig.id,
         kind=plan.kind,
         old=old,
         new=new,
@@ -319,52 +235,30 @@ def _carry_out(
             for after in new
         ),
         nonce=nonce,
-        made_by=caller.person.id,
-        made_at=now,
+        made_by=work.actor_id,
+        made_at=work.now,
     )
-    return rows.add(session, caller.sig.id, succession, moved=moved)
+    return rows.add(work.session, work.sig.id, succession, moved=moved)
 
 
-def _found_new(session: Session, caller: Caller, found: _Found) -> list[Cluster]:
-    taken = set(rows.taken_keys(session, caller.sig.id))
+def _found_new(work: Asked, found: _Found) -> list[Cluster]:
+    taken = set(rows.taken_keys(work.session, work.sig.id))
     created = []
     for name in found.plan.new:
         key = unused(slug(name, _MAX_KEY) or "cluster", taken)
         taken.add(key)
         cluster = founded(found.plan, name, key=key, parents=found.parties.predecessors)
-        created.append(cluster_rows.add_cluster(session, caller.sig.id, cluster))
+        created.append(cluster_rows.add_cluster(work.session, work.sig.id, cluster))
     return created
 
 
-def _listed(
-    session: Session, caller: Caller, succession: Succession, *, lineage: Lineage
-) -> Listed:
-    reason = _obstacle(session, caller, succession, lineage=lineage)
-    return Listed(succession=succession, obstacle=reason, can_undo=not reason)
-
-
-def _obstacle(
-    session: Session, caller: Caller, succession: Succession, *, lineage: Lineage
-) -> str:
-    if not rows.is_made_here(session, succession.id):
-        return undoing.IMPORTED
-    found = rows.dependents(session, succession, lineage=lineage)
-    known = cluster_rows.clusters(session, caller.sig.id)
-    return undoing.why_not(found) or undoing.name_problem(succession, known)
-
-
-def _record(
-    session: Session, caller: Caller, made: Succession, *, verb: str, now: datetime
-) -> None:
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="succession",
-        object_id=made.id,
-        now=now,
-    )
+def _obstacle(work: Asked, succession: Succession, lineage: Lineage) -> str:
+    """Return what speaks against undoing it, if anything does."""
+    if not rows.is_made_here(work.session, succession.id):
+        return plans.IMPORTED
+    found = rows.dependents(work.session, succession, lineage=lineage)
+    known = cluster_rows.clusters(work.session, work.sig.id)
+    return plans.why_not(found) or plans.name_problem(succession, known)
 
 
 _SUFFIXES: Mapping[MessageKind, str] = {
@@ -377,24 +271,10 @@ def _key(made: Succession, kind: MessageKind) -> str:
     return f"succession:{made.id}:{_SUFFIXES[kind]}"
 
 
-def _tell(
-    session: Session,
-    caller: Caller,
-    made: Succession,
-    kind: MessageKind,
-    *,
-    now: datetime,
-) -> None:
-    """Tell the group's channel, once."""
-    if caller.sig.channel_id is None:
-        return
-    message = Message(
-        key=_key(made, kind),
-        kind=kind,
-        sig_id=caller.sig.id,
-        object_id=made.id,
-        recipient=caller.sig.channel_id,
-        due_at=now,
-        not_after=now + _USEFUL,
-    )
-    outbox.enqueue(session, message)
+def _follow(work: Asked, made: Succession, kind: MessageKind, verb: str) -> None:
+    """Bring in step what depends on clusters, and tell the channel once."""
+    reindex(work.session, work.sig.id)
+    replan(work.session, work.sig, work.now)
+    work.log(verb, "succession", made.id)
+    until = work.now + _USEFUL
+    work.send(kind, made.id, to=work.sig.channel_id, key=_key(made, kind), until=until)

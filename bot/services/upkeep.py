@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from bot.domain.clock import Clock
-from bot.services import outbox
+from bot.services import calls, outbox, practices, unsent
 from bot.services.actions import reminding as actions
 from bot.services.meetings import reminding, scheduling
 from bot.services.recommendations import rounds
@@ -45,8 +45,11 @@ class Upkeep:
             yield partial(self._top_up, sig.id)
         yield partial(reminding.plan_all, self.db, self.clock)
         yield partial(actions.plan_all, self.db, self.clock)
+        yield partial(calls.plan_all, self.db, self.clock)
+        yield partial(practices.ask_all, self.db, self.clock)
         yield partial(rounds.count_what_is_over, self.db, self.clock)
         yield partial(importing.forget_old, self.db, self.clock)
+        yield partial(unsent.forget_old, self.db, self.clock)
         yield partial(outbox.miss_what_waits_too_long, self.db, self.clock())
 
     def run(self) -> None:

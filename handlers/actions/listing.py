@@ -1,18 +1,11 @@
-"""`/action mine`, `list`, `show` and `export`."""
-
-from dataclasses import dataclass
-
-from slack_bolt import Args
+"""`/action mine`, `list`, `show`, `export`, and who wants the weekly summary."""
 
 from bot.deps import Deps
-from bot.domain.actions.listing import Listing
-from bot.services.actions import listing, showing
-from bot.services.members import Caller
-from bot.slack_files import Parcel
-from handlers.callers import caller
-from handlers.errors import guarded, tell
+from bot.domain.actions.reminders import Setting
+from bot.services.actions import digests, showing
+from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
-from templates.actions import buttons, cards, files
+from templates.actions import cards, files, reminders, words
 from templates.actions import lists as views
 
 COMMAND = "/action"
@@ -20,80 +13,68 @@ COMMAND = "/action"
 
 def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
-    on = _Lists(deps)
-    listeners.word(COMMAND, "mine", then=on.mine)
-    listeners.word(COMMAND, "list", then=on.list)
-    listeners.word(COMMAND, "show", then=on.show)
-    listeners.word(COMMAND, "export", then=on.export)
-    listeners.action(buttons.SHOW, then=on.show_pressed)
-    listeners.action(views.BEFORE, then=on.page_pressed)
-    listeners.action(views.AFTER, then=on.page_pressed)
+    on = Asking(listeners, deps)
+    on.word(COMMAND, "mine", then=_mine)
+    on.word(COMMAND, "list", then=_list)
+    on.action(views.BEFORE, views.AFTER, then=_turn)
+    on.word(COMMAND, "show", then=_show)
+    on.action(words.SHOW, then=_show_pressed)
+    on.word(COMMAND, "export", then=_export)
+    on.word(COMMAND, "reminders", then=_setting)
+    on.action(reminders.PAUSE, reminders.STOP, reminders.RESUME, then=_set)
 
 
-@dataclass(frozen=True, slots=True)
-class _Lists:
-    deps: Deps
-
-    def mine(self, args: Args, _: str) -> None:
-        who = caller(args, self.deps)
-        found = listing.mine(self.deps.db, self.deps.clock, caller=who)
-        tell(args, views.listing(found))
-
-    def list(self, args: Args, filters: str) -> None:
-        who = caller(args, self.deps)
-        found = listing.typed(self.deps.db, self.deps.clock, caller=who, text=filters)
-        tell(args, views.listing(found))
-
-    def page_pressed(self, args: Args) -> None:
-        place = views.read_place(args.body["actions"][0]["value"])
-        who = caller(args, self.deps, sig_id=place.sig_id)
-        found = listing.listed(
-            self.deps.db, self.deps.clock, caller=who, chosen=place.chosen
-        )
-        tell(args, views.listing(found, offset=place.offset), instead=True)
-
-    def show(self, args: Args, name: str) -> None:
-        who = caller(args, self.deps)
-        if name:
-            self._show(args, who, name)
-        else:
-            tell(args, cards.which("show"))
-
-    def show_pressed(self, args: Args) -> None:
-        carried = str(args.body["actions"][0]["value"])
-        sig_id, number = buttons.read_value(carried)
-        self._show(args, caller(args, self.deps, sig_id=sig_id), number)
-
-    def _show(self, args: Args, who: Caller, named: str | int) -> None:
-        found = showing.show(self.deps.db, self.deps.clock, caller=who, named=named)
-        tell(args, cards.story(found))
-
-    def export(self, args: Args, filters: str) -> None:
-        who = caller(args, self.deps)
-        found = listing.export(self.deps.db, self.deps.clock, caller=who, text=filters)
-        tell(args, files.coming(found))
-        parcel = Parcel(args.client, str(args.body["user_id"]))
-        work = _Sending(found, who.sig.name, parcel)
-        self.deps.slow.submit(guarded(work.run), args)
+def _mine(ask: Ask, _: str) -> None:
+    ask.tell(views.listing(ask.read(showing.mine)))
 
 
-@dataclass(frozen=True, slots=True)
-class _Sending:
-    """The files: slow, so they are made in the small pool."""
+def _list(ask: Ask, filters: str) -> None:
+    ask.tell(views.listing(ask.read(showing.typed, text=filters)))
 
-    found: Listing
-    group: str
-    parcel: Parcel
 
-    def run(self, args: Args) -> None:
-        if self.parcel.open(files.making(self.found)):
-            guarded(self._make, failed=self._failed)(args)
-        else:
-            tell(args, files.no_direct_message())
+def _turn(ask: Ask) -> None:
+    place = views.read_place(ask.value)
+    found = ask.of(place.sig_id).read(showing.listed, chosen=place.chosen)
+    ask.tell(views.listing(found, offset=place.offset), instead=True)
 
-    def _make(self, _: Args) -> None:
-        upload = self.parcel.upload(files.files_of(self.found, group=self.group))
-        self.parcel.show(files.delivered(self.found, upload))
 
-    def _failed(self, _: Args, sentence: str) -> None:
-        self.parcel.show(files.not_made(sentence))
+def _show(ask: Ask, name: str) -> None:
+    if name:
+        ask.tell(cards.story(ask.read(showing.show, named=name)))
+    else:
+        ask.tell(cards.which("show"))
+
+
+def _show_pressed(ask: Ask) -> None:
+    sig_id, number = words.read_value(ask.value)
+    ask.tell(cards.story(ask.of(sig_id).read(showing.show, named=number)))
+
+
+def _export(ask: Ask, filters: str) -> None:
+    found = ask.read(showing.export, text=filters)
+    group = ask.who.sig.name
+    ask.tell(files.coming(found))
+    ask.send_files(
+        lambda: files.files_of(found, group=group),
+        making=files.making(found),
+        delivered=lambda upload: files.delivered(found, upload),
+        not_made=files.not_made,
+        nowhere=files.no_direct_message(),
+    )
+
+
+def _setting(ask: Ask, _: str) -> None:
+    ask.tell(reminders.setting(ask.read(digests.setting)))
+
+
+def _set(ask: Ask) -> None:
+    """Pause the weekly summary, stop it, or send it again, as the button says."""
+    found: Setting
+    of_group = ask.of(reminders.read_group(ask.value))
+    if ask.pressed == reminders.RESUME:
+        found = of_group.save(digests.resume)
+    else:
+        found = of_group.save(digests.pause, for_good=ask.pressed == reminders.STOP)
+    # Below the summary, or in the place of such an answer.
+    is_answer = bool((ask.args.body.get("container") or {}).get("is_ephemeral"))
+    ask.tell(reminders.setting(found), instead=is_answer)

@@ -1,138 +1,103 @@
 """A practice goes out: what is asked before, and what its author hears after."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from slack_bolt import Args
 from slack_sdk.models.views import View
 
-from bot.deps import Deps
-from bot.domain.practices import Declaration
+from bot.domain.practices import Declaration, Practice
 from bot.services import practices, reviews
-from bot.services.members import Caller
 from bot.services.practices import Doubts
-from handlers.callers import known_caller
-from handlers.errors import tell
-from handlers.listeners import Listeners
-from handlers.practice_form.keeping import Keeping, Kept, show
+from handlers.asking import Ask, Asking
+from handlers.practice_form.keeping import Kept, edited, keep, taken
+from templates.messages import Post
 from templates.practices import asides, form, news
 from templates.practices.form import Answers, Form
 
 
-def register(listeners: Listeners, deps: Deps) -> None:
+def register(on: Asking) -> None:
     """Bind what sends a practice."""
-    on = _Sending(deps, Keeping(deps))
-    listeners.view(form.STEP_2, take=on.take_step_2, then=on.confirm)
-    listeners.view(asides.ALIKE, take=on.take_choice, then=on.confirm)
+    on.form(form.STEP_2, take=_take_step_2)
+    on.form(asides.ALIKE, take=_take_choice)
 
 
-@dataclass(frozen=True, slots=True)
-class _Sending:
-    deps: Deps
-    keeping: Keeping
+def _take_step_2(ask: Ask) -> Post | View:
+    about, answers = taken(ask)
+    doubts = _doubts(ask, about, answers)
+    if doubts:
+        # Kept before it is asked, so that closing the question loses nothing.
+        about = replace(about, confirmed=doubts.confirmed)
+        return _asking(keep(ask, about, answers), doubts)
+    if about.practice_id:
+        return _edit(ask, about, answers)
+    return _submit(ask, about, answers)
 
-    def take_step_2(self, args: Args) -> None:
-        who, about, answers = self.keeping.taken(args)
-        doubts = self._doubts(who, about, answers)
-        if doubts:
-            # Kept before it is asked, so that closing the question loses nothing.
-            about = replace(about, confirmed=doubts.confirmed)
-            kept = self.keeping.keep(who, about, answers)
-            show(args, _asking(kept, doubts))
-        elif about.practice_id:
-            self._take_edit(args, who, about, answers)
-        else:
-            self._submit(args, who, about, answers)
 
-    def take_choice(self, args: Args) -> None:
-        view = args.body["view"]
-        who, about = known_caller(args, self.deps), form.read_form(view)
-        choice = asides.read_choice(view)
-        if choice.is_discarded:
-            practices.discard(
-                self.deps.db, self.deps.clock, caller=who, nonce=about.nonce
-            )
-            show(args, asides.discarded())
-        elif choice.version_of is not None:
-            practice = practices.become_version(
-                self.deps.db,
-                self.deps.clock,
-                caller=who,
-                nonce=about.nonce,
-                practice_id=choice.version_of,
-                declaration=about.declared or Declaration(),
-                needed=self.deps.reviews,
-            )
-            args.context["edited_id"] = practice.id
-            args.ack()
-        else:
-            self._submit(args, who, about, Answers())
+def _take_choice(ask: Ask) -> Post | View:
+    about, choice = form.read_form(ask.view), asides.read_choice(ask.view)
+    if choice.is_discarded:
+        ask.save(practices.discard, nonce=about.nonce)
+        return asides.discarded()
+    if choice.version_of is None:
+        return _submit(ask, about, Answers())
+    practice = ask.save(
+        practices.become_version,
+        nonce=about.nonce,
+        practice_id=choice.version_of,
+        declaration=about.declared or Declaration(),
+        needed=ask.deps.reviews,
+    )
+    return news.edited_for_author(practice)
 
-    def confirm(self, args: Args) -> None:
-        submitted = args.context.get("practice_id")
-        edited = args.context.get("edited_id")
-        if submitted is None and edited is None:
-            return  # the form was sent back
-        self.deps.wake()
-        who = known_caller(args, self.deps)
-        if edited is not None:
-            tell(args, news.edited_for_author(self.keeping.read(who, edited)))
-            return
-        practice = self.keeping.read(who, int(submitted or 0))
-        asked = reviews.asked(self.deps.db, practice)
-        tell(args, news.submitted_for_author(practice, is_reviewed=bool(asked)))
 
-    def _submit(self, args: Args, who: Caller, about: Form, answers: Answers) -> None:
-        practice = practices.submit(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            nonce=about.nonce,
+def _submit(ask: Ask, about: Form, answers: Answers) -> Post:
+    practice = ask.save(
+        practices.submit,
+        nonce=about.nonce,
+        change=answers.onto,
+        declaration=about.declared or Declaration(),
+        needed=ask.deps.reviews,
+    )
+    return submitted(ask, practice)
+
+
+def submitted(ask: Ask, practice: Practice) -> Post:
+    """Tell an author that a practice is on its way."""
+    asked = reviews.asked(ask.deps.db, practice)
+    return news.submitted_for_author(practice, is_reviewed=bool(asked))
+
+
+def _edit(ask: Ask, about: Form, answers: Answers) -> Post | View:
+    written = ask.save(
+        practices.edit,
+        practice_id=about.practice_id or 0,
+        revision=about.revision,
+        change=answers.onto,
+        declaration=answers.declared,
+        needed=ask.deps.reviews,
+    )
+    if written.is_submitted:
+        return submitted(ask, written.practice)
+    if written.is_saved:
+        return news.edited_for_author(written.practice)
+    kept = edited(ask, about, written)
+    return form.step_2(kept.about, kept.content, kept.choices)
+
+
+def _doubts(ask: Ask, about: Form, answers: Answers) -> Doubts:
+    if about.practice_id:
+        return ask.read(
+            practices.doubts_of_edit,
+            practice_id=about.practice_id,
             change=answers.onto,
-            declaration=about.declared or Declaration(),
-            needed=self.deps.reviews,
-        )
-        args.context["practice_id"] = practice.id
-        args.ack()
-
-    def _take_edit(
-        self, args: Args, who: Caller, about: Form, answers: Answers
-    ) -> None:
-        edited = practices.edit(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            practice_id=about.practice_id or 0,
-            revision=about.revision,
-            change=answers.onto,
-            declaration=answers.declared,
-            needed=self.deps.reviews,
-        )
-        if edited.is_saved:
-            args.context["edited_id"] = edited.practice.id
-            args.ack()
-            return
-        kept = self.keeping.edited(who, about, edited)
-        show(args, form.step_2(kept.about, kept.content, kept.choices))
-
-    def _doubts(self, who: Caller, about: Form, answers: Answers) -> Doubts:
-        if about.practice_id:
-            return practices.doubts_of_edit(
-                self.deps.db,
-                self.deps.clock,
-                caller=who,
-                practice_id=about.practice_id,
-                change=answers.onto,
-                confirmed=about.confirmed,
-            )
-        return practices.doubts(
-            self.deps.db,
-            self.deps.clock,
-            caller=who,
-            nonce=about.nonce,
-            change=answers.onto,
-            declaration=about.declared or Declaration(),
             confirmed=about.confirmed,
         )
+    return ask.read(
+        practices.doubts,
+        nonce=about.nonce,
+        change=answers.onto,
+        declaration=about.declared or Declaration(),
+        confirmed=about.confirmed,
+    )
 
 
 def _asking(kept: Kept, doubts: Doubts) -> View:

@@ -13,8 +13,8 @@ from slack_sdk import WebClient
 
 from bot.deps import Deps
 from bot.domain.sigs import ChannelStatus, Sighting
-from bot.services import sigs
-from handlers.callers import origin_of
+from bot.services import members, sigs
+from handlers.callers import origin_of, profile_of
 from handlers.listeners import Listeners
 from handlers.sigs import lookups
 
@@ -87,21 +87,31 @@ class _Channels:
         event = _event(args)
         old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
         team_id = origin_of(args, self.deps).team_id
-        sigs.follow(self.deps.db, self.deps.clock, team_id=team_id, old=old, new=new)
+        sigs.follow(*self.deps.given, team_id=team_id, old=old, new=new)
         # Sharing changes the id, and the event about it may have come first.
         self._look(args, new, Sighting())
 
     def joined(self, args: Args) -> None:
         event, team_id = _event(args), origin_of(args, self.deps).team_id
-        if event.get("user") != self.deps.identity.bot_user_id:
-            return
         channel_id = str(event["channel"])
+        if event.get("user") != self.deps.identity.bot_user_id:
+            self._welcome(args, event, channel_id)
+            return
         if channel_id in sigs.homes(self.deps.db, team_id):
             self._look(args, channel_id, JOINED)
         else:
-            sigs.greet(
-                self.deps.db, self.deps.clock, team_id=team_id, channel_id=channel_id
-            )
+            sigs.greet(*self.deps.given, team_id=team_id, channel_id=channel_id)
+            self.deps.wake()
+
+    def _welcome(self, args: Args, event: Mapping[str, Any], channel_id: str) -> None:
+        """Greet whoever may come into the group; guests are invited by a cluster."""
+        user = str(event["user"])
+        origin = replace(
+            origin_of(args, self.deps), user_id=user, channel_id=channel_id
+        )
+        if channel_id in sigs.homes(self.deps.db, origin.team_id):
+            members.require_welcome(profile_of(args, origin))
+            sigs.welcome(self.deps.db, self.deps.clock, origin=origin)
             self.deps.wake()
 
     def _look(self, args: Args, channel_id: str, says: Sighting) -> None:

@@ -1,6 +1,8 @@
 """`/sig setup`: founding a group, moving one, changing its settings."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from typing import Any
 
 from slack_bolt import Args
 from slack_sdk.models.views import View
@@ -52,7 +54,7 @@ class _Wizard:
             return
         place = self._place(args)
         founder = self._founder(args)
-        offered = sigs.offers(self.deps.db, self.deps.clock, founder=founder)
+        offered = sigs.offers(*self.deps.given, founder=founder)
         if offered:
             tell(args, views.offer(offered, may_found=founder.is_admin))
         else:
@@ -70,8 +72,7 @@ class _Wizard:
         channel_id = self._channel(args)
         place = lookups.require_home(args.client, channel_id)
         sig = sigs.move(
-            self.deps.db,
-            self.deps.clock,
+            *self.deps.given,
             founder=self._founder(args),
             sig_id=int(args.body["actions"][0]["value"]),
             channel_id=channel_id,
@@ -82,8 +83,7 @@ class _Wizard:
 
     def take_over(self, args: Args) -> None:
         sig = sigs.take_over(
-            self.deps.db,
-            self.deps.clock,
+            *self.deps.given,
             founder=self._founder(args),
             channel_id=self._channel(args),
         )
@@ -114,8 +114,7 @@ class _Wizard:
         about = form.read_form(args.body["view"])
         self._check_chairs_channel(args, about)
         done = sigs.found(
-            self.deps.db,
-            self.deps.clock,
+            *self.deps.given,
             founder=self._founder(args),
             channel_id=about.channel,
             typed=about.typed,
@@ -140,7 +139,7 @@ class _Wizard:
         update_view(args, form.wizard(about.at(about.step - 1)))
 
     def change(self, args: Args) -> None:
-        known = sigs.read(self.deps.db, self.deps.clock, caller=caller(args, self.deps))
+        known = sigs.read(*self.deps.given, caller=caller(args, self.deps))
         about = Form(
             channel=self._channel(args),
             step=int(args.body["actions"][0]["value"]),
@@ -150,15 +149,14 @@ class _Wizard:
         update_view(args, form.settings(about))
 
     def show_settings(self, args: Args) -> None:
-        known = sigs.read(self.deps.db, self.deps.clock, caller=caller(args, self.deps))
+        known = sigs.read(*self.deps.given, caller=caller(args, self.deps))
         update_view(args, _overview(known))
 
     def take_settings(self, args: Args) -> None:
         who, about = known_caller(args, self.deps), form.read_form(args.body["view"])
         version = about.version or 0
         now = sigs.conflict(
-            self.deps.db,
-            self.deps.clock,
+            *self.deps.given,
             caller=who,
             version=version,
             typed=about.typed,
@@ -173,8 +171,7 @@ class _Wizard:
             if "chairs_channel_id" in about.fields:
                 self._check_chairs_channel(args, about)
             saved = sigs.save(
-                self.deps.db,
-                self.deps.clock,
+                *self.deps.given,
                 caller=who,
                 version=version,
                 typed=about.typed,
@@ -194,7 +191,7 @@ class _Wizard:
             sigs.require_successor(self._founder(args), here)
             tell(args, views.offer_chair(here))
             return
-        known = sigs.read(self.deps.db, self.deps.clock, caller=caller(args, self.deps))
+        known = sigs.read(*self.deps.given, caller=caller(args, self.deps))
         open_view(args, _overview(known))
 
     def _open(self, args: Args, founder: Founder, place: Sighting) -> None:
@@ -239,9 +236,16 @@ class _Wizard:
 
     def _channel(self, args: Args) -> str:
         channel = origin_of(args, self.deps).channel_id or ""
-        if not channel or channel.startswith("D"):
+        if not channel or channel.startswith("D") or _is_group_message(args.body):
             raise SetupNeededError(views.NOT_A_CHANNEL)
         return channel
+
+
+def _is_group_message(body: Mapping[str, Any]) -> bool:
+    """Whether somebody acts in one: to look it up would take one more permission."""
+    pressed_in = body.get("channel") or {}
+    name = body.get("channel_name") or pressed_in.get("name") or ""
+    return str(name).startswith("mpdm-")
 
 
 def _overview(known: sigs.Settings, *, note: str = "") -> View:

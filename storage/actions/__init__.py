@@ -20,24 +20,3 @@ from storage.actions.loading import (
     unowned,
 )
 from storage.actions.saving import add, change, save
-
-__all__ = [
-    "add",
-    "all_actions",
-    "by_id",
-    "by_source",
-    "carry",
-    "carry_rows",
-    "change",
-    "find",
-    "has_finished",
-    "latest_actor",
-    "lock",
-    "of_meeting",
-    "open_of",
-    "read_out_in",
-    "reading_out",
-    "recorded_since",
-    "save",
-    "unowned",
-]

@@ -9,6 +9,7 @@ from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.errors import NotFoundError
 from bot.domain.references import Kind, label
 from storage.directory import Directory, directory
+from storage.mapping import record_of
 from storage.tables import (
     ActionCarryRow,
     ActionCoOwnerRow,
@@ -141,33 +142,17 @@ def _load(
     co_owners = _co_owners(session, sig_id, who=who, ids=ids)
     carried = _carried(session, sig_id, ids=ids)
     return tuple(
-        ActionItem(
-            id=row.id,
-            number=row.number,
-            key=row.key,
-            title=row.title,
+        record_of(
+            ActionItem,
+            row,
             owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
             co_owners=tuple(co_owners[row.id]),
             meeting=meeting,
-            due_on=row.due_on,
-            status=row.status,
-            done_on=row.done_on,
-            priority=row.priority,
-            note=row.note,
-            evidence=row.evidence,
-            detail=row.detail,
-            reason=row.reason,
-            snoozed_until=row.snoozed_until,
             decision=decision,
             practice=practice,
             section=sections.get(row.section_id or 0),
-            agenda_item=row.agenda_item_id,
-            permalink=row.permalink,
             said_by=who.key_of(row.said_by_id, None),
-            recorded_by=row.recorded_by_id,
-            done_by=row.done_by_id,
             carried=carried[row.id],
-            version=row.version,
         )
         for row, meeting, decision, practice in rows
     )

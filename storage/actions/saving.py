@@ -8,13 +8,14 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.actions import ActionItem
-from bot.domain.errors import InvalidInputError, StaleVersionError
+from bot.domain.errors import InvalidInputError
 from bot.domain.references import Kind, label
 from storage.actions.loading import find, section_keys, source_in
 from storage.directory import Directory, directory
+from storage.mapping import values_of
 from storage.meetings import meeting_ids, practice_ids
 from storage.sigs import next_number
-from storage.statements import changed_one
+from storage.statements import advance
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -73,20 +74,11 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
         StaleVersionError: somebody saved it since it was read.
     """
     group = _group(session, sig_id)
-    statement = (
-        sa.update(ActionItemRow)
-        .where(
-            col(ActionItemRow.sig_id) == sig_id,
-            col(ActionItemRow.number) == action.number,
-            col(ActionItemRow.version) == action.version,
-        )
-        .values(**_values(action, group), version=action.version + 1)
+    stale = (
+        f"{action.ref} was changed by somebody else in the meantime, so nothing "
+        f"was saved. Look at it with /action show {action.ref} and try again."
     )
-    if not changed_one(session, statement):
-        raise StaleVersionError(
-            f"{action.ref} was changed by somebody else in the meantime, so nothing "
-            f"was saved. Look at it with /action show {action.ref} and try again."
-        )
+    advance(session, ActionItemRow, action, stale=stale, **_values(action, group))
     _write_co_owners(session, action.id, action=action, who=group.who)
     session.flush()
     return find(session, sig_id, action.number, who=group.who)
@@ -139,25 +131,10 @@ def _group(session: Session, sig_id: int) -> _Group:
 def _values(action: ActionItem, group: _Group) -> dict[str, Any]:
     person_id, cluster_id = group.who.ids_of(action.owner)
     said_by, _ = group.who.find(action.said_by)
-    return {
-        "number": action.number,
-        "key": action.key,
-        "title": action.title,
+    return values_of(action, ActionItemRow) | {
         "owner_person_id": person_id,
         "owner_cluster_id": cluster_id,
-        "due_on": action.due_on,
-        "status": action.status,
-        "done_on": action.done_on,
-        "priority": action.priority,
-        "note": action.note,
-        "evidence": action.evidence,
-        "detail": action.detail,
-        "reason": action.reason,
-        "snoozed_until": action.snoozed_until,
-        "permalink": action.permalink,
         "said_by_id": said_by,
-        "recorded_by_id": action.recorded_by,
-        "done_by_id": action.done_by,
         # A point that went from the agenda takes the link with it.
         "agenda_item_id": (
             action.agenda_item if action.agenda_item in group.points else None

@@ -2,5 +2,3 @@
 
 from storage.exchange.loading import load
 from storage.exchange.saving import save
-
-__all__ = ["load", "save"]

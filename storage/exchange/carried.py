@@ -25,6 +25,9 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     "agenda_item": _LOCKED,
     "attendance": _PLAIN,
     "ballot": {"created_at": "when the cluster voted first; its last word counts"},
+    "call": _LOCKED | _EXTRA,
+    "call_answer": _PLAIN,
+    "call_practice": _PLAIN,
     "cluster": _LOCKED | _EXTRA,
     "cluster_network": _PLAIN,
     "comment_window": _LOCKED,
@@ -48,6 +51,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     | {
         "text": "what it changed is in the texts, what not in the conflicts",
         "preview": "only a draft that waits for a yes needs it",
+        "notes": "only a draft that waits for a yes needs them",
     },
     "person": _LOCKED
     | {
@@ -69,6 +73,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     "recommendation_practice": _PLAIN,
     "recommendation_round": _PLAIN,
     "recommendation_theme": _PLAIN,
+    "scheme": _LOCKED | _EXTRA,
     "section": _LOCKED | {"removed_at": "whether it is out of the paper is said"},
     "section_comment": _MOVES | _LOCK,
     "section_conflict": _LOCKED,
@@ -111,6 +116,7 @@ LEFT_OUT: Mapping[str, str] = {
     "home_tab": "what App Home shows somebody; it is read anew",
     "inbound": "what Slack may send again to this server",
     "introduction": "who answered what to an introduction is told to nobody",
+    "unsent_form": "what somebody typed and did not send; only they see it",
     "outbox": "messages of this server; most reminders are planned anew",
     "poll": "a poll for a date is soon over, and its answers are personal",
     "poll_answer": "a poll for a date is soon over, and its answers are personal",

@@ -1,34 +1,28 @@
 """The paper of a document with what belongs to it: texts, comments, edited drafts."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from hashlib import sha256
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import col, select
 
-from bot.domain.exchange import PaperRecord
-from bot.domain.exchange.parts.paper import comment_ids, import_ids
-from bot.domain.exchange.parts.papers import (
+from bot.domain.exchange.paper import (
     CommentRecord,
     ConflictRecord,
     ImportRecord,
-    PaperParts,
+    PaperRecord,
+    SectionRecord,
     Text,
     WindowRecord,
 )
-from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.comments import (
-    CommentKind,
-    CommentState,
-    Window,
-    position_nonce,
-)
+from bot.domain.exchange.rules import named
+from bot.domain.whitepaper import Section
+from bot.domain.whitepaper.comments import CommentKind, CommentState, position_nonce
 from bot.domain.whitepaper.conflicts import ImportState
 from storage import comments as comment_rows
 from storage import editions, whitepaper
-from storage.directory import Directory, directory
-from storage.exchange.parts import part_of, values_of
+from storage.exchange.rows import Rows
 from storage.tables import (
     CommentWindowRow,
     PaperImportRow,
@@ -39,220 +33,158 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_TEXT = {"author": "author_id", "at": "created_at"}
-_WINDOW = {"id": "nonce"}
-_COMMENT = {
-    "id": "nonce",
-    "person": "person_id",
-    "cluster": "cluster_id",
-    "said_at": "created_at",
-}
-_LINKS = {"id", "section", "window", "consolidates"}
-_DRAFT = {"file": "name", "brought_by": "person_id"}
-_CONFLICT = {"section": "section_key"}
 
-
-def load_paper(session: Session, sig_id: int, who: Directory) -> PaperRecord | None:
+def load_paper(rows: Rows) -> PaperRecord | None:
     """Return a group's paper with everything that a file of it holds."""
-    paper = whitepaper.paper(session, sig_id, who=who, with_removed=True)
+    session, sig_id = rows.session, rows.sig_id
+    paper = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
     if paper is None:
         return None
-    keys = {section.id: section.key for section in paper.sections}
-    windows = _rows(session, sig_id, CommentWindowRow)
-    return PaperRecord(
-        paper=paper,
+    texts = _texts(rows)
+    windows = rows.all(CommentWindowRow, "id")
+    return rows.record(
+        PaperRecord,
+        paper,
+        sections=tuple(_section(rows, each, texts[each.id]) for each in paper.sections),
         editions=editions.all_editions(session, sig_id),
-        parts=PaperParts(
-            texts=_texts(session, paper, who),
-            windows=tuple(
-                part_of(WindowRecord, row, who, columns=_WINDOW) for row in windows
-            ),
-            comments=_comments(
-                session, sig_id, who, keys, {row.id: row.nonce for row in windows}
-            ),
-            imports=_imports(session, sig_id, who),
-        ),
+        windows=tuple(rows.record(WindowRecord, row) for row in windows),
+        comments=_comments(rows, {each.id: each.key for each in paper.sections}),
+        imports=_imports(rows),
     )
 
 
-def _rows(session: Session, sig_id: int, table: Any, *which: Any) -> list[Any]:
-    query = (
-        select(table)
-        .where(table.sig_id == sig_id, *which)
-        .order_by(col(table.id))
-        .execution_options(populate_existing=True)
-    )
-    return list(session.exec(query))
-
-
-def _texts(
-    session: Session, paper: Paper, who: Directory
-) -> dict[str, tuple[Text, ...]]:
-    """Return the texts of sections; of the newest only who wrote it, and why.
-
-    A newest text that came with a file says nothing of that.
-    """
-    found: defaultdict[str, list[Text]] = defaultdict(list)
-    newest = {section.id: section for section in paper.sections}
-    for row in _text_rows(session, paper.id):
-        section = newest[row.section_id]
-        text = part_of(Text, row, who, columns=_TEXT)
-        if row.revision < section.revision:
-            found[section.key].append(text)
-        elif text.author or text.reason:
-            last = part_of(Text, row, who, columns=_TEXT, body=None)
-            found[section.key].append(last)
-    return {key: tuple(texts) for key, texts in found.items()}
-
-
-def _text_rows(session: Session, paper_id: int) -> Iterable[SectionRevisionRow]:
+def _texts(rows: Rows) -> defaultdict[int, list[SectionRevisionRow]]:
     query = (
         select(SectionRevisionRow)
         .join(SectionRow, col(SectionRow.id) == SectionRevisionRow.section_id)
-        .where(SectionRow.paper_id == paper_id)
-        .order_by(col(SectionRevisionRow.section_id), col(SectionRevisionRow.revision))
+        .join(WhitePaperRow, col(WhitePaperRow.id) == SectionRow.paper_id)
+        .where(WhitePaperRow.sig_id == rows.sig_id)
+        .order_by(col(SectionRevisionRow.revision))
         .execution_options(populate_existing=True)
     )
-    return session.exec(query)
+    found = defaultdict(list)
+    for row in rows.session.exec(query):
+        found[row.section_id].append(row)
+    return found
 
 
-def _comments(
-    session: Session,
-    sig_id: int,
-    who: Directory,
-    sections: Mapping[int, str],
-    windows: Mapping[int, str],
-) -> tuple[CommentRecord, ...]:
-    rows = _rows(session, sig_id, SectionCommentRow)
-    names = {row.id: row.nonce for row in rows if row.kind is CommentKind.COMMENT}
+def _section(
+    rows: Rows, section: Section, texts: Iterable[SectionRevisionRow]
+) -> SectionRecord:
+    """Return a section with its texts; of the newest only who wrote it, and why.
+
+    A newest text that came with a file says nothing of that.
+    """
+    found = []
+    for row in texts:
+        if row.revision < section.revision:
+            found.append(rows.record(Text, row))
+        elif rows.who.people.get(row.author_id or 0) or row.reason:
+            found.append(rows.record(Text, row, body=None))
+    return rows.record(SectionRecord, section, texts=tuple(found))
+
+
+def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, ...]:
+    listed = rows.all(SectionCommentRow, "id")
+    windows = rows.column(CommentWindowRow, "nonce")
+    names = {row.id: row.nonce for row in listed if row.kind is CommentKind.COMMENT}
     return tuple(
-        part_of(
+        rows.record(
             CommentRecord,
             row,
-            who,
-            columns=_COMMENT,
-            id=names.get(row.id, ""),
+            key=names.get(row.id, ""),
             section=sections[row.section_id],
             window=windows.get(row.window_id or 0),
             consolidates=tuple(
                 names[each] for each in row.consolidates if each in names
             ),
         )
-        for row in rows
+        for row in listed
     )
 
 
-def _imports(session: Session, sig_id: int, who: Directory) -> tuple[ImportRecord, ...]:
-    conflicts: defaultdict[int, list[ConflictRecord]] = defaultdict(list)
-    for row in _rows(session, sig_id, SectionConflictRow):
-        each = part_of(ConflictRecord, row, who, columns=_CONFLICT)
-        conflicts[row.import_id].append(each)
-    drafts = _taken(session, sig_id)
+def _taken(rows: Rows) -> list[PaperImportRow]:
+    listed = rows.all(PaperImportRow, "id")
+    return [row for row in listed if row.state is ImportState.TAKEN]
+
+
+def _imports(rows: Rows) -> tuple[ImportRecord, ...]:
+    conflicts = rows.parts(ConflictRecord, SectionConflictRow.import_id, "id")
     return tuple(
-        part_of(
-            ImportRecord, row, who, columns=_DRAFT, conflicts=tuple(conflicts[row.id])
-        )
-        for row in drafts
+        rows.record(ImportRecord, row, conflicts=conflicts[row.id])
+        for row in _taken(rows)
     )
 
 
-def _taken(session: Session, sig_id: int) -> list[PaperImportRow]:
-    is_taken = col(PaperImportRow.state) == ImportState.TAKEN
-    return _rows(session, sig_id, PaperImportRow, is_taken)
-
-
-def save_paper(session: Session, sig_id: int, record: PaperRecord) -> None:
+def save_paper(rows: Rows, paper: PaperRecord) -> None:
     """Store the paper with what belongs to it; what is there stays as it is."""
-    whitepaper.update_paper(session, sig_id, record.paper)
+    session, sig_id = rows.session, rows.sig_id
+    whitepaper.update_paper(session, sig_id, paper)
     known = {edition.version for edition in editions.all_editions(session, sig_id)}
-    for edition in record.editions:
+    for edition in paper.editions:
         if edition.version not in known:
             editions.add(session, sig_id, edition)
-    who = directory(session, sig_id)
-    query = select(SectionRow).join(
-        WhitePaperRow, col(WhitePaperRow.id) == SectionRow.paper_id
-    )
-    query = query.where(WhitePaperRow.sig_id == sig_id)
-    sections = {row.key: row for row in session.exec(query)}
-    _save_texts(session, sections, record.parts.texts, who=who)
-    _save_windows(session, sig_id, record.parts.windows, who=who)
-    _save_comments(session, sig_id, record.parts.comments, who=who, keys=sections)
-    _save_imports(session, sig_id, record.parts.imports, who=who, keys=sections)
+    stored = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
+    sections = {each.key: each.id for each in stored.sections} if stored else {}
+    _save_texts(rows, {sections[each.key]: each.texts for each in paper.sections})
+    windows = {row.nonce for row in rows.all(CommentWindowRow)}
+    for each in paper.windows:
+        if each.key not in windows:
+            values = rows.values(each, CommentWindowRow)
+            session.add(CommentWindowRow(sig_id=sig_id, **values))
     session.flush()
+    _save_comments(rows, paper.comments, sections)
+    _save_imports(rows, paper.imports, sections)
 
 
-def _save_texts(
-    session: Session,
-    sections: Mapping[str, SectionRow],
-    texts: Mapping[str, tuple[Text, ...]],
-    *,
-    who: Directory,
-) -> None:
-    rows: dict[tuple[int, int], SectionRevisionRow] = {}
-    for paper_id in {row.paper_id for row in sections.values()}:
-        for row in _text_rows(session, paper_id):
-            rows[row.section_id, row.revision] = row
-    for key, listed in texts.items():
-        section_id = sections[key].id
+def _save_texts(rows: Rows, texts: Mapping[int, Iterable[Text]]) -> None:
+    known = {
+        (row.section_id, row.revision): row
+        for listed in _texts(rows).values()
+        for row in listed
+    }
+    for section_id, listed in texts.items():
         for each in listed:
-            values = values_of(each, who, columns=_TEXT, leave={"revision", "body"})
-            known = rows.get((section_id, each.revision))
-            if known is None:
+            values = rows.values(each, SectionRevisionRow, leave={"revision", "body"})
+            row = known.get((section_id, each.revision))
+            if row is None:
                 body = each.body or ""
-                values |= {"body": body, "sha256": sha256(body.encode()).hexdigest()}
                 new = SectionRevisionRow(
-                    section_id=section_id, revision=each.revision, **values
+                    section_id=section_id,
+                    revision=each.revision,
+                    body=body,
+                    sha256=sha256(body.encode()).hexdigest(),
+                    **values,
                 )
-                session.add(new)
-            elif known.author_id is None and not known.reason:
-                known.sqlmodel_update(values)
-    session.flush()
-
-
-def _save_windows(
-    session: Session,
-    sig_id: int,
-    windows: Iterable[WindowRecord],
-    *,
-    who: Directory,
-) -> None:
-    known = {row.nonce for row in _rows(session, sig_id, CommentWindowRow)}
-    session.add_all(
-        CommentWindowRow(
-            sig_id=sig_id, **values_of(each, who, columns=_WINDOW, leave={})
-        )
-        for each in windows
-        if each.id not in known
-    )
-    session.flush()
+                rows.session.add(new)
+            elif row.author_id is None and not row.reason:
+                row.sqlmodel_update(values)
+    rows.session.flush()
 
 
 def _save_comments(
-    session: Session,
-    sig_id: int,
-    comments: Iterable[CommentRecord],
-    *,
-    who: Directory,
-    keys: Mapping[str, SectionRow],
+    rows: Rows, comments: Iterable[CommentRecord], sections: Mapping[str, int]
 ) -> None:
     """Store what was said; of what is known here only the answer can be new."""
+    session, sig_id = rows.session, rows.sig_id
     windows = {each.nonce: each for each in comment_rows.windows(session, sig_id)}
-    names = {window.id: nonce for nonce, window in windows.items()}
-    rows = _rows(session, sig_id, SectionCommentRow)
-    sections = {row.id: key for key, row in keys.items()}
-    held = _comments(session, sig_id, who, sections, names)
-    known = dict(zip(comment_ids(held), rows, strict=True))
-    taken = {row.nonce for row in rows}
-    comments = list(comments)
-    consolidating = []
-    for name, each in zip(comment_ids(comments), comments, strict=True):
-        values = values_of(each, who, columns=_COMMENT, leave=_LINKS)
+    listed = rows.all(SectionCommentRow, "id")
+    held = _comments(rows, {section_id: key for key, section_id in sections.items()})
+    known = dict(zip(named(held, "name"), listed, strict=True))
+    taken = {row.nonce for row in listed}
+    consolidating, links = [], {"section", "window", "consolidates"}
+    for name, each in named(comments, "name").items():
+        values = rows.values(each, SectionCommentRow, leave=links)
         row = known.get(name)
         if row is None:
-            section, window = keys[each.section], windows.get(each.window or "")
+            window = windows.get(each.window or "")
+            section_id = sections[each.section]
+            if not each.key:  # of clusters that are gone it is not known again
+                nonce = position_nonce(section_id, values["cluster_id"] or 0, window)
+                free = (f"{nonce}:{place}" for place in range(len(taken) + 1))
+                values["nonce"] = next(n for n in (nonce, *free) if n not in taken)
             values |= {
-                "nonce": each.id or _nonce(section, values, window, taken),
-                "section_id": section.id,
+                "section_id": section_id,
                 "window_id": window.id if window else None,
             }
             row = known[name] = SectionCommentRow(sig_id=sig_id, **values)
@@ -268,49 +200,31 @@ def _save_comments(
     session.flush()
 
 
-def _nonce(
-    section: SectionRow,
-    values: Mapping[str, Any],
-    window: Window | None,
-    taken: Collection[str],
-) -> str:
-    """Return what a position is known by here; of clusters that are gone, not again."""
-    nonce = position_nonce(section.id, values["cluster_id"] or 0, window)
-    free = (f"{nonce}:{place}" for place in range(len(taken) + 1))
-    return next(each for each in (nonce, *free) if each not in taken)
-
-
 def _save_imports(
-    session: Session,
-    sig_id: int,
-    drafts: Iterable[ImportRecord],
-    *,
-    who: Directory,
-    keys: Mapping[str, SectionRow],
+    rows: Rows, listed: Iterable[ImportRecord], sections: Mapping[str, int]
 ) -> None:
     """Store conflicts; the edited drafts themselves are in no file."""
-    held = _imports(session, sig_id, who)
-    known = dict(zip(import_ids(held), _taken(session, sig_id), strict=True))
-    there = {
-        (row.import_id, row.section_key)
-        for row in _rows(session, sig_id, SectionConflictRow)
-    }
-    drafts = list(drafts)
-    new = {}
-    for name, each in zip(import_ids(drafts), drafts, strict=True):
+    drafts = named(listed, "sha256")
+    known: dict[Any, PaperImportRow] = dict(
+        zip(named(_imports(rows), "sha256"), _taken(rows), strict=True)
+    )
+    for name, each in drafts.items():
         if name not in known:
-            values = values_of(each, who, columns=_DRAFT, leave={"conflicts"})
-            values |= {"text": "", "preview": "", "state": ImportState.TAKEN}
-            new[name] = PaperImportRow(sig_id=sig_id, **values)
-    session.add_all(new.values())
-    session.flush()
-    for name, draft in zip(import_ids(drafts), drafts, strict=True):
-        import_id = (known | new)[name].id
-        for conflict in draft.conflicts:
-            if (import_id, conflict.section) not in there:
-                values = values_of(conflict, who, columns=_CONFLICT, leave={})
-                section = keys.get(conflict.section)
-                values["section_id"] = section.id if section else None
-                row = SectionConflictRow(sig_id=sig_id, import_id=import_id, **values)
-                session.add(row)
-    session.flush()
+            known[name] = PaperImportRow(
+                sig_id=rows.sig_id,
+                text="",
+                preview="",
+                state=ImportState.TAKEN,
+                **rows.values(each, PaperImportRow),
+            )
+            rows.session.add(known[name])
+    rows.session.flush()
+    rows.add_new(
+        SectionConflictRow.import_id,
+        {known[name].id: each.conflicts for name, each in drafts.items()},
+        ("section_key",),
+        more=lambda _, conflict: {
+            "sig_id": rows.sig_id,
+            "section_id": sections.get(conflict.section),
+        },
+    )

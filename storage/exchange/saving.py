@@ -1,43 +1,55 @@
 """Records of a document written into a group, new or in place of older ones."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
 import sqlalchemy as sa
-from sqlmodel import Session, col
+from sqlmodel import Session
 
-from bot.domain.clusters import Cluster
-from bot.domain.errors import NotSavedError
-from bot.domain.exchange import Document, Entry, PaperRecord
+from bot.domain.clusters import Cluster, Source, Theme
+from bot.domain.errors import InvalidInputError, NotSavedError
+from bot.domain.exchange.calls import CallRecord
+from bot.domain.exchange.documents import PEOPLE, Document, Entry, identity
+from bot.domain.exchange.group import SigRecord
+from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
+from bot.domain.exchange.practices import PracticeRecord
+from bot.domain.exchange.registers import NetworkRecord, OfferRecord
+from bot.domain.exchange.work import ActionRecord, RecommendationRecord, SeriesRecord
+from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind
+from bot.domain.schemes import Scheme
+from bot.domain.successions import Succession
 from storage import (
     actions,
+    calls,
     clusters,
     meetings,
+    recommendations,
     sigs,
+    successions,
 )
 from storage import themes as theme_rows
-from storage.exchange.beside_saving import save_beside
-from storage.exchange.networks import network_values, save_liaisons
-from storage.exchange.offers import save_offers
+from storage.exchange.meetings import save_parts, save_series
 from storage.exchange.paper import save_paper
 from storage.exchange.people import save_people
 from storage.exchange.practices import save_practices
-from storage.exchange.rounds import save_recommendations
-from storage.exchange.settings import save_history, sig_values
-from storage.exchange.successions import save_successions
+from storage.exchange.rows import TABLES, Rows
 from storage.practices.indexing import reindex
-from storage.statements import insert
+from storage.statements import put
 from storage.tables import (
-    ActionItemRow,
-    ClusterRow,
-    DecisionRow,
-    MeetingRow,
+    CallAnswerRow,
+    CallRow,
+    MembershipRow,
     NetworkRow,
+    OfferRow,
+    RecommendationPositionRow,
+    RecommendationRoundRow,
     RecommendationRow,
+    SchemeRow,
+    SigObjectivesRow,
     SigRow,
     SourceRow,
-    Table,
+    SuccessionRow,
     ThemeRow,
     WhitePaperRow,
 )
@@ -62,148 +74,151 @@ def save(session: Session, sig_id: int, *, document: Document) -> None:
 
 
 def _save(session: Session, sig_id: int, document: Document) -> None:
-    _save_sig(session, sig_id, document)
-    _save_vocabulary(session, sig_id, document)
-    _save_clusters(session, sig_id, document.clusters)
-    save_successions(session, sig_id, entries=document.successions)
-    save_people(session, sig_id, entries=document.people)
-    save_liaisons(session, sig_id, entries=document.networks)
-    save_history(session, sig_id, entry=document.sig)
-    save_practices(session, sig_id, entries=document.practices)
-    outside = _values(document.decisions)
-    meetings.save(session, sig_id, _values(document.meetings), outside=outside)
-    save_recommendations(session, sig_id, entries=document.recommendations)
-    save_offers(session, sig_id, entries=document.offers)
+    rows, all_ = Rows(session, sig_id), document.all
+    rows.save(SourceRow, all_(Source), by="key")
+    rows.save(ThemeRow, all_(Theme), by="slug", leave={"merged_into"})
+    theme_rows.save_successors(session, sig_id, all_(Theme))
+    rows.save(NetworkRow, all_(NetworkRecord), by="slug", leave={"liaison"})
+    rows.save(SchemeRow, all_(Scheme), by="slug")
+    _save_clusters(rows, all_(Cluster))
+    _save_successions(rows, all_(Succession))
+    rows = Rows(session, sig_id)
+    people = [(name, e.value) for name in PEOPLE for e in document.lists.get(name, ())]
+    save_people(rows, people)
+    rows = Rows(session, sig_id)
+    rows.save(NetworkRow, all_(NetworkRecord), by="slug")  # now with their liaisons
+    if document.sig:
+        _save_sig(rows, document.sig.value)
+    save_practices(rows, all_(PracticeRecord))
+    outside = all_(DecisionRecord)
+    meetings.save(session, sig_id, all_(MeetingRecord), outside=outside)
+    _save_recommendations(rows, all_(RecommendationRecord))
+    rows = Rows(session, sig_id)
+    stated = {each.nonce for each in all_(OfferRecord)}
+    for row in rows.all(OfferRow) if stated else ():
+        row.version += row.nonce in stated  # whoever edits it meanwhile is told
+    rows.save(OfferRow, all_(OfferRecord), by="nonce")
+    _save_calls(rows, all_(CallRecord))
     if document.paper:
-        save_paper(session, sig_id, document.paper.value)
-        _save_paper_extra(session, sig_id, document.paper)
+        save_paper(rows, document.paper.value)
     # They may belong to anything of the above, also to a section of the paper.
-    actions.save(session, sig_id, _values(document.actions))
-    save_beside(session, sig_id, document=document)
-    for table, entries in (
-        (MeetingRow, document.meetings),
-        (DecisionRow, document.decisions),
-        (ActionItemRow, document.actions),
-        (RecommendationRow, document.recommendations),
-    ):
-        extras = {entry.value.number: entry.extra for entry in entries}
-        _save_extras(session, sig_id, table=table, key="number", extras=extras)
+    actions.save(session, sig_id, all_(ActionRecord))
+    save_series(rows, all_(SeriesRecord))
+    rows = Rows(session, sig_id)
+    save_parts(rows, all_(MeetingRecord), outside, all_(ActionRecord))
+    _save_extras(rows, document)
     for kind in Kind:
         if numbers := document.keys(kind):
             sigs.raise_counter(session, sig_id, kind=kind, number=max(numbers))
     reindex(session, sig_id)
 
 
-def _values(entries: Iterable[Entry[Any]]) -> list[Any]:
-    return [entry.value for entry in entries]
+def _save_sig(rows: Rows, sig: SigRecord) -> None:
+    """Store settings and older texts; the group's channels are Slack's matter."""
+    row = rows.session.get_one(SigRow, rows.sig_id)
+    values = rows.values(sig, SigRow, leave={"team_id", "channel_id"})
+    row.sqlmodel_update(values | {"version": row.version + 1})
+    known = {each.revision for each in rows.all(SigObjectivesRow)}
+    for each in sig.history:
+        if each.revision not in known:
+            values = rows.values(each, SigObjectivesRow)
+            rows.session.add(SigObjectivesRow(sig_id=rows.sig_id, **values))
+    rows.session.flush()
 
 
-def _save_sig(session: Session, sig_id: int, document: Document) -> None:
-    values: dict[str, Any] = {}
-    if document.sig:
-        values = sig_values(document.sig.value.sig)
+def _save_clusters(rows: Rows, listed: Iterable[Cluster]) -> None:
+    known = set(rows.who.clusters.values())
+    for each in listed:
+        save_one = (
+            clusters.update_cluster if each.key in known else clusters.add_cluster
+        )
+        save_one(rows.session, rows.sig_id, each)
+
+
+def _save_successions(rows: Rows, listed: Iterable[Succession]) -> None:
+    """Store history that moves nothing here; of what is known only day and note change.
+
+    Raises:
+        InvalidInputError: one was taken back here, which no file undoes.
+    """
+    known = {row.nonce: row for row in rows.all(SuccessionRow)}
+    for each in listed:
+        row = known.get(each.nonce)
+        if row is None:
+            successions.add(rows.session, rows.sig_id, each)
+            continue
+        if row.undone_at is not None:
+            message = f"The change {each.nonce} was undone here. Take it out."
+            raise InvalidInputError({"successions": message})
+        row.effective_on, row.note = each.effective_on, each.note
+        row.version += 1
+    rows.session.flush()
+
+
+def _save_calls(rows: Rows, listed: list[CallRecord]) -> None:
+    rows.save(CallRow, listed, by="nonce", leave={"answers"})
+    ids = {row.nonce: row.id for row in rows.all(CallRow)} if listed else {}
+    said = rows.owned(CallAnswerRow.call_id) if listed else {}
+    held = {
+        (row.call_id, row.cluster_id): row for each in said.values() for row in each
+    }
+    for call in listed:
+        for each in call.answers:
+            place = ids[call.nonce], rows.ids("cluster")[each.cluster]
+            values = rows.values(each, CallAnswerRow, row=held.get(place))
+            key = dict(zip(("call_id", "cluster_id"), place, strict=True))
+            put(rows.session, CallAnswerRow, key, values | key)
+        for number in call.shared:
+            practice_id = rows.ids(Kind.PRACTICE)[number]
+            calls.bring(rows.session, rows.sig_id, ids[call.nonce], practice_id)
+
+
+def _save_recommendations(rows: Rows, listed: list[RecommendationRecord]) -> None:
+    recommendations.save(rows.session, rows.sig_id, listed)
+    rows = Rows(rows.session, rows.sig_id)
+    known = {row.number: row for row in rows.all(RecommendationRow)} if listed else {}
+    base = set(Recommendation.__dataclass_fields__)
+    for each in listed:
+        rows.update(known[each.number], each, leave=base)
+    rounds = {known[each.number].id: each.rounds for each in listed}
+    rows.add_new(RecommendationRoundRow.recommendation_id, rounds, ("number",))
+    asked = rows.owned(RecommendationRoundRow.recommendation_id)
+    positions = rows.owned(RecommendationPositionRow.recommendation_id)
+    for owner, found in rounds.items():
+        held = {row.number: row for row in asked[owner]}
+        said = {(row.number, row.cluster_id): row for row in positions[owner]}
+        for one in found:
+            held[one.number].ended_at = held[one.number].ended_at or one.ended_at
+            for position in one.positions:
+                values = rows.values(position, RecommendationPositionRow)
+                before = said.get((one.number, values["cluster_id"]))
+                if before is None:
+                    values |= {"recommendation_id": owner, "number": one.number}
+                    rows.session.add(RecommendationPositionRow(**values))
+                elif before.said_at < position.said_at:  # whoever left is in no file
+                    before.sqlmodel_update(values)
+    rows.session.flush()
+
+
+def _save_extras(rows: Rows, document: Document) -> None:
+    """Store what the file says that the program does not know."""
+    ids = {key: found for found, key in rows.who.clusters.items()}
+    for name, (table, key) in TABLES.items():
+        entries = [each for each in document.lists.get(name, ()) if each.extra]
+        known = {getattr(row, key): row for row in rows.all(table)} if entries else {}
+        for each in entries:
+            found = identity(each.value)
+            _keep(known[ids[found] if key == "id" else found], each)
+    for name in PEOPLE:
+        for each in document.lists.get(name, ()):
+            given = rows.sig_id, rows.who.find(each.value.key)[0]
+            _keep(rows.session.get_one(MembershipRow, given), each)
+    if document.paper:
+        _keep(rows.all(WhitePaperRow)[0], document.paper)
     if document.extra:
-        values["extra"] = dict(document.extra)
-    if values:
-        row = session.get_one(SigRow, sig_id)
-        row.sqlmodel_update(values | {"version": row.version + 1})
-        session.flush()
+        rows.session.get_one(SigRow, rows.sig_id).extra = dict(document.extra)
+    rows.session.flush()
 
 
-def _save_vocabulary(session: Session, sig_id: int, document: Document) -> None:
-    sources = [
-        {
-            "key": entry.value.key,
-            "status": entry.value.status,
-            "where": entry.value.where,
-            "extra": _extra(entry),
-        }
-        for entry in document.sources
-    ]
-    _upsert(session, sig_id, table=SourceRow, key="key", rows=sources)
-    themes = [
-        {
-            "slug": entry.value.slug,
-            "label": entry.value.label,
-            "description": entry.value.description,
-            "extra": _extra(entry),
-        }
-        for entry in document.themes
-    ]
-    _upsert(session, sig_id, table=ThemeRow, key="slug", rows=themes)
-    theme_rows.save_successors(session, sig_id, _values(document.themes))
-    networks = [
-        network_values(entry.value.network) | {"extra": _extra(entry)}
-        for entry in document.networks
-    ]
-    _upsert(session, sig_id, table=NetworkRow, key="slug", rows=networks)
-
-
-def _upsert(
-    session: Session,
-    sig_id: int,
-    *,
-    table: type[Table],
-    key: str,
-    rows: list[dict[str, Any]],
-) -> None:
-    """Store rows of a vocabulary; new ones come after those that are there."""
-    if not rows:
-        return
-    columns = table.__table__.c  # type: ignore[attr-defined]  # set by the metaclass
-    highest = sa.select(sa.func.max(columns.position)).where(columns.sig_id == sig_id)
-    first = (session.connection().execute(highest).scalar() or 0) + 1
-    statement = insert(session, table)
-    changes = {name: statement.excluded[name] for name in (*rows[0], "updated_at")}
-    session.connection().execute(
-        statement.on_conflict_do_update(index_elements=["sig_id", key], set_=changes),
-        [
-            row | {"sig_id": sig_id, "position": position}
-            for position, row in enumerate(rows, start=first)
-        ],
-    )
-
-
-def _save_clusters(
-    session: Session, sig_id: int, entries: Iterable[Entry[Cluster]]
-) -> None:
-    known = {each.key: each.id for each in clusters.clusters(session, sig_id)}
-    for entry in entries:
-        if entry.value.key in known:
-            clusters.update_cluster(session, sig_id, entry.value)
-        else:
-            added = clusters.add_cluster(session, sig_id, entry.value)
-            known[added.key] = added.id
-    extras = {known[entry.value.key]: entry.extra for entry in entries}
-    _save_extras(session, sig_id, table=ClusterRow, key="id", extras=extras)
-
-
-def _save_paper_extra(session: Session, sig_id: int, entry: Entry[PaperRecord]) -> None:
-    statement = (
-        sa.update(WhitePaperRow)
-        .where(col(WhitePaperRow.sig_id) == sig_id)
-        .values(extra=_extra(entry))
-    )
-    session.connection().execute(statement)
-
-
-def _save_extras(
-    session: Session,
-    sig_id: int,
-    *,
-    table: type[Table],
-    key: str,
-    extras: Mapping[int, Mapping[str, Any]],
-) -> None:
-    columns = table.__table__.c  # type: ignore[attr-defined]  # set by the metaclass
-    for name, extra in extras.items():
-        if extra:
-            session.connection().execute(
-                sa.update(table)
-                .where(columns.sig_id == sig_id, columns[key] == name)
-                .values(extra=dict(extra))
-            )
-
-
-def _extra(entry: Entry[Any]) -> dict[str, Any] | None:
-    return dict(entry.extra) or None
+def _keep(row: Any, entry: Entry[Any]) -> None:
+    row.extra = dict(entry.extra) or None

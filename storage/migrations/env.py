@@ -3,7 +3,7 @@
 from alembic import context
 
 from storage.tables import metadata
-from storage.tables.search import is_declared
+from storage.tables.practices import is_declared
 
 connection = context.config.attributes["connection"]
 context.configure(

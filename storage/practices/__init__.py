@@ -10,16 +10,16 @@ from sqlmodel import Session, col, select
 from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.practices import (
     Practice,
-    PracticeContent,
     PracticeStatus,
     PublicationConsent,
 )
 from bot.domain.references import Kind, label
 from storage import sigs
+from storage.mapping import values_of
 from storage.networks import network_ids
 from storage.practices.indexing import index
 from storage.practices.loading import Which, load
-from storage.statements import changed_one, insert
+from storage.statements import add_links, changed_one, insert
 from storage.tables import (
     ConsentRow,
     PracticeNetworkRow,
@@ -29,6 +29,10 @@ from storage.tables import (
 )
 from storage.themes import theme_ids
 
+WORKFLOW = (
+    *("status", "submitted_at", "accepted_at", "label", "is_ruling", "reason"),
+    *("superseded_by", "unknown"),
+)
 _STALE = (
     "Somebody changed {name} in the meantime. "
     "Please open it again to see the newest version."
@@ -175,6 +179,11 @@ def drafts_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, 
     return load(session, Which.DRAFTS, sig_id=sig_id, author_id=person_id)
 
 
+def ideas_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
+    """Return a person's ideas, oldest first."""
+    return load(session, Which.IDEAS, sig_id=sig_id, author_id=person_id)
+
+
 def numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:
     """Return all practices that have a number, by number, with the printable text.
 
@@ -211,7 +220,7 @@ def _add_text(session: Session, practice: Practice) -> None:
         .values(
             practice_id=practice.id,
             revision=practice.revision,
-            **content_values(practice.content),
+            **values_of(practice.content, PracticeRevisionRow),
         )
         .returning(col(PracticeRevisionRow.id))
     )
@@ -227,7 +236,7 @@ def _change_text(session: Session, practice: Practice) -> None:
             col(PracticeRevisionRow.practice_id) == practice.id,
             col(PracticeRevisionRow.revision) == practice.revision,
         )
-        .values(**content_values(practice.content))
+        .values(**values_of(practice.content, PracticeRevisionRow))
         .returning(col(PracticeRevisionRow.id))
     )
     revision_id: int = session.connection().execute(statement).scalar_one()
@@ -238,35 +247,12 @@ def _change_text(session: Session, practice: Practice) -> None:
     index(session, practice)
 
 
-def content_values(content: PracticeContent) -> dict[str, Any]:
-    """Return a text as columns; themes and networks have tables of their own."""
-    values = asdict(content)
-    del values["themes"], values["networks"]
-    for name in ("target_groups", "links", "provenance", "formatted"):
-        values[name] = list(values[name])
-    return values
-
-
 def _add_links(session: Session, practice: Practice, revision_id: int) -> None:
-    themes = theme_ids(session, practice.sig_id, practice.content.themes)
-    networks = network_ids(session, practice.sig_id, practice.content.networks)
-    connection = session.connection()
-    if themes:
-        connection.execute(
-            insert(session, PracticeThemeRow),
-            [
-                {"revision_id": revision_id, "theme_id": found, "position": position}
-                for position, found in enumerate(themes)
-            ],
-        )
-    if networks:
-        connection.execute(
-            insert(session, PracticeNetworkRow),
-            [
-                {"revision_id": revision_id, "network_id": found, "position": position}
-                for position, found in enumerate(networks)
-            ],
-        )
+    owner, content = {"revision_id": revision_id}, practice.content
+    themes = theme_ids(session, practice.sig_id, content.themes)
+    networks = network_ids(session, practice.sig_id, content.networks)
+    add_links(session, PracticeThemeRow, owner, "theme_id", themes)
+    add_links(session, PracticeNetworkRow, owner, "network_id", networks)
 
 
 def _insert_row(session: Session, practice: Practice, *, nonce: str) -> int | None:
@@ -317,15 +303,7 @@ def _submitted_with(session: Session, sig_id: int, nonce: str) -> Practice | Non
 
 
 def _workflow(practice: Practice) -> dict[str, Any]:
-    values: dict[str, Any] = {
-        "status": practice.status,
-        "submitted_at": practice.submitted_at,
-        "accepted_at": practice.accepted_at,
-        "label": practice.label,
-        "is_ruling": practice.is_ruling,
-        "reason": practice.reason,
-        "superseded_by": practice.superseded_by,
-    }
+    values = {name: getattr(practice, name) for name in WORKFLOW}
     if practice.status is PracticeStatus.ACCEPTED:
         values["accepted_revision"] = practice.revision
     return values

@@ -20,7 +20,7 @@ from storage.tables import (
     PracticeSearchRow,
     ThemeRow,
 )
-from storage.tables.search import MARKS, WORDS
+from storage.tables.practices import MARKS, WORDS
 
 _CHUNK = 500
 # On SQLite, whose ids have 63 bits, the ids of texts are in the order of practices.

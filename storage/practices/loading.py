@@ -14,6 +14,7 @@ from sqlmodel import Session, col
 
 from bot.domain.practices import (
     BEING_REVISED,
+    FIELDS,
     Funding,
     Practice,
     PracticeContent,
@@ -22,6 +23,7 @@ from bot.domain.practices import (
     PublicationConsent,
 )
 from bot.domain.practices.search import Labels
+from storage.mapping import record_of
 from storage.tables import (
     ClusterRow,
     ConsentRow,
@@ -41,7 +43,7 @@ _Value = int | str | Sequence[int]
 _RECORD = (
     *("id", "sig_id", "number", "key", "nonce", "version", "accepted_revision"),
     *("cluster_id", "author_id", "submitted_at", "accepted_at", "label", "is_ruling"),
-    *("reason", "superseded_by"),
+    *("reason", "superseded_by", "unknown"),
 )
 _CONSENT = tuple(PublicationConsent.__dataclass_fields__)
 _TEXT = tuple(
@@ -49,7 +51,7 @@ _TEXT = tuple(
     for name in PracticeContent.__dataclass_fields__
     if name not in {"themes", "networks"}
 )
-_LISTS = ("target_groups", "links", "formatted")
+_LISTS = [name for name in _TEXT if FIELDS[name].default == ()]
 
 
 class Which(Enum):
@@ -60,6 +62,7 @@ class Which(Enum):
     NONCE = "sig_id, nonce"
     NUMBER = "sig_id, number"
     DRAFTS = "drafts of sig_id, author_id"
+    IDEAS = "ideas of sig_id, author_id"
     NUMBERED = "all with a number of sig_id"
     REVISED = "with an older accepted text, of sig_id"
 
@@ -106,8 +109,8 @@ def to_content(
     text: PracticeRevisionRow, themes: Iterable[str], networks: Iterable[str]
 ) -> PracticeContent:
     """Return a stored text as the domain knows it."""
-    values = {name: getattr(text, name) for name in _TEXT}
-    return _content(values, tuple(themes), tuple(networks))
+    links = {"themes": tuple(themes), "networks": tuple(networks)}
+    return record_of(PracticeContent, text, **links)
 
 
 @dataclass(frozen=True, slots=True)
@@ -155,6 +158,11 @@ def _condition(which: Which) -> sa.ColumnElement[bool]:
             of_sig,
             col(PracticeRow.author_id) == author,
             col(PracticeRow.status) == PracticeStatus.DRAFT,
+        ),
+        Which.IDEAS: (
+            of_sig,
+            col(PracticeRow.author_id) == author,
+            col(PracticeRow.status) == PracticeStatus.IDEA,
         ),
         Which.NUMBERED: (of_sig, numbered),
         Which.REVISED: (
@@ -271,8 +279,9 @@ def _practice(row: Sequence[Any], links: _Links) -> Practice:
     text_id, revision, newest, status, *others = row[_REST_AT:]
     cluster_key, cluster_name, author_name, author_user_id = others
     themes, networks = links.themes[text_id], links.networks[text_id]
+    record = dict(zip(_RECORD, row[:_TEXT_AT], strict=True))
     return Practice(
-        **dict(zip(_RECORD, row[:_TEXT_AT], strict=True)),
+        **record | {"unknown": tuple(record["unknown"])},
         # A text before the newest is shown as it was: accepted.
         status=status if revision == newest else PracticeStatus.ACCEPTED,
         revision=revision,

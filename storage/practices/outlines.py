@@ -4,17 +4,20 @@ from collections import defaultdict
 from typing import Any, NamedTuple
 
 import sqlalchemy as sa
-from sqlmodel import Session, col
+from sqlmodel import Session, col, select
 
+from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.domain.practices import (
-    BEING_REVISED,
     Practice,
     PracticeContent,
     PracticeStatus,
     PublicationConsent,
 )
+from storage.practices.loading import shown_revision
 from storage.tables import (
+    AgendaItemRow,
     ConsentRow,
+    MeetingRow,
     PracticeRevisionRow,
     PracticeRow,
     PracticeThemeRow,
@@ -57,7 +60,10 @@ def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
         .join(
             PracticeRevisionRow, col(PracticeRevisionRow.practice_id) == PracticeRow.id
         )
-        .where(*_numbered(sig_id), col(PracticeRevisionRow.revision) == _shown())
+        .where(
+            *_numbered(sig_id),
+            col(PracticeRevisionRow.revision) == shown_revision(printable=True),
+        )
         .order_by(col(PracticeRow.number))
     )
     return tuple(
@@ -68,18 +74,6 @@ def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
 
 def _numbered(sig_id: int) -> tuple[sa.ColumnElement[bool], ...]:
     return col(PracticeRow.sig_id) == sig_id, col(PracticeRow.number).is_not(None)
-
-
-def _shown() -> sa.ColumnElement[Any]:
-    """The accepted text goes before a newer one that waits."""
-    newest = col(PracticeRow.revision)
-    return sa.case(
-        (
-            col(PracticeRow.status).in_(list(BEING_REVISED)),
-            sa.func.coalesce(col(PracticeRow.accepted_revision), newest),
-        ),
-        else_=newest,
-    )
 
 
 def _themes(session: Session, sig_id: int) -> defaultdict[int, tuple[str, ...]]:
@@ -99,16 +93,9 @@ def _consents(
     session: Session, sig_id: int
 ) -> defaultdict[int, list[PublicationConsent]]:
     """Return each author's words, oldest first; the last one counts."""
+    names = ("practice_id", *PublicationConsent.__dataclass_fields__)
     query = (
-        sa.select(
-            col(ConsentRow.practice_id),
-            col(ConsentRow.publish),
-            col(ConsentRow.licence),
-            col(ConsentRow.attribution),
-            col(ConsentRow.policy_version),
-            col(ConsentRow.given_on),
-            col(ConsentRow.withdrawn_on),
-        )
+        sa.select(*(getattr(ConsentRow, name) for name in names))
         .join(PracticeRow, col(PracticeRow.id) == ConsentRow.practice_id)
         .where(*_numbered(sig_id))
         .order_by(col(ConsentRow.id))
@@ -149,3 +136,20 @@ def _outline(
     )
     first = consents[0] if consents else None
     return Outline(practice=practice, status=row.status, first_consent=first)
+
+
+def presented(session: Session, sig_id: int) -> frozenset[int]:
+    """Return the ids of the practices that meetings which were held heard of."""
+    query = (
+        select(AgendaItemRow.practice_id)
+        .join(MeetingRow, col(MeetingRow.id) == AgendaItemRow.meeting_id)
+        .where(
+            MeetingRow.sig_id == sig_id,
+            MeetingRow.status == MeetingStatus.HELD,
+            # What was put off or withdrawn waits for its turn still.
+            col(AgendaItemRow.state).in_((AgendaState.ACCEPTED, AgendaState.DONE)),
+            col(AgendaItemRow.practice_id).is_not(None),
+        )
+        .distinct()
+    )
+    return frozenset(found for found in session.exec(query) if found is not None)

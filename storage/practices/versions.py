@@ -7,23 +7,11 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError, StaleVersionError
-from bot.domain.practices import (
-    Attribution,
-    EvidenceLevel,
-    Funding,
-    Practice,
-    PracticeContent,
-    PracticeStatus,
-    PracticeType,
-    Provenance,
-    Scope,
-    Stage,
-    TransferReadiness,
-    TwinningRole,
-    Visibility,
-)
+from bot.domain.practices import FIELDS, Practice, PracticeContent, PracticeStatus
+from bot.domain.records import Choice
+from storage.mapping import read, record_of
 from storage.practices.loading import Which, load, to_content
-from storage.statements import changed_one, insert
+from storage.statements import changed_one, put
 from storage.tables import (
     NetworkRow,
     PracticeEditRow,
@@ -99,31 +87,14 @@ def edit_of(session: Session, practice_id: int, person_id: int) -> Edit | None:
     row = session.get(PracticeEditRow, (practice_id, person_id), populate_existing=True)
     if row is None:
         return None
-    return Edit(
-        practice_id=practice_id,
-        person_id=person_id,
-        version=row.version,
-        revision=row.revision,
-        content=_content(row.content),
-    )
+    return record_of(Edit, row, content=_content(row.content))
 
 
 def keep_edit(session: Session, edit: Edit) -> None:
     """Keep what somebody has written so far, in the place of what they had before."""
-    values = {
-        "version": edit.version,
-        "revision": edit.revision,
-        "content": _json(edit.content),
-    }
-    statement = insert(session, PracticeEditRow).values(
-        practice_id=edit.practice_id, person_id=edit.person_id, **values
-    )
-    changes = values | {"updated_at": statement.excluded.updated_at}
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["practice_id", "person_id"], set_=changes
-        )
-    )
+    key = {"practice_id": edit.practice_id, "person_id": edit.person_id}
+    said = {"version": edit.version, "revision": edit.revision}
+    put(session, PracticeEditRow, key, said | {"content": asdict(edit.content)})
 
 
 def drop_edit(session: Session, practice_id: int, person_id: int) -> None:
@@ -158,34 +129,11 @@ def delete_draft(session: Session, practice: Practice) -> bool:
     raise StaleVersionError(message)
 
 
-def _json(content: PracticeContent) -> dict[str, Any]:
-    return asdict(content)
-
-
-_ENUMERATIONS = {
-    "scope": Scope,
-    "type": PracticeType,
-    "stage": Stage,
-    "evidence_level": EvidenceLevel,
-    "transfer_readiness": TransferReadiness,
-    "twinning_role": TwinningRole,
-    "attribution": Attribution,
-    "visibility": Visibility,
-}
-_LISTS = ("themes", "target_groups", "networks", "links", "formatted")
-
-
 def _content(stored: dict[str, Any]) -> PracticeContent:
     """Return the text; a field that was not known when it was written is empty."""
-    known = PracticeContent.__dataclass_fields__
-    values = {name: value for name, value in stored.items() if name in known}
-    for name, kind in _ENUMERATIONS.items():
-        if values.get(name) is not None:
-            values[name] = kind(values[name])
-    for name in _LISTS:
-        values[name] = tuple(values.get(name) or ())
-    money = values.get("funding")
-    values["funding"] = Funding(**money) if money else None
-    claims = values.get("provenance") or ()
-    values["provenance"] = tuple(Provenance(**claim) for claim in claims)
+    values = {}
+    for name, each in FIELDS.items():
+        if (value := stored.get(name)) is not None:
+            is_choice = isinstance(each.kind, Choice)
+            values[name] = each.kind.of(value) if is_choice else read(value, each.kind)
     return PracticeContent(**values)

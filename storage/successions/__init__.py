@@ -12,18 +12,3 @@ from storage.successions.loading import (
     taken_keys,
 )
 from storage.successions.moving import add, move, restore
-
-__all__ = [
-    "add",
-    "all_successions",
-    "by_nonce",
-    "dependents",
-    "get",
-    "is_made_here",
-    "lineage",
-    "lock",
-    "move",
-    "restore",
-    "stock",
-    "taken_keys",
-]

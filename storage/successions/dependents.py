@@ -8,7 +8,7 @@ from sqlmodel import Session, col
 
 from bot.domain.references import Kind, label
 from bot.domain.successions import Lineage, Succession
-from bot.domain.successions.undoing import Dependent, Holding
+from bot.domain.successions.plans import Dependent, Holding
 from storage.successions.moving import touched
 from storage.tables import (
     ActionCoOwnerRow,
@@ -16,6 +16,8 @@ from storage.tables import (
     AgendaItemRow,
     AttendanceRow,
     BallotRow,
+    CallAnswerRow,
+    CallRow,
     ClusterProposalRow,
     DecisionRow,
     MeetingRow,
@@ -29,63 +31,27 @@ from storage.tables import (
     SuccessionRow,
 )
 
-# What names a cluster, with the column that does, what identifies the row for the
-# record of what moved, and what people call it.
-_REFERRING: Mapping[Holding, tuple[Any, Any, Any, Kind | None]] = {
-    Holding.PRACTICES: (
-        PracticeRow,
-        PracticeRow.cluster_id,
-        PracticeRow.id,
-        Kind.PRACTICE,
-    ),
-    Holding.ACTIONS: (
-        ActionItemRow,
-        ActionItemRow.owner_cluster_id,
-        ActionItemRow.id,
-        Kind.ACTION,
-    ),
-    Holding.CO_OWNED: (
-        ActionCoOwnerRow,
-        ActionCoOwnerRow.cluster_id,
-        ActionCoOwnerRow.action_id,
-        None,
-    ),
-    Holding.ATTENDANCE: (
-        AttendanceRow,
-        AttendanceRow.cluster_id,
-        AttendanceRow.id,
-        Kind.MEETING,
-    ),
-    Holding.AGENDA: (
-        AgendaItemRow,
-        AgendaItemRow.presenter_cluster_id,
-        AgendaItemRow.id,
-        None,
-    ),
-    Holding.SECTIONS: (SectionRow, SectionRow.owner_cluster_id, SectionRow.id, None),
-    Holding.PEOPLE: (
-        MembershipRow,
-        MembershipRow.cluster_id,
-        MembershipRow.person_id,
-        None,
-    ),
+# The column that names a cluster, the one that identifies the row in the record of
+# what moved, and what people call it.
+_REFERRING: Mapping[Holding, tuple[Any, Any, Kind | None]] = {
+    Holding.PRACTICES: (PracticeRow.cluster_id, PracticeRow.id, Kind.PRACTICE),
+    Holding.ACTIONS: (ActionItemRow.owner_cluster_id, ActionItemRow.id, Kind.ACTION),
+    Holding.CO_OWNED: (ActionCoOwnerRow.cluster_id, ActionCoOwnerRow.action_id, None),
+    Holding.ATTENDANCE: (AttendanceRow.cluster_id, AttendanceRow.id, Kind.MEETING),
+    Holding.AGENDA: (AgendaItemRow.presenter_cluster_id, AgendaItemRow.id, None),
+    Holding.SECTIONS: (SectionRow.owner_cluster_id, SectionRow.id, None),
+    Holding.PEOPLE: (MembershipRow.cluster_id, MembershipRow.person_id, None),
     Holding.EXTERNALS: (
-        MembershipRow,
         MembershipRow.sponsor_cluster_id,
         MembershipRow.person_id,
         None,
     ),
-    Holding.OFFERS: (OfferRow, OfferRow.cluster_id, OfferRow.id, None),
-    Holding.PROPOSALS: (
-        ClusterProposalRow,
-        ClusterProposalRow.cluster_id,
-        ClusterProposalRow.id,
-        None,
-    ),
+    Holding.OFFERS: (OfferRow.cluster_id, OfferRow.id, None),
+    Holding.PROPOSALS: (ClusterProposalRow.cluster_id, ClusterProposalRow.id, None),
 }
 
 # What only a cluster itself can have said, and what it was about.
-_SAYING: Mapping[Holding, tuple[Any, Any, Any, Kind]] = {
+_SAYING: Mapping[Holding, tuple[Any, Any, Any, Kind | None]] = {
     Holding.BALLOTS: (BallotRow, DecisionRow, DecisionRow.number, Kind.DECISION),
     Holding.POSITIONS: (
         RecommendationPositionRow,
@@ -93,6 +59,7 @@ _SAYING: Mapping[Holding, tuple[Any, Any, Any, Kind]] = {
         RecommendationRow.number,
         Kind.RECOMMENDATION,
     ),
+    Holding.CALLS: (CallAnswerRow, CallRow, CallRow.id, None),
 }
 
 
@@ -129,9 +96,10 @@ def _said(session: Session, created: Collection[int]) -> Iterator[Dependent]:
             .where(col(said.cluster_id).in_(created))
             .order_by(col(number))
         )
-        names = [label(kind, n) for n in session.connection().execute(query).scalars()]
-        if names:
-            yield Dependent(holding=holding, count=len(names), names=tuple(names))
+        found = session.connection().execute(query).scalars().all()
+        if found:
+            names = tuple(label(kind, each) for each in found) if kind else ()
+            yield Dependent(holding=holding, count=len(found), names=names)
 
 
 def _later(lineage: Lineage, succession: Succession) -> Iterator[Dependent]:
@@ -148,7 +116,8 @@ def _new_rows(
     created: Collection[int],
     ids: Collection[int],
 ) -> Iterator[str]:
-    table, column, identity, kind = _REFERRING[holding]
+    column, identity, kind = _REFERRING[holding]
+    table = column.class_
     moved = row.moved or {}
     brought = touched(moved, holding)
     if holding is Holding.CO_OWNED:

@@ -9,7 +9,7 @@ from sqlmodel import col, select
 from bot.domain.actions import ActionStatus
 from bot.domain.matching import OfferState
 from bot.domain.meetings import MeetingStatus
-from bot.domain.successions.undoing import Holding
+from bot.domain.successions.plans import Holding
 from storage.tables import (
     ActionItemRow,
     AgendaItemRow,

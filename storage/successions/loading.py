@@ -14,6 +14,7 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
 from bot.domain.successions import Lineage, OpenAction, Part, Stock, Succession
 from storage.directory import directory
+from storage.mapping import record_of
 from storage.successions.holdings import OPEN
 from storage.tables import (
     ActionItemRow,
@@ -142,20 +143,7 @@ def _successions(session: Session, query: Any) -> tuple[Succession, ...]:
     ordered = query.order_by(col(SuccessionRow.id))
     rows = session.exec(ordered.execution_options(populate_existing=True)).all()
     parts = _parts(session, [row.id for row in rows])
-    return tuple(
-        Succession(
-            id=row.id,
-            kind=row.kind,
-            effective_on=row.effective_on,
-            note=row.note,
-            parts=tuple(parts[row.id]),
-            nonce=row.nonce,
-            made_by=row.made_by,
-            made_at=row.made_at,
-            undone_at=row.undone_at,
-        )
-        for row in rows
-    )
+    return tuple(record_of(Succession, row, parts=tuple(parts[row.id])) for row in rows)
 
 
 def _parts(session: Session, ids: Collection[int]) -> defaultdict[int, list[Part]]:
@@ -170,14 +158,8 @@ def _parts(session: Session, ids: Collection[int]) -> defaultdict[int, list[Part
     )
     found: defaultdict[int, list[Part]] = defaultdict(list)
     for row, predecessor, successor in session.exec(query):
-        found[row.succession_id].append(
-            Part(
-                predecessor=predecessor or "",
-                successor=successor or "",
-                predecessor_name=row.predecessor_name,
-                successor_name=row.successor_name,
-            )
-        )
+        keys = {"predecessor": predecessor or "", "successor": successor or ""}
+        found[row.succession_id].append(record_of(Part, row, **keys))
     return found
 
 

@@ -15,7 +15,8 @@ from bot.domain.successions import (
     joined_hubs,
     joined_networks,
 )
-from bot.domain.successions.undoing import Holding
+from bot.domain.successions.plans import Holding
+from storage.mapping import values_of
 from storage.networks import network_ids
 from storage.successions.holdings import OPEN, Movable, movables
 from storage.successions.loading import get
@@ -28,7 +29,7 @@ from storage.tables import (
     SuccessionPartRow,
     SuccessionRow,
 )
-from storage.tables.columns import Json, without_none
+from storage.tables.columns import Json
 
 
 def add(
@@ -42,14 +43,9 @@ def add(
     """Store a succession; the clusters that it ends are no longer active."""
     row = SuccessionRow(
         sig_id=sig_id,
-        kind=succession.kind,
-        effective_on=succession.effective_on,
-        note=succession.note,
-        nonce=succession.nonce,
-        made_by=succession.made_by,
-        made_at=succession.made_at,
         moved=moved,
         extra=dict(extra or {}) or None,
+        **values_of(succession, SuccessionRow),
     )
     session.add(row)
     session.flush()
@@ -60,8 +56,7 @@ def add(
                 succession_id=row.id,
                 predecessor_id=ids[part.predecessor],
                 successor_id=ids[part.successor],
-                predecessor_name=part.predecessor_name,
-                successor_name=part.successor_name,
+                **values_of(part, SuccessionPartRow),
             )
         )
         session.flush()  # one by one: the ids keep the order
@@ -312,7 +307,7 @@ def _join_profile(
     row = session.get_one(ClusterRow, cluster.id, populate_existing=True)
     known = {hub["city"].casefold() for hub in row.hubs}
     hubs = [hub for hub in joined_hubs(old) if hub.city.casefold() not in known]
-    row.hubs = [*row.hubs, *(without_none(asdict(hub)) for hub in hubs)]
+    row.hubs = [*row.hubs, *(asdict(hub) for hub in hubs)]
     row.version += 1
     session.flush()
     return {

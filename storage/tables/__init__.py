@@ -1,52 +1,66 @@
 """All tables; importing this package declares them in ``metadata``."""
 
+from storage.tables.calls import CallAnswerRow, CallPracticeRow, CallRow
 from storage.tables.columns import Table
-from storage.tables.consensus import RecommendationPositionRow, RecommendationRoundRow
-from storage.tables.delivery import InboundRow, OutboxRow
+from storage.tables.delivery import (
+    DigestPauseRow,
+    HomeTabRow,
+    InboundRow,
+    OutboxRow,
+    UnsentFormRow,
+)
 from storage.tables.groups import (
     AuditEventRow,
+    ClusterProposalRow,
+    FormerMemberRow,
+    MembershipRow,
+    PersonRow,
     SigCounterRow,
     SigObjectivesRow,
     SigRow,
     SourceRow,
 )
-from storage.tables.home import HomeTabRow
-from storage.tables.imports import PaperImportRow, SectionConflictRow
-from storage.tables.matching import IntroductionRow, OfferRow
 from storage.tables.meetings import (
     AgendaItemRow,
     AttendanceRow,
     BallotRow,
+    CalendarFeedRow,
     DecisionRow,
     MeetingNoteRow,
     MeetingRow,
+    MeetingSeriesRow,
     MinutesAnswerRow,
     MinutesApprovalRow,
     MinutesRow,
+    PollAnswerRow,
+    PollRow,
+    PollSlotRow,
     RsvpRow,
 )
 from storage.tables.organisations import (
     ClusterNetworkRow,
     ClusterRow,
+    IntroductionRow,
     NetworkRow,
+    OfferRow,
     OrganisationRow,
+    SchemeRow,
     SuccessionPartRow,
     SuccessionRow,
     ThemeRow,
 )
 from storage.tables.paper import (
+    CommentWindowRow,
     ContributorCreditRow,
     EditionPictureRow,
     EditionRow,
+    PaperImportRow,
+    SectionCommentRow,
+    SectionConflictRow,
+    SectionDraftRow,
     SectionRevisionRow,
     SectionRow,
     WhitePaperRow,
-)
-from storage.tables.people import (
-    ClusterProposalRow,
-    FormerMemberRow,
-    MembershipRow,
-    PersonRow,
 )
 from storage.tables.practices import (
     ConsentRow,
@@ -54,99 +68,19 @@ from storage.tables.practices import (
     PracticeNetworkRow,
     PracticeRevisionRow,
     PracticeRow,
+    PracticeSearchRow,
     PracticeThemeRow,
+    ReviewRow,
 )
-from storage.tables.reminding import DigestPauseRow
-from storage.tables.reviews import ReviewRow
-from storage.tables.scheduling import (
-    CalendarFeedRow,
-    MeetingSeriesRow,
-    PollAnswerRow,
-    PollRow,
-    PollSlotRow,
-)
-from storage.tables.search import PracticeSearchRow
 from storage.tables.work import (
     ActionCarryRow,
     ActionCoOwnerRow,
     ActionItemRow,
+    RecommendationPositionRow,
     RecommendationPracticeRow,
+    RecommendationRoundRow,
     RecommendationRow,
     RecommendationThemeRow,
 )
-from storage.tables.writing import (
-    CommentWindowRow,
-    SectionCommentRow,
-    SectionDraftRow,
-)
 
 metadata = Table.metadata
-
-__all__ = [
-    "ActionCarryRow",
-    "ActionCoOwnerRow",
-    "ActionItemRow",
-    "AgendaItemRow",
-    "AttendanceRow",
-    "AuditEventRow",
-    "BallotRow",
-    "CalendarFeedRow",
-    "ClusterNetworkRow",
-    "ClusterProposalRow",
-    "ClusterRow",
-    "CommentWindowRow",
-    "ConsentRow",
-    "ContributorCreditRow",
-    "DecisionRow",
-    "DigestPauseRow",
-    "EditionPictureRow",
-    "EditionRow",
-    "FormerMemberRow",
-    "HomeTabRow",
-    "InboundRow",
-    "IntroductionRow",
-    "MeetingNoteRow",
-    "MeetingRow",
-    "MeetingSeriesRow",
-    "MembershipRow",
-    "MinutesAnswerRow",
-    "MinutesApprovalRow",
-    "MinutesRow",
-    "NetworkRow",
-    "OfferRow",
-    "OrganisationRow",
-    "OutboxRow",
-    "PaperImportRow",
-    "PersonRow",
-    "PollAnswerRow",
-    "PollRow",
-    "PollSlotRow",
-    "PracticeEditRow",
-    "PracticeNetworkRow",
-    "PracticeRevisionRow",
-    "PracticeRow",
-    "PracticeSearchRow",
-    "PracticeThemeRow",
-    "RecommendationPositionRow",
-    "RecommendationPracticeRow",
-    "RecommendationRoundRow",
-    "RecommendationRow",
-    "RecommendationThemeRow",
-    "ReviewRow",
-    "RsvpRow",
-    "SectionCommentRow",
-    "SectionConflictRow",
-    "SectionDraftRow",
-    "SectionRevisionRow",
-    "SectionRow",
-    "SigCounterRow",
-    "SigObjectivesRow",
-    "SigRow",
-    "SourceRow",
-    "SuccessionPartRow",
-    "SuccessionRow",
-    "Table",
-    "ThemeRow",
-    "WhitePaperRow",
-    "metadata",
-]

@@ -1,6 +1,5 @@
 """What all tables share: names of constraints, times, enumerations, JSON."""
 
-from collections.abc import Mapping
 from datetime import datetime
 from enum import StrEnum
 from typing import Any
@@ -76,13 +75,3 @@ def parent(column: str, **options: Any) -> Any:
 def mention(column: str, **options: Any) -> Any:
     """Return a field for a row spoken of, that is forgotten when it goes."""
     return Field(default=None, foreign_key=column, ondelete="SET NULL", **options)
-
-
-def as_tuple(value: list[str] | None) -> tuple[str, ...]:
-    """Return a JSON list as the tuple that domain values hold."""
-    return tuple(value or ())
-
-
-def without_none(value: Mapping[str, Any]) -> Json:
-    """Return the entries that say something."""
-    return {key: item for key, item in value.items() if item is not None}

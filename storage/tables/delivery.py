@@ -1,12 +1,20 @@
-"""Tables that make messages go out once and effects happen once."""
+"""Tables of messages, of Home, and of what reminders remember."""
 
-from datetime import datetime
+from datetime import date, datetime
 
 import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.outbox import MessageState
-from storage.tables.columns import Table, enum_type, parent, primary_key
+from storage.tables.columns import (
+    Json,
+    Table,
+    enum_type,
+    json_field,
+    mention,
+    parent,
+    primary_key,
+)
 
 _UNSENT = sa.text("state IN ('pending', 'claimed')")
 
@@ -63,3 +71,50 @@ class InboundRow(Table, table=True):
 
     key: str = Field(primary_key=True)
     received_at: datetime = Field(index=True)
+
+
+class HomeTabRow(Table, table=True):
+    """One person's Home, so that it is brought up to date when something changes.
+
+    ``sig_id`` is the group they chose, ``places`` the place in each list. What is
+    shown was read after the event ``seen_event`` of the audit trail: a later one of
+    the group makes it stale, whoever wrote it and whatever died since. ``shown_hash``
+    is Slack's for the view, ``fingerprint`` ours for what is in it.
+    """
+
+    __tablename__ = "home_tab"
+
+    person_id: int = parent("person.id", primary_key=True)
+    sig_id: int | None = mention("sig.id")
+    places: Json = json_field(default={})
+    opened_at: datetime = Field(index=True)
+    read_at: datetime | None = None
+    seen_event: int = 0
+    shown_hash: str | None = None
+    fingerprint: str | None = None
+
+
+class DigestPauseRow(Table, table=True):
+    """Somebody gets no weekly summary of a group: until a day, or at all (no day)."""
+
+    __tablename__ = "digest_pause"
+
+    sig_id: int = parent("sig.id", primary_key=True)
+    person_id: int = parent("person.id", primary_key=True, index=True)
+    until: date | None = None
+
+
+class UnsentFormRow(Table, table=True):
+    """What somebody typed last into a form of a group.
+
+    ``view`` is Slack's id of the modal it stood in. ``typed`` is empty once that was
+    sent: what Slack delivers late is then known to be over.
+    """
+
+    __tablename__ = "unsent_form"
+
+    person_id: int = parent("person.id", primary_key=True)
+    sig_id: int = parent("sig.id", primary_key=True)
+    form: str = Field(primary_key=True)
+    view: str
+    typed: Json = json_field(default={})

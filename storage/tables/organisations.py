@@ -1,4 +1,4 @@
-"""Tables of clusters, what becomes of them, their networks and themes."""
+"""Tables of clusters, what they look for, networks and organisations."""
 
 from datetime import date, datetime
 
@@ -6,6 +6,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.clusters import OrganisationStatus
+from bot.domain.matching import OfferKind, OfferState
 from bot.domain.successions import SuccessionKind
 from storage.tables.columns import (
     Json,
@@ -99,6 +100,26 @@ class NetworkRow(Table, table=True):
     extra: Json | None = json_field()
 
 
+class SchemeRow(Table, table=True):
+    """A funding scheme that members can apply to."""
+
+    __tablename__ = "scheme"
+    __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id")
+    slug: str
+    name: str
+    country: str | None = None
+    eligible: str | None = None
+    starts_on: date | None = None
+    ends_on: date | None = None
+    website: str | None = None
+    version: int = 1
+    position: int
+    extra: Json | None = json_field()
+
+
 class ClusterNetworkRow(Table, table=True):
     """A cluster takes part in a network."""
 
@@ -171,3 +192,45 @@ class SuccessionPartRow(Table, table=True):
     successor_id: int | None = mention("cluster.id", index=True)
     predecessor_name: str
     successor_name: str
+
+
+class OfferRow(Table, table=True):
+    """What a cluster looks for or offers."""
+
+    __tablename__ = "offer"
+    __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id", index=True)
+    nonce: str
+    kind: OfferKind = Field(sa_type=enum_type(OfferKind, "kind"))
+    cluster_id: int = parent("cluster.id", index=True)
+    person_id: int | None = mention("person.id", index=True)
+    theme_id: int | None = mention("theme.id")
+    practice_id: int | None = mention("practice.id")
+    text: str
+    until: date
+    stated_on: date
+    may_print: bool = False
+    state: OfferState = Field(sa_type=enum_type(OfferState, "state"))
+    version: int = 1
+    extra: Json | None = json_field()
+
+
+class IntroductionRow(Table, table=True):
+    """A need and an offer that fit, who was asked, and what they said to it."""
+
+    __tablename__ = "introduction"
+    __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id", index=True)
+    need_id: int = parent("offer.id")
+    offer_id: int = parent("offer.id", index=True)
+    need_person_id: int | None = mention("person.id")
+    offer_person_id: int | None = mention("person.id")
+    need_answer: bool | None = None
+    offer_answer: bool | None = None
+    proposed_by: int | None = mention("person.id")
+    introduced_at: datetime | None = None
+    version: int = 1

@@ -1,4 +1,7 @@
-"""Tables of the white paper: sections with their texts, and editions."""
+"""Tables of the white paper: sections, editions, comments, edited drafts.
+
+A position of a cluster is a comment that everybody of the cluster may edit.
+"""
 
 from datetime import date, datetime
 
@@ -6,6 +9,9 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.whitepaper import EditionState, SectionMode, SectionState
+from bot.domain.whitepaper.comments import CommentKind, CommentState
+from bot.domain.whitepaper.conflicts import ConflictState, ImportState
+from bot.domain.whitepaper.roundtrip import Fate
 from storage.tables.columns import (
     Json,
     Table,
@@ -132,4 +138,103 @@ class ContributorCreditRow(Table, table=True):
     person_id: int = parent("person.id", primary_key=True, index=True)
     roles: list[str] = json_field(default=())
     changed_by: int | None = mention("person.id")
+    version: int = 1
+
+
+class SectionDraftRow(Table, table=True):
+    """A text that could not be saved, kept for its author until it is."""
+
+    __tablename__ = "section_draft"
+
+    section_id: int = parent("section.id", primary_key=True)
+    person_id: int = parent("person.id", primary_key=True, index=True)
+    body: str
+    reason: str = ""
+    base_revision: int
+
+
+class CommentWindowRow(Table, table=True):
+    """A time to comment on the paper, or on some sections of it, by key."""
+
+    __tablename__ = "comment_window"
+    __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id", index=True)
+    nonce: str
+    sections: list[str] = json_field(default=())
+    note: str = ""
+    opened_at: datetime
+    closes_at: datetime
+    opened_by: int | None = mention("person.id")
+    version: int = 1
+
+
+class SectionCommentRow(Table, table=True):
+    """What somebody said about a section, or the position of their cluster."""
+
+    __tablename__ = "section_comment"
+    __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id")
+    nonce: str
+    section_id: int = parent("section.id", index=True)
+    window_id: int | None = mention("comment_window.id")
+    kind: CommentKind = Field(sa_type=enum_type(CommentKind, "kind"))
+    person_id: int | None = mention("person.id", index=True)
+    cluster_id: int | None = mention("cluster.id", index=True)
+    text: str
+    proposal: str = ""
+    consolidates: list[int] = json_field(default=())
+    is_late: bool = False
+    state: CommentState = Field(sa_type=enum_type(CommentState, "state"))
+    answer: str = ""
+    answered_by: int | None = mention("person.id")
+    version: int = 1
+
+
+class PaperImportRow(Table, table=True):
+    """An edited draft as it came; it waits for a yes, or was taken.
+
+    ``preview`` identifies what its sender was shown: only that is taken. It also says
+    of a draft that it went out as a file and is no edition: the base of what comes.
+    """
+
+    __tablename__ = "paper_import"
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id", index=True)
+    person_id: int | None = mention("person.id")
+    name: str
+    sha256: str
+    text: str
+    preview: str
+    notes: list[Json] = json_field(default=[])
+    state: ImportState = Field(sa_type=enum_type(ImportState, "state"))
+
+
+class SectionConflictRow(Table, table=True):
+    """Two texts of one section; somebody has to choose.
+
+    ``base`` is what both began with, ``edited`` what came in the file, ``current`` what
+    the section said then, as its ``revision``.
+    """
+
+    __tablename__ = "section_conflict"
+    __table_args__ = (sa.UniqueConstraint("import_id", "section_key"),)
+
+    id: int = primary_key()
+    sig_id: int = parent("sig.id", index=True)
+    import_id: int = parent("paper_import.id")
+    section_id: int | None = mention("section.id")
+    section_key: str
+    title: str
+    fate: Fate = Field(sa_type=enum_type(Fate, "fate"))
+    base: str
+    current: str
+    edited: str
+    revision: int
+    state: ConflictState = Field(sa_type=enum_type(ConflictState, "state"))
+    settled_by: int | None = mention("person.id")
     version: int = 1

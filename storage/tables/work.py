@@ -1,11 +1,12 @@
 """Tables of action items and recommendations."""
 
-from datetime import date
+from datetime import date, datetime
 
 import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.actions import ActionStatus
+from bot.domain.consensus import Stance
 from bot.domain.recommendations import RecommendationStatus
 from storage.tables.columns import (
     Json,
@@ -145,3 +146,30 @@ class RecommendationThemeRow(Table, table=True):
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
     position: int
+
+
+class RecommendationRoundRow(Table, table=True):
+    """A time in which the clusters are asked; the last one of each counts."""
+
+    __tablename__ = "recommendation_round"
+
+    recommendation_id: int = parent("recommendation.id", primary_key=True)
+    number: int = Field(primary_key=True)
+    opened_at: datetime
+    closes_at: datetime
+    ended_at: datetime | None = None
+
+
+class RecommendationPositionRow(Table, table=True):
+    """What one cluster said in a round; its last word counts, whoever says it."""
+
+    __tablename__ = "recommendation_position"
+
+    recommendation_id: int = parent("recommendation.id", primary_key=True)
+    number: int = Field(primary_key=True)
+    cluster_id: int = parent("cluster.id", primary_key=True, index=True)
+    person_id: int | None = mention("person.id")
+    stance: Stance = Field(sa_type=enum_type(Stance, "stance"))
+    reason: str = ""
+    is_printed: bool = False
+    said_at: datetime

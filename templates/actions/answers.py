@@ -1,12 +1,10 @@
 """What people hear after they said something of an action item, and others do."""
 
-from slack_sdk.models.blocks import ActionsBlock
-
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.telling import Notice, Verb, Worked
-from templates.actions import buttons, cards, words
+from templates.actions import cards, words
 from templates.documents.words import long_date
-from templates.messages import Post, section
+from templates.messages import Post, row, section
 from templates.text import cut, mrkdwn
 
 _SHORT = 300
@@ -137,8 +135,7 @@ def notice(found: Notice) -> Post:
         ),
     }.get(found.verb, f"{by} has changed *{action.ref}*.")
     details = words.line(shown, found.today)
-    blocks = [section(f"{text}\n{details}")]
-    row = buttons.buttons(shown)
-    if found.verb in {Verb.TAKEN_AWAY, Verb.SPONSORED}:
-        row = ActionsBlock(elements=[buttons.button(buttons.SHOW, shown)])
-    return Post(text=f"{text} {title}", blocks=[*blocks, row])
+    is_over = found.verb in {Verb.TAKEN_AWAY, Verb.SPONSORED}
+    show = row(words.button(words.SHOW, shown))
+    rest = show if is_over else words.buttons(shown)
+    return Post(text=f"{text} {title}", blocks=[section(f"{text}\n{details}"), *rest])

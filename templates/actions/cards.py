@@ -1,15 +1,17 @@
 """An action item as one person sees it, in full, with what leads to it."""
 
+from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 
-from slack_sdk.models.blocks import ActionsBlock, Block
+from slack_sdk.models.blocks import Block
 
 from bot.domain.actions import ActionStatus, Shown
-from bot.domain.actions.telling import Story, Worked
-from templates.actions import buttons as made
+from bot.domain.actions.telling import Around, Story, Worked
+from bot.domain.references import Kind, label
 from templates.actions import words
 from templates.documents.words import long_date
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, paragraph, row, section
 from templates.text import cut, link, mrkdwn
 
 _DETAIL = 1200
@@ -34,10 +36,8 @@ def _elements(told: Story) -> list[Block]:
     shown = told.shown
     if not told.may_work:
         is_free = shown.action.needs_owner
-        take = ActionsBlock(elements=[made.button(made.TAKE, shown)])
-        return [take] if is_free else []
-    short = made.short(shown)
-    return [*([short] if short else []), made.more(shown)]
+        return row(words.button(words.TAKE, shown)) if is_free else []
+    return [*words.short(shown), *words.more(shown)]
 
 
 def _heading(shown: Shown) -> str:
@@ -113,14 +113,13 @@ def _chain(told: Story) -> list[str]:
 def answered(done: Worked, said: str, *, may_undo: bool = False) -> Post:
     """Tell whoever did something what came of it; ``said`` is a sentence."""
     shown = done.shown
-    elements = [made.button(made.SHOW, shown)]
+    elements = [words.button(words.SHOW, shown)]
     if may_undo:
-        elements.insert(0, made.undo(shown))
+        elements.insert(0, words.undo(shown))
         if shown.action.status is ActionStatus.DONE and not shown.action.evidence:
-            elements.insert(1, made.button(made.EVIDENCE, shown))
+            elements.insert(1, words.button(words.EVIDENCE, shown))
     text = f"{said}\n{words.line(shown, done.today)}"
-    blocks = [section(text), ActionsBlock(elements=elements)]
-    return Post(text=said, blocks=blocks)
+    return Post(text=said, blocks=[section(text), *row(*elements)])
 
 
 def which(word: str) -> Post:
@@ -129,3 +128,48 @@ def which(word: str) -> Post:
         f"Say which one, for example `/action {word} A-13`. `/action mine` shows "
         "yours, `/action list` all that are open."
     )
+
+
+_MOST = 20
+_SHORT = 150
+_SPOKEN = 3900
+
+
+def with_actions(post: Post, found: Around) -> Post:
+    """Return the card of a thing with the decisions and actions that belong to it."""
+    parts = [
+        (
+            "*Decisions*",
+            [
+                f"*{each.ref}* {mrkdwn(cut(each.decision.text, _SHORT))}"
+                for each in found.decisions
+            ],
+        ),
+        ("*Actions*", [_line(each, found) for each in found.actions]),
+    ]
+    more: list[Block] = []
+    spoken = [post.text]
+    for heading, lines in parts:
+        if lines:
+            text = "\n".join([heading, *_few(lines)])
+            more.append(section(cut(text, SECTION_LIMIT)))
+            spoken.append(text)
+    if not more:
+        return post
+    blocks = [*post.blocks, *more]
+    return replace(post, text=cut("\n".join(spoken), _SPOKEN), blocks=blocks)
+
+
+def _line(shown: Shown, found: Around) -> str:
+    said = words.line(shown, found.today).replace("\n", " · ")
+    number = shown.action.decision
+    named = {each.decision.number for each in found.decisions}
+    by = f" · by {label(Kind.DECISION, number)}" if number in named and number else ""
+    point = found.points.get(shown.action.agenda_item or 0)
+    about = f" · about _{mrkdwn(cut(point, _SHORT))}_" if point else ""
+    return f"• {said}{by}{about}"
+
+
+def _few(lines: Sequence[str]) -> list[str]:
+    left = len(lines) - _MOST
+    return [*lines[:_MOST], *([f"• and {left} more"] if left > 0 else [])]

@@ -3,13 +3,13 @@
 from collections.abc import Sequence
 from datetime import date
 
-from slack_sdk.models.blocks import ActionsBlock, Block
+from slack_sdk.models.blocks import Block
 
 from bot.domain.actions import Shown
 from bot.domain.actions.carrying import Raised, ToAssign
-from templates.actions import buttons, words
+from templates.actions import words
 from templates.documents.words import count
-from templates.messages import Post, section
+from templates.messages import Post, row, section
 
 _MOST = 15
 
@@ -23,7 +23,7 @@ def carried(found: Raised) -> Post:
         "time. Perhaps a smaller step, another date or another owner helps; only you "
         "read this."
     )
-    names = (buttons.DUE, buttons.ASSIGN, buttons.CANCEL, buttons.SHOW)
+    names = (words.DUE, words.ASSIGN, words.CANCEL, words.SHOW)
     return _listed(text, found.actions, found.today, names)
 
 
@@ -35,7 +35,7 @@ def to_assign(found: ToAssign) -> Post:
         f":bust_in_silhouette: {total} {verb} an owner: somebody has left, or clusters "
         "have changed. Who does it? I do not guess."
     )
-    names = (buttons.ASSIGN, buttons.CANCEL, buttons.SHOW)
+    names = (words.ASSIGN, words.CANCEL, words.SHOW)
     return _listed(text, found.actions, found.today, names)
 
 
@@ -45,8 +45,7 @@ def _listed(
     blocks: list[Block] = [section(text)]
     for each in actions[:_MOST]:
         blocks.append(section(words.line(each, today)))
-        row = [buttons.button(name, each) for name in names]
-        blocks.append(ActionsBlock(elements=row))
+        blocks += row(*(words.button(name, each) for name in names))
     if (left := len(actions) - _MOST) > 0:
         blocks.append(section(f"And {left} more: `/action list`."))
     return Post(text=text, blocks=blocks)

@@ -6,17 +6,18 @@ from dataclasses import dataclass
 from datetime import UTC, datetime
 from typing import Any
 
-from slack_sdk.models.blocks import Block, InputBlock, Option, StaticSelectElement
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.actions.messages import Collected, Said
-from bot.domain.actions.phrases import Ambiguous, Impossible, Past, Understood
 from bot.domain.actions.telling import Story
+from bot.domain.dates import Understood, in_words
 from bot.domain.sigs import Sig
+from templates import forms
 from templates.actions import cards
 from templates.meetings.words import day
 from templates.messages import section
-from templates.text import cut, mrkdwn, plain
+from templates.text import cut, mrkdwn, size
 
 WHICH = "action_which_group"
 GROUP = "group"
@@ -26,11 +27,9 @@ NO_LINK = (
 )
 ONLY_NAMES = "This message only names somebody. Write what is to be done."
 ONLY_A_DAY = "This message does not say what is to be done. Please write it."
-_VALUE = "value"
-_NAME = 75
-_MOST = 100
-# All of a view's private_metadata is 3000 characters: what of a message fits in it.
-_META = 2980
+# All of a view's private_metadata is 3000 characters: what of a message fits in it,
+# beside the thread that it is in.
+_META = 2950
 _LINE = 600
 _NAMED = 20
 
@@ -89,32 +88,14 @@ def remark_of(found: Collected) -> str:
 
 def _asked(found: Collected) -> str:
     """Ask for the day that the words do not tell."""
-    match found.until.found.reading:
-        case Ambiguous(days=(only,), words=said):
-            return (
-                f"Does “{mrkdwn(said)}” mean that it is due on {day(only)}? Then "
-                "choose this day below."
-            )
-        case Ambiguous(days=days, words=said):
-            choices = " or ".join(day(each) for each in days)
-            return f"“{mrkdwn(said)}” can be {choices}. Choose the day you mean below."
-        case Past(day=due, words=said):
-            return (
-                f"“{mrkdwn(said)}” is over: that was {day(due)}. If it still has a due "
-                "date, choose it below."
-            )
-        case Impossible(words=said):
-            return f"“{mrkdwn(said)}” is no day that I know. Choose the day below."
-    return ""
+    when = found.until.found.reading
+    if when is None or isinstance(when, Understood):
+        return ""
+    return f"{mrkdwn(in_words(when))} If it has a due date, choose it below."
 
 
 def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
     """Ask which group it is for; the message travels along."""
-    options = [
-        Option(value=str(sig.id), label=plain(sig.name, _NAME))
-        for sig in groups[:_MOST]
-    ]
-    menu = StaticSelectElement(action_id=_VALUE, options=options)
     meta = {
         "n": source,
         "u": said.author,
@@ -123,37 +104,26 @@ def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
         "w": said.written_at.timestamp(),
         "p": said.permalink,
     }
-    meta["d"] = _fitting(said.whole, _META - len(_json(meta)))
-    asks = InputBlock(block_id=GROUP, label="Which group is it for?", element=menu)
-    return View(
-        type="modal",
-        callback_id=WHICH,
-        title="Which group?",
-        submit="Go on",
-        close="Cancel",
-        private_metadata=_json(meta),
-        blocks=[asks],
+    meta["d"] = _fitting(said.whole, _META - len(forms.packed(meta)))
+    names = {str(sig.id): sig.name for sig in groups}
+    asks = forms.menu(
+        GROUP, "Which group is it for?", names, None, placeholder=None, required=True
     )
-
-
-def _json(meta: Mapping[str, Any] | str) -> str:
-    return json.dumps(meta, ensure_ascii=False, separators=(",", ":"))
+    return forms.dialog(WHICH, meta, [asks], title="Which group?", submit="Go on")
 
 
 def _fitting(text: str, room: int) -> str:
     """Return as much of a text as there is room for, signs escaped."""
-    while len(_json(text)) > room:
+    while size(json.dumps(text, ensure_ascii=False)) > room:
         text = cut(text, len(text) * 9 // 10)
     return text
 
 
 def read_group(view: Mapping[str, Any]) -> Kept:
     """Read which group was chosen, and the message that it is for."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    chosen = values.get(GROUP, {}).get(_VALUE, {}).get("selected_option") or {}
+    meta = forms.unpacked(view)
     return Kept(
-        sig_id=int(chosen.get("value") or 0),
+        sig_id=int(forms.read_typed(view).get(GROUP) or 0),
         source=str(meta.get("n") or ""),
         said=Said(
             line=str(meta.get("t") or ""),

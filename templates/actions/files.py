@@ -3,22 +3,31 @@
 import csv
 import io
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
+from typing import Any
 
+from bot.domain import dates, returned
 from bot.domain.actions import ActionItem, Shown
+from bot.domain.actions.lines import day_meant
 from bot.domain.actions.listing import Listing
+from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
+from bot.domain.exchange.decoding import decode
 from bot.domain.exchange.tables import cell
+from bot.domain.practices.outside.answers import Problem
+from bot.domain.registers.finding import find
+from bot.domain.registers.typed import Typed, read_form
+from bot.domain.returned import VERSION, Change, Returned, Row
 from templates.actions import words
 from templates.documents.words import count
 from templates.messages import Post, paragraph
 from templates.reports import File, Upload
 from templates.text import mrkdwn
 
-_HEAD = (
+COLUMNS = (
     *("Action", "What", "Details", "Owner", "With", "Due", "State", "Past its date"),
     *("Done on", "Done late", "Evidence", "Reason", "Snoozed until", "Priority"),
-    *("Belongs to", "Carried over", "Message", "Note"),
+    *("Belongs to", "Carried over", "Message", "Note", VERSION),
 )
 
 
@@ -45,15 +54,16 @@ def table(found: Sequence[Shown], today: date) -> bytes:
     """
     written = io.StringIO()
     writer = csv.writer(written, lineterminator="\r\n")
-    writer.writerow(_HEAD)
+    writer.writerow(COLUMNS)
     for each in found:
-        writer.writerow([cell(value) for value in _row(each, today)])
+        writer.writerow([cell(value) for value in cells(each, today).values()])
     return written.getvalue().encode("utf-8-sig")
 
 
-def _row(shown: Shown, today: date) -> tuple[str, ...]:
+def cells(shown: Shown, today: date) -> Mapping[str, str]:
+    """Return what stands in each column of the table."""
     action = shown.action
-    return (
+    values = (
         action.ref,
         action.title,
         action.detail,
@@ -72,7 +82,9 @@ def _row(shown: Shown, today: date) -> tuple[str, ...]:
         str(action.carried or ""),
         action.permalink,
         action.note or "",
+        str(action.version),
     )
+    return dict(zip(COLUMNS, values, strict=True))
 
 
 def exchange(found: Sequence[Shown]) -> bytes:
@@ -102,6 +114,7 @@ def _record(shown: Shown) -> dict[str, object]:
         "belongs_to": words.refs(action),
         "permalink": action.permalink,
         "note": action.note,
+        "version": action.version,
     }
 
 
@@ -146,3 +159,119 @@ def not_made(sentence: str) -> Post:
 def no_direct_message() -> Post:
     """Say that the files have nowhere to go."""
     return paragraph("I cannot write to you directly, so I cannot send you the files.")
+
+
+_FIELDS = {
+    "What": "title",
+    "Details": "detail",
+    "Owner": "owner",
+    "With": "co_owners",
+    "Due": "due_on",
+    "State": "status",
+    "Done on": "done_on",
+    "Evidence": "evidence",
+    "Reason": "reason",
+    "Snoozed until": "snoozed_until",
+    "Note": "note",
+}
+# What the file for programs calls the same, where that is another name.
+_NAMES = {"Action": "id", "Due": "due", "Belongs to": "belongs_to", VERSION: "version"}
+_ELSEWHERE = "what it belongs to changes with /action link."
+_STATES = {said: status for status, said in words.STATES.items()}
+
+
+def is_known(data: bytes) -> bool:
+    """Whether it is one of the two files of action items."""
+    return returned.is_table(data, COLUMNS) or _is_exchange(data)
+
+
+def _is_exchange(data: bytes) -> bool:
+    plain = data.replace(b"\0", b"")
+    return b'"action_items"' in plain[:100] and b'"belongs_to"' in plain
+
+
+def _table_of(data: bytes) -> bytes:
+    """Return what the file for programs says as the table says it."""
+    text = io.StringIO()
+    names = {column: _NAMES.get(column, _FIELDS.get(column)) for column in COLUMNS}
+    rows = csv.writer(text)
+    rows.writerow([column for column in COLUMNS if names[column]])
+    for each in decode(data)["action_items"]:
+        said = each | {"status": str(each.get("status")).replace("_", " ")}
+        rows.writerow([cell(said.get(name)) for name in names.values() if name])
+    return text.getvalue().encode()
+
+
+def read(
+    data: bytes, found: Sequence[Shown], parties: Mapping[str, str], *, today: date
+) -> Returned:
+    """Return the action items that the table changes, and the new ones.
+
+    ``parties`` are the names of who may own one, by key.
+
+    Raises:
+        InvalidInputError: it is no table of action items.
+    """
+    known = {each.action.ref: each for each in found}
+    written = {name: cells(each, today) for name, each in known.items()}
+    table = _table_of(data) if _is_exchange(data) else data
+    rows = returned.read(table, COLUMNS, written)
+    named = [(name, name, key) for key, name in parties.items()]
+    changes, problems = [], []
+    for row in rows:
+        values, wrong = _values(row, named, today=today)
+        if row.is_old or not (values or wrong):
+            continue
+        problems += wrong
+        there = known.get(row.name)
+        title = values.get("title") or (there.action.title if there else "")
+        changes.append(
+            Change(
+                title=f"{row.name} {title}".strip(),
+                values=values,
+                cells=row.cells(_FIELDS),
+                record=there and there.action,
+            )
+        )
+    notes = returned.left_alone(rows, _FIELDS, _ELSEWHERE)
+    return Returned(changes=changes, problems=problems, notes=notes)
+
+
+def _values(
+    row: Row, named: Sequence[tuple[str, str, str]], *, today: date
+) -> tuple[Mapping[str, Any], list[Problem]]:
+    """Return the new values of a row, and what is wrong with its cells."""
+    values: dict[str, Any] = {}
+    problems = []
+    for column, given in row.said.items():
+        name, text = _FIELDS.get(column), given.text.strip()
+        # What follows from the state is left out of what is typed beside it.
+        if name is None or (name == "done_on" and not text):
+            continue
+        try:
+            values[name] = _value(name, text, named, today=today)
+        except (ConvenorError, ValueError) as error:
+            problems.append(Problem(given.place, column, str(error)))
+    if not row.name and "title" not in values and not problems:
+        problems.append(Problem(row.place, "What", "Please say what is to be done."))
+    return values, problems
+
+
+def _value(
+    name: str, text: str, named: Sequence[tuple[str, str, str]], *, today: date
+) -> Any:
+    if name == "owner":
+        return find("cluster", text, named) if text else None
+    if name == "co_owners":
+        return tuple(find("cluster", each, named) for each in text.split("; ") if each)
+    if name == "status":
+        if text.lower() not in _STATES:
+            raise NotFoundError(f"Write one of: {', '.join(_STATES)}.")
+        return _STATES[text.lower()]
+    if name in {"due_on", "snoozed_until"}:
+        return day_meant(text, today=today, name=name) if text else None
+    typed = Typed({name: dates.partial(text) if name == "done_on" else text})
+    item = read_form(typed, ActionItem(number=0, title=""), name)
+    if typed.problems:
+        raise InvalidInputError(typed.problems)
+    return getattr(item, name)

@@ -1,17 +1,11 @@
 """Forms about one action item: until when, why, for whom, what it belongs to."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    CheckboxesElement,
-    InputBlock,
-    Option,
-)
+from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
 from bot.domain.actions import Shown
@@ -22,7 +16,7 @@ from bot.domain.references import Kind, label
 from templates import forms
 from templates.actions import words
 from templates.messages import section
-from templates.text import cut, mrkdwn, plain
+from templates.text import cut, mrkdwn
 
 SNOOZE = "action_snooze_form"
 BLOCK = "action_block_form"
@@ -35,187 +29,158 @@ MOVES = "moves"
 _SHORT = 200
 
 
+_LETTERS = {"sig_id": "g", "number": "a", "version": "v", "owner": "o"}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class About:
     """What a form is about: an action item of a group, as it was when it opened."""
 
-    sig_id: int
-    number: int
-    version: int
-    channel: str | None = None
+    sig_id: int = 0
+    number: int = 0
+    version: int = 0
+    owner: str | None = None
 
 
 def read_about(view: Mapping[str, Any]) -> About:
     """Read what a form is about."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return About(
-        sig_id=int(meta.get("g") or 0),
-        number=int(meta.get("a") or 0),
-        version=int(meta.get("v") or 0),
-        channel=meta.get("c"),
-    )
+    return forms.read_as(About, _LETTERS, view)
 
 
-Typed = Mapping[str, str | Sequence[str] | None]
+def read_text(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read the one text that is asked for, by its name."""
+    return {name: str(text or "") for name, text in forms.read_typed(view).items()}
 
 
-def read_day(typed: Typed, name: str) -> date | None:
-    """Read a day that was chosen.
-
-    Raises:
-        ValueError: it is not what a calendar of Slack says.
-    """
-    said = typed.get(name)
-    return date.fromisoformat(str(said)) if said else None
-
-
-def read_snooze(typed: Typed) -> dict[str, Any]:
-    """Read until when, and whether the due date moves as well."""
+def read_due(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read until when, if there is such a day."""
     return {
-        "until": read_day(typed, "until"),
-        "moves_due": MOVES in (typed.get("due") or ()),
+        "due_on": _day(forms.read_typed(view).get("due_on")),
+        "version": read_about(view).version,
     }
 
 
-def read_links(typed: Typed) -> dict[str, str]:
+def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read until when, and whether the due date moves as well."""
+    typed = forms.read_typed(view)
+    moves_due = MOVES in (typed.get("due") or ())
+    return {"until": _day(typed.get("until")), "moves_due": moves_due}
+
+
+def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read what it is to belong to."""
     names = ("meeting", "decision", "practice", "section", "point")
-    return {name: str(typed[name] or "") for name in names if name in typed}
+    typed = forms.read_typed(view)
+    links = {name: str(typed[name] or "") for name in names if name in typed}
+    return {"typed": links, "version": read_about(view).version}
 
 
-def read_owner(typed: Typed, view: Mapping[str, Any]) -> dict[str, Any]:
+def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read who was chosen: whichever of the two is another one than before."""
+    typed, about = forms.read_typed(view), read_about(view)
     user, cluster = typed.get("owner"), typed.get("cluster")
-    before = json.loads(view.get("private_metadata") or "{}")
-    if cluster and (not user or user == before.get("o")):
-        return {"cluster": str(cluster)}
-    return {"user_id": str(user) if user else None}
+    if cluster and (not user or user == about.owner):
+        return {"cluster": cluster, "version": about.version}
+    return {"user_id": user, "version": about.version}
+
+
+def _day(chosen: object) -> date | None:
+    return date.fromisoformat(str(chosen)) if chosen else None
 
 
 def _modal(
-    callback_id: str,
-    shown: Shown,
-    blocks: Sequence[Block],
-    *,
-    channel: str | None,
-    title: str,
-    submit: str,
+    callback_id: str, shown: Shown, *asked: Block, title: str, submit: str = "Save"
 ) -> View:
-    meta = {
-        "g": shown.sig_id,
-        "a": shown.action.number,
-        "v": shown.action.version,
-        "c": channel,
-        "o": shown.owner_user_id,
-    }
     action = shown.action
+    about = About(
+        sig_id=shown.sig_id,
+        number=action.number,
+        version=action.version,
+        owner=shown.owner_user_id,
+    )
     head = section(f"*{action.ref}* {mrkdwn(cut(action.title, _SHORT))}")
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=plain(title, 24),
-        submit=submit,
-        close="Close",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
-        blocks=[head, *blocks],
+    meta = forms.written(about, _LETTERS)
+    return forms.dialog(
+        callback_id, meta, [head, *asked], title=title, submit=submit, close="Close"
     )
 
 
-def snooze(shown: Shown, today: date, *, channel: str | None) -> View:
+def snooze(told: Story) -> View:
     """Ask until when nobody is to be reminded."""
-    action = shown.action
-    due = words.due(action, today) if action.due_on else "It has no date"
-    tick = Option(value=MOVES, label="Move the due date to that day, if it is earlier")
-    blocks: list[Block] = [
-        forms.day("until", "No reminder before", action.snoozed_until, required=True),
-        InputBlock(
-            block_id="due",
-            label="Its due date",
-            element=CheckboxesElement(action_id=forms.VALUE, options=[tick]),
-            hint=f"{due[0].upper()}{due[1:]}. A reminder cannot wait longer than that.",
-            optional=True,
-        ),
-    ]
-    return _modal(
-        SNOOZE, shown, blocks, channel=channel, title="Snooze", submit="Snooze"
+    action = told.shown.action
+    due = words.due(action, told.today) if action.due_on else "It has no date"
+    until = forms.day(
+        "until", "No reminder before", action.snoozed_until, required=True
     )
+    moves = forms.ticks(
+        "due",
+        "Its due date",
+        {MOVES: "Move the due date to that day, if it is earlier"},
+        (),
+        hint=f"{due[0].upper()}{due[1:]}. A reminder cannot wait longer than that.",
+    )
+    return _modal(SNOOZE, told.shown, until, moves, title="Snooze", submit="Snooze")
 
 
-def block(shown: Shown, *, channel: str | None) -> View:
+def block(told: Story) -> View:
     """Ask why it cannot go on."""
-    hint = "The chair and the secretariat read this, so that they can help."
-    asked = forms.text(
-        "reason",
+    reason = _reason(
         "What is in its way?",
-        None,
-        limit=MAX_REASON,
-        lines=True,
-        required=True,
-        hint=hint,
+        "The chair and the secretariat read this, so that they can help.",
     )
-    return _modal(
-        BLOCK, shown, [asked], channel=channel, title="Blocked", submit="Say so"
-    )
+    return _modal(BLOCK, told.shown, reason, title="Blocked", submit="Say so")
 
 
-def cancel(shown: Shown, *, channel: str | None) -> View:
+def cancel(told: Story) -> View:
     """Ask why it is not to be done."""
-    asked = forms.text(
-        "reason",
+    reason = _reason(
         "Why is it not to be done any more?",
-        None,
-        limit=MAX_REASON,
-        lines=True,
-        required=True,
-        hint="Those who have it and whoever wrote it down read this.",
+        "Those who have it and whoever wrote it down read this.",
     )
-    return _modal(
-        CANCEL, shown, [asked], channel=channel, title="Cancel it", submit="Cancel it"
+    return _modal(CANCEL, told.shown, reason, title="Cancel it", submit="Cancel it")
+
+
+def _reason(label: str, hint: str) -> InputBlock:
+    return forms.text(
+        "reason", label, None, limit=MAX_REASON, lines=True, required=True, hint=hint
     )
 
 
-def assign(shown: Shown, clusters: Sequence[Cluster], *, channel: str | None) -> View:
+def assign(shown: Shown, clusters: Sequence[Cluster]) -> View:
     """Ask who does it: a person or a cluster."""
     names = {each.key: each.name for each in clusters}
-    blocks: list[Block] = [forms.person("owner", "A person", shown.owner_user_id)]
+    asked = [forms.person("owner", "A person", shown.owner_user_id)]
     if names:
         owner = shown.action.owner
         chosen = owner if owner in names else None
-        blocks.append(
-            forms.menu(
-                "cluster", "Or a cluster", names, chosen, hint="Choose one of the two."
-            )
-        )
-    return _modal(
-        ASSIGN, shown, blocks, channel=channel, title="Who does it?", submit="Assign"
-    )
+        hint = "Choose one of the two."
+        asked.append(forms.menu("cluster", "Or a cluster", names, chosen, hint=hint))
+    return _modal(ASSIGN, shown, *asked, title="Who does it?", submit="Assign")
 
 
-def due(shown: Shown, *, channel: str | None) -> View:
+def due(told: Story) -> View:
     """Ask until when."""
-    asked = forms.day("due_on", "Until when", shown.action.due_on)
-    return _modal(DUE, shown, [asked], channel=channel, title="Due date", submit="Save")
+    asked = forms.day("due_on", "Until when", told.shown.action.due_on)
+    return _modal(DUE, told.shown, asked, title="Due date")
 
 
-def evidence(shown: Shown, *, channel: str | None) -> View:
+def evidence(told: Story) -> View:
     """Ask for the result: what shows that it is done."""
     asked = forms.text(
         "evidence",
         "Where is the result? A link, or a sentence.",
-        shown.action.evidence,
+        told.shown.action.evidence,
         limit=MAX_EVIDENCE,
         lines=True,
         hint="A link, a document, a sentence.",
     )
-    return _modal(
-        EVIDENCE, shown, [asked], channel=channel, title="Result", submit="Save"
-    )
+    return _modal(EVIDENCE, told.shown, asked, title="Result")
 
 
-def link(told: Story, *, channel: str | None) -> View:
+def link(told: Story) -> View:
     """Ask what it belongs to."""
     action = told.shown.action
-    blocks: list[Block] = [
+    asked = [
         _reference("meeting", "Meeting", Kind.MEETING, action.meeting),
         *_points(told),
         _reference("decision", "Decision", Kind.DECISION, action.decision),
@@ -228,9 +193,7 @@ def link(told: Story, *, channel: str | None) -> View:
             hint="Its short name, as /whitepaper shows it.",
         ),
     ]
-    return _modal(
-        LINK, told.shown, blocks, channel=channel, title="Belongs to", submit="Save"
-    )
+    return _modal(LINK, told.shown, *asked, title="Belongs to")
 
 
 def _points(told: Story) -> list[InputBlock]:

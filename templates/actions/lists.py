@@ -3,19 +3,21 @@
 import json
 from dataclasses import dataclass
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block
 
 from bot.domain.actions.listing import Filter, Listing, Which, read_filter
 from bot.domain.references import Kind, label
 from templates import pages
-from templates.actions import buttons, words
-from templates.messages import Post, paragraph, read_value, section
+from templates.actions import words
+from templates.messages import Post, paragraph, read_value, row, section
 from templates.text import cut, mrkdwn
 
 FEATURE = "action"
 BEFORE = f"{FEATURE}_{pages.BEFORE}"
 AFTER = f"{FEATURE}_{pages.AFTER}"
 _NAME = 100
+# A sign may take two in the value of a button, which has room for 2,000.
+_TYPED = 900
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,11 +40,8 @@ def listing(found: Listing, *, offset: int = 0) -> Post:
     blocks: list[Block] = [section("\n".join(filter(None, (text, missing))))]
     for each in pages.page_of(found.found, offset):
         said = words.line(each, found.today, with_owner=not _is_alone(found))
-        row = pages.row(said, buttons.SHOW, 0)
-        row.accessory = buttons.button(buttons.SHOW, each)
-        blocks.append(row)
-    if turning := _pager(found, offset):
-        blocks.append(ActionsBlock(elements=turning))
+        blocks.append(section(said, words.button(words.SHOW, each)))
+    blocks += _pager(found, offset)
     return Post(text=text, blocks=blocks)
 
 
@@ -82,25 +81,23 @@ def _missing(found: Listing) -> str:
     return f":warning: {', '.join(said)}" if said else ""
 
 
-def _pager(found: Listing, offset: int) -> list[ButtonElement]:
+def _pager(found: Listing, offset: int) -> list[Block]:
     total = len(found.found)
-    first, turning = pages.start_of(total, offset), []
-    if first > 0:
-        turning.append(_turn("Earlier", BEFORE, found, max(0, first - pages.PAGE)))
-    if first + pages.PAGE < total:
-        turning.append(_turn("Later", AFTER, found, first + pages.PAGE))
-    return turning
+    first = pages.start_of(total, offset)
+    turning = pages.turning(
+        (BEFORE, AFTER), first, total, value=lambda at: _place(found, at)
+    )
+    return row(*turning)
 
 
-def _turn(text: str, action_id: str, found: Listing, offset: int) -> ButtonElement:
+def _place(found: Listing, offset: int) -> str:
     value = {
         "g": found.sig_id,
-        "f": cut(found.chosen.typed, 1000),
+        "f": cut(found.chosen.typed, _TYPED),
         "m": found.chosen.is_mine,
         "o": offset,
     }
-    said = json.dumps(value, separators=(",", ":"))
-    return ButtonElement(text=text, action_id=action_id, value=said)
+    return json.dumps(value, separators=(",", ":"), ensure_ascii=False)
 
 
 def read_place(value: str) -> Place:

@@ -5,13 +5,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions.drafts import Concern, Draft, Proposal
-from bot.domain.actions.phrases import Ambiguous, Impossible, Past, Understood
+from bot.domain.dates import Ambiguous, Past, Understood, in_words
 from templates import forms
 from templates.meetings.words import day
-from templates.messages import Post, paragraph, read_value, section
+from templates.messages import Post, paragraph, read_value, row, section
+from templates.messages import button as made
 from templates.text import cut, mrkdwn
 
 # One for each button that saves: Slack wants them to differ within a block.
@@ -60,7 +61,7 @@ def preview(proposal: Proposal, *, source: str, group: int) -> Post:
     if proposal.when is not None:
         blocks.append(forms.note(f"Your today is {day(proposal.today)}."))
     return Post(
-        text=text, blocks=[*blocks, _buttons(proposal, source=source, group=group)]
+        text=text, blocks=[*blocks, *_buttons(proposal, source=source, group=group)]
     )
 
 
@@ -110,18 +111,10 @@ def _who(proposal: Proposal) -> str:
 
 
 def _until(proposal: Proposal) -> str:
-    match proposal.when:
-        case Understood(day=due, words=said):
-            return f"{day(due)} (“{mrkdwn(said)}”)"
-        case Ambiguous(days=days, words=said):
-            choices = " or ".join(day(each) for each in days)
-            return f"“{mrkdwn(said)}”: {choices}?"
-        case Past(day=due, words=said, instead=instead):
-            again = f" Did you mean {day(instead)}?" if instead else ""
-            return f"“{mrkdwn(said)}” is over: that was {day(due)}.{again}"
-        case Impossible(words=said):
-            return f"“{mrkdwn(said)}” is no day that I know."
-    return "no date"
+    when = proposal.when
+    if isinstance(when, Understood):
+        return f"{day(when.day)} (“{mrkdwn(when.words)}”)"
+    return mrkdwn(in_words(when)) if when else "no date"
 
 
 def _warnings(proposal: Proposal) -> Iterator[str]:
@@ -139,17 +132,13 @@ def _warnings(proposal: Proposal) -> Iterator[str]:
         yield "An action is due on a day; the hour stays in the title."
 
 
-def _buttons(proposal: Proposal, *, source: str, group: int) -> ActionsBlock:
+def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
     def button(
         text: str, action_id: str, draft: Draft, *, words: str = "", style: str = ""
     ) -> ButtonElement:
         kept = Kept(draft=draft, source=source, group=group, words=words)
-        return ButtonElement(
-            text=cut(text, _BUTTON),
-            action_id=action_id,
-            value=_value(kept),
-            style=style or None,
-        )
+        said = cut(text, _BUTTON)
+        return made(said, action_id, _value(kept), style=style or None)
 
     whole = replace(proposal.draft, title=proposal.whole)
     is_open = proposal.when is not None and proposal.draft.due_on is None
@@ -159,13 +148,8 @@ def _buttons(proposal: Proposal, *, source: str, group: int) -> ActionsBlock:
         button(text, name, draft, style="primary" if name == SAVES[0] else "")
         for name, (text, draft) in zip(SAVES, _choices(proposal), strict=False)
     ]
-    return ActionsBlock(
-        elements=[
-            *saves,
-            button("Change…", CHANGE, changed, words=said),
-            button("Discard", DISCARD, whole),
-        ]
-    )
+    change = button("Change…", CHANGE, changed, words=said)
+    return row(*saves, change, button("Discard", DISCARD, whole))
 
 
 def _choices(proposal: Proposal) -> Iterator[tuple[str, Draft]]:

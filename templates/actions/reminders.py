@@ -5,29 +5,23 @@ Words such as "tomorrow" are not used: a reminder may come late.
 
 from collections.abc import Iterator
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    MarkdownTextObject,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.actions.digests import SHOWN_OTHERS, Digest, Setting
-from bot.domain.actions.reminders import Nudge, OpenWork
+from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Nudge, OpenWork, Setting
 from bot.domain.meetings import Meeting
 from bot.domain.practices import Practice
 from bot.domain.sigs import Sig
 from templates.actions import words
-from templates.actions.buttons import buttons
+from templates.actions.words import buttons
+from templates.calls import cards as call_cards
 from templates.documents.words import count, long_date
-from templates.messages import SECTION_LIMIT, Post, section
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
 from templates.polls import words as poll_words
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
 from templates.recommendations import cards as recommendations
-from templates.recommendations import words as recommendation_words
+from templates.recommendations import forms as recommendation_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -58,7 +52,7 @@ def reminder(found: Nudge) -> Post:
         head = f"{said} ({group})"
         line = words.line(found.shown, found.today, with_owner=False)
     text = f"{head}\n{line}"
-    return Post(text=text, blocks=[section(text), buttons(found.shown)])
+    return Post(text=text, blocks=[section(text), *buttons(found.shown)])
 
 
 def digest(found: Digest) -> Post:
@@ -66,14 +60,15 @@ def digest(found: Digest) -> Post:
     name = mrkdwn(cut(found.sig.name, _NAME))
     if found.is_empty:
         text = f"*{name}:* nothing waits for you any more. Thank you!"
-        return Post(text=text, blocks=[section(text)])
+        return paragraph(text)
     head = f":calendar: *This week in {name}: what waits for you*"
     blocks: list[Block] = [section(head), *_actions(found), *_reviews(found)]
     blocks += _rounds(found)
+    blocks += [call_cards.waiting(each) for each in found.calls[:SHOWN_OTHERS]]
     blocks += _listed(_polls(found, _where(found.sig)))
     blocks += _listed(_meeting(found.meeting, _where(found.sig)))
     blocks += _listed(_sections(found))
-    blocks.append(_settings(found.sig, PAUSE, STOP))
+    blocks += row(*_settings(found.sig, PAUSE, STOP))
     return Post(text=f"{head}\n{_counted(found)}", blocks=blocks)
 
 
@@ -108,7 +103,7 @@ def setting(found: Setting) -> Post:
             "still come on their days. `/action mine` shows everything at any time."
         )
         choices = [RESUME] if until is None else [RESUME, STOP]
-    return Post(text=text, blocks=[section(text), _settings(found.sig, *choices)])
+    return paragraph(text, *_settings(found.sig, *choices))
 
 
 def read_group(value: str) -> int:
@@ -123,7 +118,7 @@ def read_group(value: str) -> int:
 def _actions(found: Digest) -> Iterator[Block]:
     for each in found.actions:
         yield section(words.line(each, found.today, with_owner=False))
-        yield buttons(each)
+        yield from buttons(each)
     if found.more:
         yield section(f"… and {found.more} more: `/action mine` in {_where(found.sig)}")
 
@@ -131,8 +126,7 @@ def _actions(found: Digest) -> Iterator[Block]:
 def _reviews(found: Digest) -> Iterator[Block]:
     for practice in found.reviews[:SHOWN_OTHERS]:
         yield section(f"Your review is awaited: {_practice(practice)}")
-        review = practice_button("Review", practice_buttons.REVIEW, practice)
-        yield ActionsBlock(elements=[review])
+        yield from row(practice_button("Review", practice_buttons.REVIEW, practice))
     if len(found.reviews) > SHOWN_OTHERS:
         more = len(found.reviews) - SHOWN_OTHERS
         yield section(f"… and {count(more, 'more review')}.")
@@ -145,10 +139,7 @@ def _rounds(found: Digest) -> Iterator[Block]:
             f"Your cluster is asked about {recommendation_words.named(asked)}{until}. "
             "Silence is consent."
         )
-        yield SectionBlock(
-            text=MarkdownTextObject(text=text, verbatim=True),
-            accessory=recommendations.open_button(asked),
-        )
+        yield section(text, recommendations.open_button(asked))
     if len(found.rounds) > SHOWN_OTHERS:
         more = len(found.rounds) - SHOWN_OTHERS
         yield section(f"… and {count(more, 'more recommendation')}.")
@@ -196,6 +187,7 @@ def _counted(found: Digest) -> str:
         (actions, "action"),
         (len(found.reviews), "review"),
         (len(found.rounds), "recommendation"),
+        (len(found.calls), "question"),
         (len(found.polls), "poll"),
         (int(found.meeting is not None), "invitation"),
         (len(found.sections), "section"),
@@ -230,13 +222,8 @@ def _where(sig: Sig) -> str:
     return f"<#{sig.channel_id}>" if sig.channel_id else "the group's channel"
 
 
-def _settings(sig: Sig, *choices: str) -> ActionsBlock:
-    return ActionsBlock(
-        elements=[
-            ButtonElement(text=_CHOICES[each], action_id=each, value=str(sig.id))
-            for each in choices
-        ]
-    )
+def _settings(sig: Sig, *choices: str) -> list[ButtonElement]:
+    return [button(_CHOICES[each], each, str(sig.id)) for each in choices]
 
 
 _CHOICES = {

@@ -1,9 +1,16 @@
-"""How an action item is put into words: one line, its state, what is missing."""
+"""How an action item is put into words: one line, its state, what is missing.
+
+They say which group they are about, so they work in a channel, a direct message and in
+App Home alike.
+"""
 
 from datetime import date
 
+from slack_sdk.models.blocks import Block, ButtonElement
+
 from bot.domain.actions import ActionItem, ActionStatus, Shown
 from bot.domain.references import Kind, label
+from templates import messages
 from templates.documents.words import long_date
 from templates.text import cut, mrkdwn
 
@@ -108,3 +115,88 @@ def refs(action: ActionItem) -> list[str]:
         if number is not None
     ]
     return [*found, action.section] if action.section else found
+
+
+DONE = "action_done"
+SNOOZE = "action_snooze"
+SHOW = "action_show"
+START = "action_start"
+BLOCK = "action_block"
+UNBLOCK = "action_unblock"
+CANCEL = "action_cancel"
+REOPEN = "action_reopen"
+ASSIGN = "action_assign"
+DUE = "action_due"
+EVIDENCE = "action_evidence"
+LINK = "action_link"
+TAKE = "action_take"
+_WORDS = {
+    DONE: "Done",
+    SNOOZE: "Snooze",
+    SHOW: "Show",
+    START: "Start",
+    BLOCK: "Blocked",
+    UNBLOCK: "Unblock",
+    CANCEL: "Cancel it",
+    REOPEN: "Open it again",
+    ASSIGN: "Assign",
+    DUE: "Change the date",
+    EVIDENCE: "Add the result",
+    LINK: "Link",
+    TAKE: "I do it",
+}
+_OPEN, _DOING = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
+_MORE = {
+    _OPEN: (START, BLOCK, ASSIGN, DUE, LINK, CANCEL),
+    _DOING: (BLOCK, ASSIGN, DUE, LINK, CANCEL),
+    ActionStatus.BLOCKED: (UNBLOCK, ASSIGN, DUE, LINK, CANCEL),
+    ActionStatus.DONE: (REOPEN, EVIDENCE, LINK),
+    ActionStatus.CANCELLED: (REOPEN, LINK),
+}
+
+
+def value(shown: Shown) -> str:
+    """Return what every button about an action item carries."""
+    return f"{shown.sig_id}:{shown.action.number}"
+
+
+def read_value(carried: str) -> tuple[int, int]:
+    """Read of which group an action item is, and its number.
+
+    Raises:
+        ValueError: it is not what a button of ours says.
+    """
+    sig_id, number = carried.split(":")
+    return int(sig_id), int(number)
+
+
+def button(action_id: str, shown: Shown, *, text: str = "") -> ButtonElement:
+    """Return one button about an action item."""
+    return messages.button(text or _WORDS[action_id], action_id, value(shown))
+
+
+def buttons(shown: Shown) -> list[Block]:
+    """Return the buttons that every action item has wherever it is shown."""
+    names = [DONE, SNOOZE] if shown.action.is_open else []
+    return messages.row(*(button(each, shown) for each in (*names, SHOW)))
+
+
+def short(shown: Shown) -> list[Block]:
+    """Return the buttons of a card that shows it all already."""
+    if not shown.action.is_open:
+        return []
+    names = [DONE, SNOOZE]
+    if not shown.owner:
+        names.append(TAKE)
+    return messages.row(*(button(each, shown) for each in names))
+
+
+def more(shown: Shown) -> list[Block]:
+    """Return what else can be done about it, on its full card."""
+    names = _MORE[shown.action.status]
+    return messages.row(*(button(each, shown) for each in names))
+
+
+def undo(shown: Shown) -> ButtonElement:
+    """Return the button that takes back what was just said."""
+    return button(REOPEN, shown, text="Undo")

@@ -4,12 +4,13 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.agendas import TITLE_LIMIT, USUAL_MINUTES, possible
+from bot.domain.agendas.openings import Choices
 from bot.domain.agendas.points import AgendaKind
-from bot.domain.agendas.shown import Choices
 from bot.domain.meetings import AgendaItem, AgendaState
 from templates import forms
 from templates.agendas.words import KINDS, STATES
 from templates.forms import About
+from templates.growing import Growing
 from templates.messages import section
 from templates.text import cut, mrkdwn, pieces_of
 
@@ -39,9 +40,9 @@ def new(about: About, choices: Choices, *, text: str = "") -> View:
     if not choices.may_order:
         head += " The chair decides what goes on the agenda."
     blocks: list[Block] = [section(head), *_whole(text), *_inputs(choices, item)]
-    return forms.modal(
-        PROPOSED, about, blocks, title="Propose a point", submit="Propose"
-    )
+    title, submit = "Propose a point", "Propose"
+    view = forms.modal(PROPOSED, about, blocks, title=title, submit=submit)
+    return Growing(view, AgendaItem)
 
 
 def edit(
@@ -60,7 +61,8 @@ def edit(
         )
         blocks.append(section(said))
     blocks += [*_inputs(choices, item), *_standing(choices, item, stored)]
-    return forms.modal(EDITED, about, blocks, title="A point", submit="Save")
+    view = forms.modal(EDITED, about, blocks, title="A point", submit="Save")
+    return Growing(view, AgendaItem)
 
 
 def _whole(text: str) -> list[Block]:

@@ -1,17 +1,17 @@
-"""An agenda as one person sees it, with what they can do about it."""
+"""An agenda as one person sees it, with what they can do; and as the channel does."""
 
 from dataclasses import dataclass
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.agendas import Move
-from bot.domain.agendas.shown import Agenda
+from bot.domain.agendas.openings import Agenda
 from bot.domain.meetings import AgendaItem, AgendaState
 from templates import forms, pages
 from templates.agendas import words
 from templates.meetings.words import when
-from templates.messages import Post, section
-from templates.text import cut, mrkdwn
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
+from templates.text import cut, mrkdwn, size
 
 FEATURE = "agendas"
 PROPOSE = "agenda_propose"
@@ -100,7 +100,7 @@ def _rows(agenda: Agenda, offset: int) -> tuple[list[Block], list[str]]:
         texts.append(text)
         rows.append(section(text))
         if buttons := _buttons(agenda, item, first):
-            rows.append(ActionsBlock(block_id=f"agenda_{item.id}", elements=buttons))
+            rows += row(*buttons, block_id=f"agenda_{item.id}")
     return rows, texts
 
 
@@ -141,20 +141,12 @@ def _buttons(agenda: Agenda, item: AgendaItem, offset: int) -> list[ButtonElemen
 
 def _button(text: str, action_id: str, item: AgendaItem, offset: int) -> ButtonElement:
     value = f"{item.id}:{item.version}:{offset}"
-    return ButtonElement(text=text, action_id=action_id, value=value)
+    return button(text, action_id, value)
 
 
 def _pager(agenda: Agenda, offset: int) -> list[Block]:
     total, number = len(_all(agenda)), agenda.meeting.number
-    first, found = pages.start_of(total, offset), []
-    for text, name, to in (
-        ("Earlier", pages.BEFORE, first - pages.PAGE),
-        ("Later", pages.AFTER, first + pages.PAGE),
-    ):
-        if 0 <= to < total:
-            action, value = f"{FEATURE}_{name}", f"{number}:1:{to}"
-            found.append(ButtonElement(text=text, action_id=action, value=value))
-    return [ActionsBlock(elements=found)] if found else []
+    return pages.pager(FEATURE, total, offset, lambda at: f"{number}:1:{at}")
 
 
 def _foot(agenda: Agenda) -> list[Block]:
@@ -168,11 +160,62 @@ def _foot(agenda: Agenda) -> list[Block]:
         blocks.append(forms.note(said))
         value = str(agenda.meeting.number)
         text = f"Let {practice.ref} be presented"
-        buttons.append(ButtonElement(text=text, action_id=SUGGESTED, value=value))
-    return [*blocks, ActionsBlock(elements=buttons)]
+        buttons.append(button(text, SUGGESTED, value))
+    return [*blocks, *row(*buttons)]
 
 
 def propose_button(agenda: Agenda) -> ButtonElement:
     """Return the button with which everybody proposes a point."""
     value = str(agenda.meeting.number)
-    return ButtonElement(text="Propose a point", action_id=PROPOSE, value=value)
+    return button("Propose a point", PROPOSE, value)
+
+
+def posted(agenda: Agenda) -> Post:
+    """Show the channel the agenda of a meeting to come."""
+    head = "\n".join(
+        (
+            words.title(agenda.meeting),
+            when(agenda.meeting),
+            words.timing(agenda.timing),
+        )
+    )
+    lines = [words.opening(each) for each in agenda.openings]
+    lines += [
+        words.point(agenda, each, number=place)
+        for place, each in enumerate(agenda.points, start=1)
+    ]
+    if not lines:
+        lines = ["No points yet. Propose one: press the button."]
+    waiting = len(agenda.proposed)
+    if waiting:
+        many = "1 more point is" if waiting == 1 else f"{waiting} more points are"
+        lines.append(f"{many} proposed and not on the agenda yet.")
+    blocks: list[Block] = [section(head), *_sections(lines)]
+    if practice := agenda.suggestion:
+        name = mrkdwn(cut(practice.content.title, _TITLE))
+        said = f":bulb: Not presented yet: *{practice.ref}* {name}. Who would like to?"
+        blocks.append(forms.note(said))
+    if agenda.is_open:
+        blocks += row(propose_button(agenda))
+    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+
+
+def proposals(agenda: Agenda) -> Post:
+    """Tell those who lead that points wait for their word."""
+    meeting, waiting = agenda.meeting, agenda.proposed
+    many = "A point is" if len(waiting) == 1 else f"{len(waiting)} points are"
+    head = f"{many} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
+    lines = [f"• {words.point(agenda, each)}" for each in waiting]
+    text = cut("\n".join((head, *lines)), SECTION_LIMIT)
+    look = button("Look at the agenda", SHOW, str(meeting.number))
+    return paragraph(text, look)
+
+
+def _sections(lines: list[str]) -> list[Block]:
+    """Put lines into as few sections as hold them."""
+    texts = [""]
+    for line in lines:
+        if size(texts[-1]) + size(line) + 1 > SECTION_LIMIT:
+            texts.append("")
+        texts[-1] = f"{texts[-1]}\n{line}".strip()
+    return [section(text) for text in texts]

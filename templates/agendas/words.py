@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from bot.domain.actions import ActionItem
 from bot.domain.actions.carrying import is_raised
 from bot.domain.agendas import AgendaKind, Opening, OpeningKind, Timing
-from bot.domain.agendas.shown import Agenda, Presenter
+from bot.domain.agendas.openings import Agenda, Presenter
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from templates.actions.words import carried
 from templates.text import cut, mrkdwn

@@ -1,8 +1,10 @@
 """Buttons about a decision: what they are called, and what they carry."""
 
-from slack_sdk.models.blocks import ButtonElement, ConfirmObject
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.decisions import Choice, Recorded
+from templates import messages
+from templates.messages import Sure
 
 VOTE = {choice: f"decision_vote_{choice.value}" for choice in Choice}
 ENTER = "decision_enter"
@@ -16,10 +18,11 @@ FEATURE = "decision"
 WORDS = {Choice.FOR: "In favour", Choice.AGAINST: "Against", Choice.ABSTAIN: "Abstain"}
 
 
-def button(text: str, action: str, recorded: Recorded) -> ButtonElement:
+def button(
+    text: str, action: str, recorded: Recorded, *, sure: Sure | None = None
+) -> ButtonElement:
     """Return a button about a decision."""
-    number = str(recorded.decision.number)
-    return ButtonElement(text=text, action_id=action, value=number)
+    return messages.button(text, action, str(recorded.decision.number), sure=sure)
 
 
 def votes(recorded: Recorded) -> list[ButtonElement]:
@@ -29,32 +32,22 @@ def votes(recorded: Recorded) -> list[ButtonElement]:
 
 def close(recorded: Recorded) -> ButtonElement:
     """Return the button that closes a vote, after a question."""
-    question = ConfirmObject(
-        title="Close the vote?",
-        text="The votes are counted as they stand. This cannot be undone.",
-        confirm="Close it",
-        deny="Leave it open",
+    question = Sure(
+        "Close the vote?",
+        "The votes are counted as they stand. This cannot be undone.",
+        "Close it",
+        "Leave it open",
     )
-    return ButtonElement(
-        text="Close the vote",
-        action_id=CLOSE,
-        value=str(recorded.decision.number),
-        confirm=question,
-    )
+    return button("Close the vote", CLOSE, recorded, sure=question)
 
 
 def withdraw(recorded: Recorded) -> ButtonElement:
     """Return the button that takes a proposal back, after a question."""
-    question = ConfirmObject(
-        title="Withdraw it?",
-        text=f"Nobody votes on {recorded.ref} any more. Its number stays taken.",
-        confirm="Withdraw it",
-        deny="Keep it",
-        style="danger",
+    question = Sure(
+        "Withdraw it?",
+        f"Nobody votes on {recorded.ref} any more. Its number stays taken.",
+        "Withdraw it",
+        "Keep it",
+        is_danger=True,
     )
-    return ButtonElement(
-        text="Withdraw",
-        action_id=WITHDRAW,
-        value=str(recorded.decision.number),
-        confirm=question,
-    )
+    return button("Withdraw", WITHDRAW, recorded, sure=question)

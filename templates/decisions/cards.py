@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import ActionsBlock, Block
+from slack_sdk.models.blocks import Block
 
 from bot.domain.decisions import Choice, DecisionKind, Recorded, Standing
 from bot.domain.meetings import DecisionStatus
@@ -11,8 +11,8 @@ from bot.domain.references import Kind, label
 from templates import pages
 from templates.decisions import buttons
 from templates.documents.words import long_date
-from templates.holding.words import STATES, decision_line, kind_word, votes_line
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.holding.forms import STATES, decision_line, kind_word, votes_line
+from templates.messages import SECTION_LIMIT, Post, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 _TEXT = 2400
@@ -30,7 +30,7 @@ def card(standing: Standing, *, is_public: bool = False) -> Post:
         dissent = mrkdwn(cut(decision.dissent, _ASIDE))
         blocks.append(section(f"*Dissent:* {dissent}"))
     if elements := _elements(standing, is_public=is_public):
-        blocks.append(ActionsBlock(elements=elements))
+        blocks += row(*elements)
     shown = f"{decision.ref} ({STATES[decision.status]}): "
     return Post(text=shown + mrkdwn(cut(decision.text, _LINE)), blocks=blocks)
 
@@ -140,8 +140,9 @@ def decided(standing: Standing) -> Post:
 def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
     """Show the decisions, the newest first, a page at a time."""
     if not found:
-        text = "No decision is recorded yet. `/decision` with a text records one."
-        return paragraph(text)
+        return paragraph(
+            "No decision is recorded yet. `/decision` with a text records one."
+        )
     text = f"*{len(found)} decisions*{pages.shown(len(found), offset)}"
     if len(found) == 1:
         text = "*One decision*"
@@ -197,15 +198,13 @@ def recorded(found: Recorded) -> Post:
 def superseded(new: Recorded) -> Post:
     """Say that one took the place of another."""
     old = label(Kind.DECISION, new.decision.supersedes or 0)
-    text = f"{new.ref} takes the place of {old}. Both say so now."
-    return paragraph(text)
+    return paragraph(f"{new.ref} takes the place of {old}. Both say so now.")
 
 
 def which() -> Post:
     """Ask which decision is meant."""
-    text = (
+    return paragraph(
         "Say which one, for example `/decision show D-5`; `/decision supersede D-5` "
         "records what takes its place, `/decision supersede D-5 D-8` says that D-8 "
         "does. `/decision list` has all."
     )
-    return paragraph(text)

@@ -18,12 +18,12 @@ from bot.domain.decisions import (
     read_kind,
     read_older,
 )
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Decision, Meeting
 from templates import forms
 from templates.decisions.buttons import WORDS
 from templates.forms import About
-from templates.holding.forms import NO_ITEM, points_of
-from templates.holding.words import KINDS
+from templates.growing import Growing
+from templates.holding.forms import KINDS, NO_ITEM, points_of
 from templates.text import cut, mrkdwn
 
 NEW = "decision_form"
@@ -92,7 +92,8 @@ def new(
             hint="What those who disagree want on record, in their own words.",
         ),
     ]
-    return forms.modal(NEW, about, blocks, title="Decision", submit="Record it")
+    view = forms.modal(NEW, about, blocks, title="Decision", submit="Record it")
+    return Growing(view, Decision)
 
 
 def read_new(typed: Mapping[str, Any]) -> Proposal:

@@ -7,8 +7,7 @@ cells, and read ``![](@U123)`` as a mention (https://docs.slack.dev/surfaces/can
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from templates.documents.pages import render_content
-from templates.documents.trees import read_tree
+from templates.documents.pages import read_tree, render_content
 from templates.documents.typesetting import Node, Typesetter, cover
 from templates.documents.values import Picture
 from templates.text import markdown_inline
@@ -56,7 +55,9 @@ class _Canvas:
         self._words: dict[str, Callable[[list[Any]], str]] = {
             "strong": lambda rest: self._around("**", rest[0]),
             "em": lambda rest: self._around("*", rest[0]),
+            "s": lambda rest: self._around("~~", rest[0]),
             "sup": lambda rest: self.line(rest[0]),
+            "sub": lambda rest: self.line(rest[0]),
             "code": lambda rest: f"`{_unticked(rest[0])}`",
             "plain": lambda rest: self.line(rest[0]),
             "ref": lambda rest: self.line(rest[1]),

@@ -18,7 +18,7 @@ from bot.domain.whitepaper import (
     stamp,
 )
 from bot.domain.whitepaper.changes import between, first_summary
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from templates.documents.custom import NONE, Custom
 from templates.documents.exporting import file_name
 from templates.documents.pages import render_html

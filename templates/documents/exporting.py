@@ -4,20 +4,25 @@ import re
 from collections.abc import Callable, Sequence
 
 from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.exports import Format
-from templates.documents.front_matter import read_facts
-from templates.documents.pages import render_html
+from bot.domain.whitepaper.editions import Format
+from templates.documents.pages import read_facts, render_html
 from templates.documents.pdf import render_pdf
 from templates.documents.values import Picture, Written
-from templates.documents.word import render_docx
+from templates.documents.word import is_available, render_docx
 
+_NAME = "white-paper-"
 _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 
 def file_name(version: str, form: Format) -> str:
     """Return the name of an edition's file."""
     shown = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
-    return f"white-paper-{shown}.{form}"
+    return f"{_NAME}{shown}.{form}"
+
+
+def is_paper(name: str) -> bool:
+    """Whether a file may be an edition that comes back."""
+    return name.lower().startswith(_NAME) and name.lower().endswith((".docx", ".md"))
 
 
 def export(
@@ -29,6 +34,14 @@ def export(
         UnavailableError: what writes this format is not installed, or failed.
     """
     return _WRITERS[form](edition.markdown, pictures)
+
+
+def to_edit(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
+    """Return the Word file that people edit and send back, where it can be made."""
+    if not is_available():
+        return {}
+    written = export(edition, Format.DOCX, pictures=pictures)
+    return {file_name(edition.version, Format.DOCX): written.content}
 
 
 def _markdown(markdown: str, _: Sequence[Picture]) -> Written:

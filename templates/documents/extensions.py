@@ -3,28 +3,22 @@
 import html
 import re
 from collections.abc import Collection, Iterator
-from typing import Any, NamedTuple
+from typing import Any
 from xml.etree import ElementTree as ET
 
-from markdown import Markdown
-from markdown.extensions.footnotes import FootnoteExtension
+from markdown import Markdown, inlinepatterns
 from markdown.extensions.tables import TableExtension
 from markdown.extensions.toc import TocExtension
-from markdown.preprocessors import Preprocessor
 from markdown.treeprocessors import InlineProcessor, Treeprocessor
 from markdown.util import AtomicString
 
-from bot.domain.whitepaper.handwriting import open_fence
+from templates.documents import handwritten
+from templates.documents.handwritten import Heading, Rendered
 from templates.text import markdown_block, slug
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)
-# A section's heading has level two.
-_TOP_INSIDE_SECTION = 3
-_COMMENT = re.compile(
-    r"(?P<code>(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))|<!--.*?-->", re.DOTALL
-)
 
 
 # What must stand in a text before a pattern can match it; of others it is not known.
@@ -42,25 +36,8 @@ _SIGNS = {
     "automail": "<",
     "linebreak": "  \n",
     "entity": "&",
+    "marks": "<",
 }
-# Python-Markdown's placeholders stand between these; one that is left over means that
-# the words it stood for are lost, as in ``*a**b*`c` `` (3.11.3).
-_LOST = re.compile("[\x02\x03]")
-
-
-class Heading(NamedTuple):
-    """One heading for the table of contents; ``text`` is HTML without tags."""
-
-    level: int
-    anchor: str
-    text: str
-
-
-class Rendered(NamedTuple):
-    """HTML that is not sanitised yet, and its headings."""
-
-    html: str
-    headings: list[Heading]
 
 
 def render_generated(text: str) -> Rendered:
@@ -74,26 +51,13 @@ def render_by_hand(text: str, key: str, *, pictures: Collection[str] = ()) -> Re
     """Render a hand-written body: it may hold any Markdown and changes nothing else.
 
     Its ids, link definitions and footnotes live in a name space of their own, its
-    headings stay below the section's, an open code block ends with the body, and
-    images become links unless they name one of the paper's ``pictures``, because the
-    page must not load anything. Where the parser loses words, they are shown as typed
-    instead.
+    headings stay below the section's, and images become links unless they name one of
+    the paper's ``pictures``, because the page must not load anything. Hundreds of
+    lists in lists are shown as typed.
     """
     prefix = f"sec-{key}--"
-    md = _parser(prefix)
-    md.registerExtensions([FootnoteExtension(), "fenced_code"], {})
-    # After fenced code is stashed (25), so that examples in code keep their comments.
-    md.preprocessors.register(_NoComments(md), "no_comments", 22)
-    md.treeprocessors.register(_Lowered(md, pictures), "lowered", 6)
-    md.treeprocessors.register(_Namespace(md, prefix), "namespace", 4)
-    fence = open_fence(text)
-    try:
-        rendered = _render(md, f"{text}\n{fence}" if fence else text, prefix)
-    except RecursionError:  # hundreds of lists in lists
-        rendered = None
-    if rendered is None or _LOST.search(rendered.html):
-        return _render(_parser(prefix), markdown_block(text), prefix)
-    return rendered
+    rendered = handwritten.render(text, prefix, pictures)
+    return rendered or _render(_parser(prefix), markdown_block(text), prefix)
 
 
 def _parser(prefix: str) -> Markdown:
@@ -107,6 +71,7 @@ def _parser(prefix: str) -> Markdown:
         ]
     )
     md.preprocessors.deregister("html_block")
+    md.inlinePatterns.register(_Marks(_Marks.SHAPE, md), "marks", 130)
     md.inlinePatterns.deregister("html")
     md.treeprocessors.register(_Inline(md), "inline", 20)
     md.treeprocessors.register(_Tables(md, prefix), "table_frames", 3)
@@ -168,63 +133,18 @@ class _Inline(InlineProcessor):
         return data
 
 
-class _NoComments(Preprocessor):
-    """Drops comments, which Markdown readers hide too; code keeps its own."""
+class _Marks(inlinepatterns.InlineProcessor):
+    """Knows the three marks that our escaping leaves (``templates/text.py``)."""
 
-    def run(self, lines: list[str]) -> list[str]:
-        text = _COMMENT.sub(lambda match: match["code"] or "", "\n".join(lines))
-        return text.split("\n")
+    SHAPE = r"<(?P<name>su[bp])>(?P<words>[^<>]+)</(?P=name)>|<br>"
 
-
-class _Lowered(Treeprocessor):
-    """Moves headings below the section's, turns images into links, drops twin ids."""
-
-    def __init__(self, md: Markdown, pictures: Collection[str]) -> None:
-        super().__init__(md)
-        self.pictures = pictures
-
-    def run(self, root: ET.Element) -> None:
-        seen: set[str] = set()
-        for element in root.iter():
-            if (anchor := element.get("id")) in seen:
-                del element.attrib["id"]
-            seen.add(anchor or "")
-        _lower([element for element in root.iter() if element.tag in _HEADINGS])
-        for image in list(root.iter("img")):
-            source, words = image.get("src", ""), image.get("alt", "")
-            if source in self.pictures:
-                continue
-            image.tag = "a"
-            image.attrib.clear()
-            image.set("href", source)
-            image.text = words or source
-
-
-def _lower(headings: list[ET.Element]) -> None:
-    """Put headings below the section's own, and leave out no level (WCAG 1.3.1)."""
-    top = min((int(element.tag[1]) for element in headings), default=7)
-    before = _TOP_INSIDE_SECTION - 1
-    for element in headings:
-        level = int(element.tag[1]) + max(0, _TOP_INSIDE_SECTION - top)
-        before = min(level, before + 1, 6)
-        element.tag = f"h{before}"
-
-
-class _Namespace(Treeprocessor):
-    """Puts the section's key before every id of its own and the links to them."""
-
-    def __init__(self, md: Markdown, prefix: str) -> None:
-        super().__init__(md)
-        self.prefix = prefix
-
-    def run(self, root: ET.Element) -> None:
-        own = {element.get("id") for element in root.iter() if element.get("id")}
-        for element in root.iter():
-            if anchor := element.get("id"):
-                element.set("id", self.prefix + anchor)
-            target = element.get("href", "")
-            if target.startswith("#") and target[1:] in own:
-                element.set("href", f"#{self.prefix}{target[1:]}")
+    def handleMatch(  # type: ignore[override]  # noqa: N802 - the name of the step
+        self, m: re.Match[str], data: str
+    ) -> tuple[ET.Element, int, int]:
+        del data
+        element = ET.Element(m["name"] or "br")
+        element.text = m["words"]
+        return element, m.start(), m.end()
 
 
 class _Boxes(Treeprocessor):

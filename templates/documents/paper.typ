@@ -58,6 +58,8 @@
       else if kind == "strong" { strong(walk(rest.at(0))) }
       else if kind == "em" { emph(walk(rest.at(0))) }
       else if kind == "sup" { super(walk(rest.at(0))) }
+      else if kind == "sub" { sub(walk(rest.at(0))) }
+      else if kind == "s" { strike(walk(rest.at(0))) }
       else if kind == "code" { raw(rest.at(0)) }
       else if kind == "break" { linebreak() }
       else if kind == "link" { link(rest.at(0), walk(rest.at(1))) }

@@ -14,12 +14,9 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-from bot.domain.errors import UnavailableError
-from templates.documents.front_matter import Facts
-from templates.documents.pages import Content, render_content
-from templates.documents.printing import Printer
-from templates.documents.trees import Element, read_tree
-from templates.documents.typesetter import typeset
+from bot.domain.errors import NotInstalledError, UnavailableError
+from templates.documents.pages import Content, Element, Facts, read_tree, render_content
+from templates.documents.typesetter import Printer, typeset
 from templates.documents.typesetting import Typesetter, cover
 from templates.documents.values import Picture, Written
 from templates.documents.words import long_date
@@ -34,10 +31,6 @@ _NO_DATE = date(1970, 1, 1)
 _TITLE, _SHORT_TITLE = "White paper", 64
 # A practice a line, unless that made the list of contents longer than a few pages.
 _MANY_ENTRIES, _DEEP, _SHALLOW = 160, 3, 2
-_MISSING = (
-    "PDF files are not set up here. Whoever runs Convenor can add them with: "
-    "pip install 'convenor[pdf]'"
-)
 _REFUSED = (
     "The paper cannot be printed as PDF. It is kept as it is; please take it as HTML "
     "or Word document, and tell whoever runs Convenor."
@@ -56,7 +49,7 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> Written:
         UnavailableError: the typesetter is not installed, or it refused the paper.
     """
     if not is_available():
-        raise UnavailableError(_MISSING)
+        raise NotInstalledError("PDF files are", extra="pdf")
     content = render_content(markdown, pictures)
     unprintable: set[str] = set()
     for _ in range(_TRIES):

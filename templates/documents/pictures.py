@@ -1,20 +1,20 @@
 """Pictures of the paper: where practices come from, and what each cluster brought.
 
 The Markdown names a picture wherever there is something to show, with or without
-matplotlib, so that the same data give the same text everywhere.
+the typesetter, so that the same data give the same text everywhere.
 """
 
 from collections.abc import Callable
 
 from bot.domain.errors import UnavailableError
 from bot.domain.whitepaper import Document
+from bot.domain.whitepaper.editions import CONTRIBUTIONS, COVERAGE
 from templates import charts, heat_maps
 from templates.charts import Panel, Series
 from templates.documents import words
 from templates.documents.values import Picture
 from templates.text import cut
 
-COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
 # The tables have every row; a picture stays readable.
 _ROWS = _COLUMNS = 40
 _DOTS = 200
@@ -34,7 +34,7 @@ def descriptions(document: Document) -> dict[str, str]:
 
 
 def draw(document: Document) -> tuple[Picture, ...]:
-    """Return the pictures; none where matplotlib is not installed."""
+    """Return the pictures; none where the typesetter is not installed."""
     try:
         return drawn(document)
     except UnavailableError:
@@ -45,7 +45,7 @@ def drawn(document: Document) -> tuple[Picture, ...]:
     """Return the pictures.
 
     Raises:
-        UnavailableError: matplotlib is not installed.
+        UnavailableError: the typesetter is not installed.
     """
     return tuple(
         Picture(name=name, alt=alt, content=_DRAWN[name](document))
@@ -107,7 +107,7 @@ def _contributions(document: Document) -> bytes:
     brought, counts = document.contributions, document.counts
     shown = brought[:_ROWS]
 
-    def panel(title: str, name: str, *, of: int | None = None) -> Panel:
+    def panel(title: str, name: str, *, of: int = 0) -> Panel:
         values = [getattr(each, name) for each in shown]
         return Panel(title=title, series=[Series(label=name, values=values)], of=of)
 

@@ -22,6 +22,8 @@ _SENTENCES = {
     GapKind.CONTRADICTION: "{subject} says “{detail}”, but I count {count}.",
     GapKind.HEADING_TOO_HIGH: "{subject}: start headings inside it with ### or more.",
     GapKind.OPEN_FENCE: "{subject}: a code block is opened (```) and never closed.",
+    GapKind.PICTURE_LINKED: "{subject}: the paper shows its own pictures only; a link "
+    "stands for {names}.",
     GapKind.NO_EVIDENCE: "Resting on no practice of this paper: {names}.",
     GapKind.NO_ADDRESSEE: "Without an addressee: {names}.",
     GapKind.FEW_PRACTICES: "Resting on fewer than {count} practices: {names}.",

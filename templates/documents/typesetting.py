@@ -6,15 +6,15 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import groupby
 from typing import Any
 
-from templates.documents.trees import Element
+from templates.documents.pages import Element
 
 # A node is a text or a list whose first item names it; ``paper.typ`` reads them too.
 Node = str | list[Any]
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"case", "advice"}
-_INLINE = {"a", "br", "code", "em", "img", "strong", "sup"}
-_WRAPPED = {"em": "em", "strong": "strong", "sup": "sup"}
+_WRAPPED = {"em", "strong", "s", "sub", "sup"}
+_INLINE = {"a", "br", "code", "img"} | _WRAPPED
 # A list in a list in a list: deeper ones are printed on this level.
 _DEEPEST = 7
 # The typesetter breaks lines between words, and addresses are one long word.
@@ -85,6 +85,8 @@ class Typesetter:
                 words += self._words(child)
             else:
                 text = self._plain(child)
+                if words and words[-1] == ["break"]:
+                    text = text.lstrip(" ")  # or the new line would be indented
                 words.append(_breakable(text) if self.breaks else text)
         return words
 
@@ -105,7 +107,7 @@ class Typesetter:
         if note is not None:
             return self._note(element, note)
         words = self._line(element.children)
-        named: list[Node] = [[_WRAPPED[tag], words]] if tag in _WRAPPED else words
+        named: list[Node] = [[tag, words]] if tag in _WRAPPED else words
         return [*self._anchor(element), *named]
 
     def _anchor(self, element: Element) -> list[Node]:

@@ -13,20 +13,14 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-from bot.domain.errors import UnavailableError
-from templates.documents.front_matter import Facts
-from templates.documents.pages import render_content
-from templates.documents.trees import read_tree
+from bot.domain.errors import NotInstalledError
+from templates.documents.pages import Facts, read_tree, render_content
 from templates.documents.typesetting import Node, Typesetter, cover
 from templates.documents.values import Picture, Written
 from templates.documents.word_markup import NAMESPACES, WordWriter, word_text
 from templates.documents.word_styles import lay_out, number_lists
 from templates.documents.words import long_date
 
-_MISSING = (
-    "Word documents are not set up here. Whoever runs Convenor can add them with: "
-    "pip install 'convenor[docx]'"
-)
 # Word writes the days of its files in UTC; zip files know no day before 1980.
 _NO_DATE = date(1980, 1, 1)
 _BODY = "<w:body>"  # of python-docx's own empty document
@@ -40,20 +34,29 @@ _RELATIONSHIP = "http://schemas.openxmlformats.org/officeDocument/2006/relations
 
 
 def is_available() -> bool:
-    """Whether the library for Word documents is installed; it is an extra."""
-    return find_spec("docx") is not None
+    """Whether the libraries for Word documents are installed; they are an extra."""
+    return all(find_spec(name) for name in ("docx", "mammoth"))
+
+
+def require_available() -> None:
+    """Let pass where the library is installed.
+
+    Raises:
+        NotInstalledError: it is not.
+    """
+    if not is_available():
+        raise NotInstalledError("Word documents are", extra="docx")
 
 
 def render_docx(markdown: str, *, pictures: Sequence[Picture] = ()) -> Written:
     """Return the paper as DOCX; the same paper gives the same bytes.
 
     Raises:
-        UnavailableError: the library is not installed.
+        NotInstalledError: the library is not installed.
     """
-    if not is_available():
-        raise UnavailableError(_MISSING)
+    require_available()
     content = render_content(markdown, pictures)
-    main = read_tree(content.main)
+    main = read_tree(content.edged)
     setter = Typesetter(main, files={each.name: each.name for each in pictures})
     title, lines = cover(read_tree(content.header), setter)
     body = setter.body(main)
@@ -70,7 +73,7 @@ class _Paper:
         self.document: Any = import_module("docx").Document()
         self.facts = facts
         self.pictures = {each.name: each.content for each in pictures}
-        self.writer = WordWriter(self._draw)
+        self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
 
     def write(
         self, title: list[Node], *, lines: list[list[Node]], body: list[Node]

@@ -18,19 +18,25 @@ ACCENT = "0B3D75"
 BOX = "Box"
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
+# Bookmarks that Word hides: they lead an edited file back to what it was made from.
+OWN, END = "_own", "_end"
+_EDGES = {"own": OWN, "own.end": END}
 # The first two notes of a file are the lines above notes.
 _FIRST_NOTE = 2
 # XML 1.0 has no place for these, not even escaped.
 _FORBIDDEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
+_NUMBER = re.compile(r".*\D")
 _IN_ADDRESS = ":/?#[]@!$&'()*+,;=%-._~"
 _MARKS = {
     "strong": "<w:b/>",
     "em": "<w:i/>",
     "code": '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>',
+    "s": "<w:strike/>",
     "sup": '<w:vertAlign w:val="superscript"/>',
+    "sub": '<w:vertAlign w:val="subscript"/>',
 }
 # The order in which Word's schema wants them.
-_ORDER = ("code", "strong", "em", "sup")
+_ORDER = ("code", "strong", "em", "s", "sup", "sub")
 _DEEPEST_LIST = 8
 _LINE = 'w:val="single" w:sz="4" w:space="0" w:color="C9D1DD"'
 
@@ -67,8 +73,9 @@ class Part:
 class WordWriter:
     """Writes nodes as markup, and remembers what other parts of the file need."""
 
-    def __init__(self, draw: Draw) -> None:
+    def __init__(self, draw: Draw, *, snapshot: str = "") -> None:
         self.draw = draw
+        self.snapshot = snapshot
         self.main, self.footnotes = Part("link"), Part("link")
         self.part = self.main
         self.notes: list[str] = []
@@ -91,7 +98,9 @@ class WordWriter:
         self._words: dict[str, Callable[[list[Any], Marks], str]] = {
             "strong": lambda rest, marks: self.line(rest[0], marks | {"strong"}),
             "em": lambda rest, marks: self.line(rest[0], marks | {"em"}),
-            "sup": lambda rest, marks: self.line(rest[0], marks | {"sup"}),
+            "s": lambda rest, marks: self.line(rest[0], marks | {"s"}),
+            "sup": lambda rest, marks: self.line(rest[0], marks - {"sub"} | {"sup"}),
+            "sub": lambda rest, marks: self.line(rest[0], marks - {"sup"} | {"sub"}),
             "code": lambda rest, marks: _run(rest[0], marks | {"code"}),
             "plain": lambda rest, marks: self.line(rest[0], marks),
             "break": lambda _, __: _LINE_BREAK,
@@ -128,18 +137,24 @@ class WordWriter:
 
     def name_of(self, anchor: str) -> str:
         """Return the bookmark of an id: Word takes 40 plain letters and digits."""
-        return self.names.setdefault(anchor, f"place{len(self.names) + 1}")
+        number = len(self.names) + 1
+        edge = _EDGES.get(anchor.partition(":")[0])
+        name = f"{edge}_{self.snapshot}_{number}" if edge else f"place{number}"
+        return self.names.setdefault(anchor, name)
 
     def bookmark(self, anchor: str) -> str:
         """Return a place that links lead to."""
         name = self.name_of(anchor)
-        number = name.removeprefix("place")
+        number = _NUMBER.sub("", name)
         return (
             f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>'
             f'<w:bookmarkEnd w:id="{number}"/>'
         )
 
     def _paragraph(self, rest: list[Any], place: Place) -> str:
+        first = rest[0][0] if rest[0] else ""
+        if first[:1] == ["anchor"] and first[1].partition(":")[0] in _EDGES:
+            return self.bookmark(first[1])  # between two paragraphs
         return _par(self.line(rest[0]), place)
 
     def _heading(self, rest: list[Any], place: Place) -> str:
@@ -248,7 +263,11 @@ class WordWriter:
 
     def _again(self, rest: list[Any], _: Marks) -> str:
         number = self.note_numbers.get(rest[0])
-        return _run(str(number), frozenset({"sup"})) if number else ""
+        if not number:
+            return ""
+        words = _run(str(number), frozenset({"sup"}))
+        name = self.name_of(rest[0])
+        return f'<w:hyperlink w:anchor="{name}" w:history="1">{words}</w:hyperlink>'
 
 
 _TABLE = (

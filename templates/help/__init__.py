@@ -3,13 +3,15 @@
 from collections.abc import Collection, Mapping, Sequence
 from difflib import get_close_matches
 
+from slack_sdk.models.blocks import ActionsBlock, ButtonElement
+
 from bot.domain.permissions import TABLE, Permission, Role
 from templates.help import action, decision, meeting, practice, sig, whitepaper
 from templates.help.lines import Line
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
 from templates.text import mrkdwn
 
-# The README shows the same lines.
+# The pages under docs/ show the same lines.
 COMMANDS: Mapping[str, Sequence[Line]] = {
     "/practice": practice.LINES,
     "/sig": sig.LINES,
@@ -18,6 +20,8 @@ COMMANDS: Mapping[str, Sequence[Line]] = {
     "/action": action.LINES,
     "/whitepaper": whitepaper.LINES,
 }
+ALL = "help_all"
+_FIRST = 5
 # What everybody of the workspace can do: whoever asks for it first becomes a member.
 _GENERAL = frozenset(
     permission for permission, roles in TABLE.items() if Role.MEMBER in roles
@@ -28,6 +32,16 @@ def subcommands(command: str) -> tuple[str, ...]:
     """Name the words that may follow the command."""
     words = (line.example.split()[1:2] for line in COMMANDS[command])
     return tuple(dict.fromkeys(word[0] for word in words if word))
+
+
+def short(command: str, allowed: Collection[Permission] | None = None) -> Post:
+    """Show the first things that the reader can do, and a button for all others."""
+    lines = _lines(command, allowed)
+    if len(lines) <= _FIRST + 1:
+        return show(command, allowed)
+    text = "\n".join(map(_said, lines[:_FIRST]))
+    every = button("All commands", ALL, command)
+    return paragraph(text, every)
 
 
 def show(
@@ -42,15 +56,11 @@ def show(
     know, who sees what members can do. ``word`` asks for what follows one word only;
     where the reader may do nothing of that, everything is listed.
     """
-    known = _GENERAL if allowed is None else allowed
-    shown = [
-        line for line in COMMANDS[command] if line.needs is None or line.needs in known
-    ]
+    shown = _lines(command, allowed)
     about = [line for line in shown if line.example.split()[1:2] == [word]]
     if about:
-        lines = [f"`{line.example}` — {line.does}" for line in about]
-        return Post(text="\n".join(lines), blocks=[section("\n".join(lines))])
-    lines = [f"`{line.example}` — {line.does}" for line in shown]
+        return paragraph("\n".join(map(_said, about)))
+    lines = list(map(_said, shown))
     if rest := _words_without(command, shown):
         lines.append(f"_Other roles also have: {', '.join(rest)}._")
     return Post(
@@ -72,6 +82,17 @@ def unknown(command: str, word: str) -> Post:
         text += f" Did you mean `{command} {near}`?"
     text += f"\n`{command} help` lists what you can do here, with examples."
     return paragraph(text)
+
+
+def _lines(command: str, allowed: Collection[Permission] | None) -> list[Line]:
+    known = _GENERAL if allowed is None else allowed
+    return [
+        line for line in COMMANDS[command] if line.needs is None or line.needs in known
+    ]
+
+
+def _said(line: Line) -> str:
+    return f"`{line.example}` — {line.does}"
 
 
 def _words_without(command: str, shown: Sequence[Line]) -> list[str]:

@@ -6,16 +6,26 @@ from templates.help.lines import Line
 LINES = (
     Line("/meeting next", "the next meeting", Permission.READ_MEETINGS),
     Line(
-        "/meeting list",
-        "the meetings to come; also past, or cancelled",
+        "/meeting rsvp",
+        "say whether you come, and see who is expected",
+        Permission.ANSWER_MEETING,
+    ),
+    Line(
+        "/meeting agenda",
+        "what the next meeting talks about, and how long it takes",
         Permission.READ_MEETINGS,
     ),
-    Line("/meeting show M-4", "one of them", Permission.READ_MEETINGS),
     Line(
         "/meeting schedule",
         "plan a meeting, or a whole series (chair, secretariat)",
         Permission.SCHEDULE_MEETINGS,
     ),
+    Line(
+        "/meeting list",
+        "the meetings to come; also past, or cancelled",
+        Permission.READ_MEETINGS,
+    ),
+    Line("/meeting show M-4", "one of them", Permission.READ_MEETINGS),
     Line(
         "/meeting move M-4",
         "another date or time; in a series also all that follow",
@@ -32,19 +42,9 @@ LINES = (
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
-        "/meeting agenda",
-        "what the next meeting talks about, and how long it takes",
-        Permission.READ_MEETINGS,
-    ),
-    Line(
         "/meeting agenda Licence of the paper",
         "propose a point for it; M-5 in front: for that meeting",
         Permission.PROPOSE_AGENDA,
-    ),
-    Line(
-        "/meeting rsvp",
-        "say whether you come, and see who is expected",
-        Permission.ANSWER_MEETING,
     ),
     Line(
         "/meeting attendance M-4",

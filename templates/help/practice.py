@@ -6,20 +6,20 @@ from templates.help.lines import Line
 LINES = (
     Line(
         "/practice",
-        "share a practice: a form of two steps",
+        "share a practice: what you do, where, what came of it",
         Permission.SUBMIT_PRACTICE,
     ),
-    Line("/practice mine", "your drafts and practices; go on where you stopped"),
     Line("/practice list", "the practices of the group"),
-    Line(
-        "/practice list theme:ai country:EE",
-        "some of them: theme, country, cluster, status or mine, any mix",
-    ),
     Line(
         "/practice search prescription Estonia",
         "find practices by words of any field",
     ),
     Line("/practice show P-7", "read one"),
+    Line("/practice mine", "your drafts and practices; go on where you stopped"),
+    Line(
+        "/practice list theme:ai country:EE",
+        "some of them: theme, country, cluster, status or mine, any mix",
+    ),
     Line(
         "/practice edit P-7",
         "change yours; once accepted, as a new version",

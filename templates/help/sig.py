@@ -62,6 +62,31 @@ LINES = (
         Permission.MANAGE_THEMES,
     ),
     Line(
+        "/sig funding",
+        "schemes that finance companies or help them into a market",
+        Permission.READ_GROUP,
+    ),
+    Line(
+        "/sig funding add",
+        "add a scheme (chair, secretariat, editors)",
+        Permission.MANAGE_SCHEMES,
+    ),
+    Line(
+        "/sig ask",
+        "ask all clusters a question, one voice each (chair, secretariat)",
+        Permission.ASK_CLUSTERS,
+    ),
+    Line(
+        "/sig ask practices about remote monitoring",
+        "ask all clusters for practices (chair, secretariat)",
+        Permission.ASK_CLUSTERS,
+    ),
+    Line(
+        "/sig ask list",
+        "what was asked, who has answered, what came in",
+        Permission.READ_STATUS,
+    ),
+    Line(
         "/sig merge",
         "merge, split, rename or replace clusters (chair, secretariat)",
         Permission.MERGE_CLUSTERS,
@@ -91,5 +116,6 @@ LINES = (
         "the figures of a year: text, table and chart",
         Permission.READ_STATUS,
     ),
+    Line("/sig privacy", "what happens with your data"),
     Line("/sig help", "this list"),
 )

@@ -2,19 +2,22 @@
 
 from collections.abc import Iterable, Sequence
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.minutes import Noted, Record
 from templates.agendas.lists import SHOW as AGENDA
-from templates.attendance.cards import MARK
-from templates.holding import words
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.attendance import MARK
+from templates.holding import forms
+from templates.messages import (
+    SECTION_LIMIT,
+    Post,
+    Sure,
+    button,
+    paragraph,
+    row,
+    section,
+)
 from templates.text import cut, mrkdwn
 
 NOTE = "meeting_note"
@@ -34,48 +37,44 @@ def head(record: Record) -> Post:
     title = mrkdwn(cut(meeting.title, _TITLE))
     if meeting.status is MeetingStatus.HELD:
         text = f"*{meeting.ref}: {title}* is over. Its notes are in this thread."
-        return Post(text=text, blocks=[section(text), _after(meeting)])
+        return paragraph(text, *_after(meeting))
     text = (
         f"*{meeting.ref}: {title}* has begun. Notes, decisions and actions go into "
         "this thread; the minutes are made of them."
     )
     agenda = [
-        words.item_line(number, item) for number, item in enumerate(meeting.agenda, 1)
+        forms.item_line(number, item) for number, item in enumerate(meeting.agenda, 1)
     ]
     blocks: list[Block] = [section(text)]
     if agenda:
         blocks.append(section(cut("\n".join(agenda), SECTION_LIMIT)))
-    return Post(text=text, blocks=[*blocks, _during(meeting)])
+    return Post(text=text, blocks=[*blocks, *_during(meeting)])
 
 
-def _during(meeting: Meeting) -> ActionsBlock:
-    question = ConfirmObject(
-        title="End the meeting?",
-        text="What is unfinished moves to the next meeting, and the skeleton of the "
-        "minutes is posted. Notes can still be added until the minutes are approved.",
-        confirm="End it",
-        deny="Not yet",
-    )
+_END = Sure(
+    "End the meeting?",
+    "What is unfinished moves to the next meeting, and the skeleton of the minutes is "
+    "posted. Notes can still be added until the minutes are approved.",
+    "End it",
+    "Not yet",
+)
+
+
+def _during(meeting: Meeting) -> list[Block]:
     value = str(meeting.number)
-    return ActionsBlock(
-        elements=[
-            ButtonElement(text="Note", action_id=NOTE, value=value),
-            ButtonElement(text="Decision", action_id=DECISION, value=value),
-            ButtonElement(text="Action", action_id=ACTION, value=value),
-            ButtonElement(text="Agenda", action_id=AGENDA, value=value),
-            ButtonElement(text="Attendance", action_id=MARK, value=value),
-            ButtonElement(
-                text="End the meeting", action_id=END, value=value, confirm=question
-            ),
-        ]
+    return row(
+        button("Note", NOTE, value),
+        button("Decision", DECISION, value),
+        button("Action", ACTION, value),
+        button("Agenda", AGENDA, value),
+        button("Attendance", MARK, value),
+        button("End the meeting", END, value, sure=_END),
     )
 
 
-def _after(meeting: Meeting) -> ActionsBlock:
+def _after(meeting: Meeting) -> list[ButtonElement]:
     value = str(meeting.number)
-    read = ButtonElement(text="Minutes", action_id=MINUTES, value=value)
-    add = ButtonElement(text="Add a note", action_id=NOTE, value=value)
-    return ActionsBlock(elements=[read, add])
+    return [button("Minutes", MINUTES, value), button("Add a note", NOTE, value)]
 
 
 def noted_in_thread(noted: Noted) -> Post:
@@ -86,12 +85,12 @@ def noted_in_thread(noted: Noted) -> Post:
     if about:
         lead += f"_{mrkdwn(cut(about, _TITLE))}_\n"
     body = mrkdwn(note.text)
-    button = ButtonElement(text="Change", action_id=NOTE_CHANGE, value=str(note.id))
+    change = button("Change", NOTE_CHANGE, str(note.id))
     blocks: list[Block] = [
         section(each) for each in packed([lead + cut(body, SECTION_LIMIT - 300)])
     ]
     text = cut(f":memo: {body}", _SHORT)
-    return Post(text=text, blocks=[*blocks, ActionsBlock(elements=[button])])
+    return Post(text=text, blocks=[*blocks, *row(change)])
 
 
 def skeleton(record: Record) -> Post:
@@ -100,16 +99,16 @@ def skeleton(record: Record) -> Post:
     title = mrkdwn(cut(meeting.title, _TITLE))
     text = f"*{meeting.ref}: {title}* is over. This is the skeleton of its minutes."
     parts = [
-        ("", words.present_lines(record.present)),
+        ("", forms.present_lines(record.present)),
         (
             "*Agenda*",
-            [words.item_line(n, each) for n, each in enumerate(meeting.agenda, 1)],
+            [forms.item_line(n, each) for n, each in enumerate(meeting.agenda, 1)],
         ),
-        ("*Decisions*", [words.decision_line(each) for each in record.decisions]),
-        ("*Actions*", [words.action_line(each) for each in record.actions]),
+        ("*Decisions*", [forms.decision_line(each) for each in record.decisions]),
+        ("*Actions*", [forms.action_line(each) for each in record.actions]),
         (
             "*Done since the last meeting*",
-            [words.done_line(each) for each in record.read_out],
+            [forms.done_line(each) for each in record.read_out],
         ),
         ("*Notes*", _note_lines(record)),
     ]
@@ -122,7 +121,7 @@ def skeleton(record: Record) -> Post:
     if missing:
         lines.append(f"_None recorded: {', '.join(missing)}._")
     blocks: list[Block] = [section(each) for each in packed(lines)]
-    return Post(text=text, blocks=[*blocks[:40], _after(meeting)])
+    return Post(text=text, blocks=[*blocks[:40], *row(*_after(meeting))])
 
 
 def _missing(record: Record) -> Sequence[tuple[str, bool]]:
@@ -166,7 +165,7 @@ def ended(meeting: Meeting) -> Post:
         f"{meeting.ref} is over, and the skeleton of its minutes is in the thread. "
         "Look through the minutes, then circulate them."
     )
-    return Post(text=text, blocks=[section(text), _after(meeting)])
+    return paragraph(text, *_after(meeting))
 
 
 def thanks(noted: Noted) -> Post:
@@ -178,8 +177,8 @@ def thanks(noted: Noted) -> Post:
             f"{meeting.ref} is over; your note goes into its minutes, as added after "
             "the meeting. That works until they are approved."
         )
-    button = ButtonElement(text="Change it", action_id=NOTE_CHANGE, value=str(note.id))
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[button])])
+    change = button("Change it", NOTE_CHANGE, str(note.id))
+    return paragraph(text, change)
 
 
 def changed() -> Post:

@@ -19,6 +19,7 @@ from templates.home import buttons
 from templates.home.arriving import first_steps
 from templates.messages import Post, paragraph, section
 from templates.text import cut, mrkdwn, plain
+from templates.wishes import Wish
 
 WHICH = "home_which_group"
 IN_GROUP = "home_in_group"
@@ -35,6 +36,57 @@ _NOWHERE = (
     "you of the group. There is no group yet? An admin of this workspace makes one "
     "with `/sig setup`."
 )
+# What people are asked who wrote in their own words, by the command that does it.
+_WISHES: Mapping[str, str] = {
+    "/meeting next": "Show the next meeting",
+    "/meeting list past": "Show the meetings that were",
+    "/meeting list": "Show the meetings to come",
+    "/meeting agenda ": "Propose {} for the agenda",
+    "/meeting agenda": "Show the agenda",
+    "/meeting rsvp": "Say whether you come",
+    "/meeting minutes": "Show the minutes",
+    "/meeting poll list": "Show the polls",
+    "/meeting poll": "Ask the group for a date",
+    "/meeting schedule": "Plan a meeting",
+    "/meeting move": "Move a meeting",
+    "/meeting cancel": "Call a meeting off",
+    "/meeting calendar": "Have the meetings in your calendar",
+    "/meeting start": "Begin the meeting now",
+    "/meeting end": "End the meeting now",
+    "/action mine": "Show what you have to do",
+    "/action list": "Show what everybody has to do",
+    "/action done": "Say that {} is done",
+    "/action": "Write down {} as something to do",
+    "/practice new": "Share a practice",
+    "/practice list": "Show all practices",
+    "/practice mine": "Show your practices",
+    "/practice search": "Look for {} in the practices",
+    "/practice review": "Show what waits for your review",
+    "/decision list": "Show the decisions",
+    "/decision": "Record {} as a decision",
+    "/sig members": "Show who is in the group",
+    "/sig clusters": "Show the clusters",
+    "/sig themes": "Show what the group works on",
+    "/sig networks": "Show other networks",
+    "/sig funding": "Show funding schemes",
+    "/sig ask ": "Ask all clusters: {}",
+    "/sig status": "Show how the group is doing",
+    "/sig report": "Show the figures of the year",
+    "/sig offer list": "Show what others look for or offer",
+    "/sig offer": "Say what your cluster looks for or offers",
+    "/whitepaper status": "Show how far the paper is",
+    "/whitepaper draft": "Assemble the paper from what is there",
+    "/whitepaper outline": "Show the sections of the paper",
+    "/whitepaper edit": "Write a section of the paper",
+    "/whitepaper export": "Get the paper as a file",
+    "/whitepaper comments": "Show what was said about the paper",
+    "/whitepaper recommendations": "Show the recommendations",
+    "/whitepaper recommend": "Propose a recommendation",
+}
+_WELCOME = (
+    "*Welcome to {}!* I tell you when something waits for you: a date, a question, a "
+    "promise. Press *Start* when you want to take part; one question, and you are in."
+)
 _COMES_IN = "Hello! This is about *{}*. {}"
 _HELLO = (
     "I look after *{}*. Write me *next meeting*, *my actions*, *practices* or a name "
@@ -49,24 +101,54 @@ def hello(sig: Sig, *, with_commands: bool = False) -> Post:
         ("Next meeting", buttons.MEETING),
         ("My actions", buttons.ACTIONS),
         ("My practices", buttons.PRACTICES),
-        ("Propose a practice", buttons.PROPOSE),
+        ("Share a practice", buttons.PROPOSE),
         ("New action", buttons.NEW_ACTION),
     )
     found = [buttons.button(name, action_id, sig.id) for name, action_id in named]
     more = section("\n".join(_commands()))
     if not with_commands:
-        found.append(buttons.button("Help", buttons.HELP, sig.id))
+        found.append(buttons.button("All commands", buttons.HELP, sig.id))
     blocks = [section(text), ActionsBlock(elements=found)]
     return Post(text=text, blocks=[*blocks, more] if with_commands else blocks)
 
 
-def come_in(
-    sig: Sig, *, shows_notice: bool = False, asks_cluster: bool = False
-) -> Post:
-    """Ask somebody to come into the group, and say what happens then."""
-    steps = first_steps(shows_notice=shows_notice, asks_cluster=asks_cluster)
-    text = _COMES_IN.format(mrkdwn(sig.name), steps)
+def understood(sig: Sig, wishes: Sequence[Wish]) -> Post:
+    """Ask before something is done that was asked for in somebody's own words."""
+    first, *others = wishes
+    text = "What do you mean?" if others else f"{_asked(first)}?"
+    ways = [
+        buttons.button(
+            cut(_asked(wish), _NAME) if others else "Yes",
+            action_id,
+            sig.id,
+            about=f"{wish.command} {wish.about}",
+        )
+        for wish, action_id in zip(wishes, buttons.WISHES, strict=False)
+    ]
+    ways.append(buttons.button("Something else", buttons.MORE, sig.id))
+    said = section(mrkdwn(text))
+    return Post(text=mrkdwn(text), blocks=[said, ActionsBlock(elements=ways)])
+
+
+def _asked(wish: Wish) -> str:
+    command = f"{wish.command} {wish.about}"
+    start = next(each for each in _WISHES if command.startswith(each))
+    about = cut(command.removeprefix(start).strip(), _ASKED)
+    return _WISHES[start].format(f"“{about}”" if about else "it")
+
+
+def welcome(sig: Sig) -> Post:
+    """Greet somebody who came into the channel of a group: no reminder follows."""
+    text = _WELCOME.format(mrkdwn(sig.name))
     start = buttons.button("Start", buttons.START, sig.id, style="primary")
+    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[start])])
+
+
+def come_in(sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None) -> Post:
+    """Ask somebody to come into the group; what they asked for is shown then."""
+    text = _COMES_IN.format(mrkdwn(sig.name), first_steps(asks_cluster=asks_cluster))
+    asked = f"{asks.command} {asks.about}" if asks else ""
+    start = buttons.button("Start", buttons.START, sig.id, about=asked, style="primary")
     return Post(text=text, blocks=[section(text), ActionsBlock(elements=[start])])
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from slack_sdk.models.blocks import ButtonElement, Option, StaticSelectElement
 
-from bot.domain.home import Page, Part
+from bot.domain.home import Home, Page, Part
 from bot.domain.sigs import Sig
 from templates.text import plain
 
@@ -19,12 +19,15 @@ NEW_ACTION = "home_new_action"
 PROPOSE = "home_propose"
 MEETING = "home_meeting"
 HELP = "home_help"
+MORE = "home_more"
 ACTIONS = "home_actions"
 PRACTICES = "home_practices"
 ALL_ACTIONS = "home_all_actions"
 MINUTES = "home_minutes"
 RSVPS = "home_rsvps"
 STATUS = "home_status"
+# Does what somebody asked for in their own words, once they said yes.
+WISHES = ("home_wish", "home_other_wish")
 COMMANDS: Mapping[str, tuple[str, str]] = {
     NEW_ACTION: ("/action", ""),
     PROPOSE: ("/practice", "new"),
@@ -35,6 +38,7 @@ COMMANDS: Mapping[str, tuple[str, str]] = {
     MINUTES: ("/meeting", "minutes"),
     RSVPS: ("/meeting", "rsvp"),
     STATUS: ("/sig", "status"),
+    **dict.fromkeys(WISHES, ("", "")),
 }
 _OPTION_TEXT = 75
 _MOST = 100
@@ -77,6 +81,14 @@ def pager(page: Page[Any]) -> list[ButtonElement]:
         for action_id, text, offset in ways
         if offset is not None
     ]
+
+
+def fold(home: Home) -> ButtonElement:
+    """Return the button that shows the rest of Home, or hides it again."""
+    text, action_id, at = (
+        ("Less", BEFORE, 0) if home.is_unfolded else ("More", AFTER, 1)
+    )
+    return ButtonElement(text=text, action_id=action_id, value=f"{Part.REST}:{at}")
 
 
 def read_page(value: str) -> tuple[Part, int]:

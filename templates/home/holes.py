@@ -12,24 +12,27 @@ from slack_sdk.models.blocks import (
 from bot.domain.home import Holes, Home
 from bot.domain.references import Kind, label
 from templates import delivery_log
+from templates.calls import cards as call_cards
 from templates.documents.words import count
 from templates.home import buttons
 from templates.messages import section
 from templates.text import cut, mrkdwn
 
 _NAMED = 8
+_CALLS = 5
 _TEXT = 1500
 _NAME = 80
 
 
 def blocks(home: Home, found: Holes) -> list[Block]:
     """Return a line for each kind of hole, or say that there is none."""
-    rows = list(_rows(home, found))
+    rows = list(lines(home, found))
     head = section("*For you who lead the group*")
     return [head, *rows] if rows else [head, section("Nothing needs you just now.")]
 
 
-def _rows(home: Home, found: Holes) -> Iterator[Block]:
+def lines(home: Home, found: Holes) -> Iterator[Block]:
+    """Yield what needs them, the most urgent first."""
     sig_id = home.sig.id
     if home.next is not None and home.next.is_in_danger(home.as_of):
         who = buttons.button(
@@ -49,6 +52,8 @@ def _rows(home: Home, found: Holes) -> Iterator[Block]:
     if found.failed or found.missed:
         log = ButtonElement(text="Delivery log", action_id=delivery_log.BUTTON)
         yield _row(_undelivered(found), log)
+    for each in home.calls[:_CALLS]:
+        yield call_cards.progress(each)
     if found.proposals:
         many = count(len(found.proposals), "proposed cluster")
         names = ", ".join(mrkdwn(cut(name, _NAME)) for name in found.proposals[:_NAMED])

@@ -1,4 +1,4 @@
-"""App Home: one screen with one person's things (https://docs.slack.dev/surfaces/app-home).
+"""App Home: the short screen, and below *More* everything else that is somebody's.
 
 At most a hundred blocks: each list has its size (``bot.domain.home.SIZES``), and every
 text is cut, so that the whole stays far below Slack's 250 kB.
@@ -22,7 +22,7 @@ from slack_sdk.models.views import View
 from bot.domain.home import Home, Page, Screen
 from bot.domain.sigs import Sig
 from templates.forms import note
-from templates.home import buttons, holes, parts
+from templates.home import buttons, holes, parts, short
 from templates.home.arriving import first_steps
 from templates.messages import section
 from templates.text import cut, mrkdwn, plain
@@ -75,12 +75,12 @@ def _blocks(screen: Screen) -> list[Block]:
         return [*head, *choice, section(mrkdwn(screen.refused))]
     if screen.home is None:
         start = buttons.button("Start", buttons.START, screen.sig.id, style="primary")
-        steps = first_steps(
-            shows_notice=screen.shows_notice, asks_cluster=screen.asks_cluster
-        )
+        steps = first_steps(asks_cluster=screen.asks_cluster)
         said = section(_NEWCOMER.format(steps))
         return [*head, *choice, said, ActionsBlock(elements=[start])]
-    return [*head, _quick(screen.home), *choice, *_lists(screen.home)]
+    short_screen = short.lines(screen.home, buttons.fold(screen.home))
+    rest = _rest(screen.home) if screen.home.is_unfolded else []
+    return [*head, *choice, *short_screen, *rest]
 
 
 def _choice(screen: Screen, chosen: Sig) -> list[Block]:
@@ -94,12 +94,6 @@ def _choice(screen: Screen, chosen: Sig) -> list[Block]:
 def _quick(home: Home) -> ActionsBlock:
     sig_id = home.sig.id
     found: list[InteractiveElement] = []
-    if home.may_submit:
-        found.append(
-            buttons.button(
-                "Propose a practice", buttons.PROPOSE, sig_id, style="primary"
-            )
-        )
     if home.may_record:
         found.append(buttons.button("New action", buttons.NEW_ACTION, sig_id))
     found.append(buttons.button("Next meeting", buttons.MEETING, sig_id))
@@ -107,8 +101,8 @@ def _quick(home: Home) -> ActionsBlock:
     return ActionsBlock(block_id="home_quick", elements=found)
 
 
-def _lists(home: Home) -> list[Block]:
-    blocks = [DividerBlock(), *parts.meeting(home)]
+def _rest(home: Home) -> list[Block]:
+    blocks = [DividerBlock(), *parts.meeting(home), _quick(home)]
     blocks += _list("Your actions", home.actions, parts.actions(home))
     if not home.actions.total:
         praise = " Well done!" if home.has_finished else ""
@@ -116,12 +110,14 @@ def _lists(home: Home) -> list[Block]:
     blocks += _list("Your practices", home.practices, parts.practices(home))
     if not home.practices.total and home.may_submit:
         blocks.append(
-            note("None yet. Share what works in your place: it takes ten minutes.")
+            note("None yet. Share what works in your place: three answers do.")
         )
     if home.reviews.total:
         blocks += _list("Waiting for your review", home.reviews, parts.reviews(home))
     if home.polls.total:
         blocks += _list("Waiting for your answer", home.polls, parts.polls(home))
+    if home.unanswered:
+        blocks += [DividerBlock(), *parts.calls(home)]
     if home.rounds.total:
         title = "Waiting for the word of your cluster"
         blocks += _list(title, home.rounds, parts.rounds(home))

@@ -16,10 +16,10 @@ from bot.domain.home import Home, OwnSection, Share, Task, ToDo
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.references import Kind, label
-from bot.domain.rsvps import is_open
 from bot.domain.whitepaper import SectionState
-from templates import labels
-from templates.actions.buttons import DONE, SHOW, SNOOZE
+from templates import labels, rsvps
+from templates.actions.words import DONE, SHOW, SNOOZE
+from templates.calls import cards as call_cards
 from templates.documents.words import long_date
 from templates.forms import note
 from templates.meetings import cards
@@ -27,15 +27,14 @@ from templates.messages import section
 from templates.polls import words as poll_words
 from templates.practices import buttons
 from templates.recommendations import cards as recommendations
-from templates.recommendations import words as recommendation_words
-from templates.rsvps import words as rsvp_words
-from templates.rsvps.buttons import buttons as rsvp_buttons
+from templates.recommendations import forms as recommendation_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
 _TITLE = 200
 _REASON = 200
 _SUMMARY = 1500
+_CALLS = 5
 _STATES = {
     SectionState.EMPTY: "not begun",
     SectionState.DRAFT: "a draft",
@@ -45,26 +44,19 @@ _STATES = {
 _SHARES = {Share.CLUSTER: "your cluster does it", Share.HELPS: "you help"}
 _PRACTICE_BUTTONS = {
     PracticeStatus.DRAFT: ("Continue", buttons.CONTINUE),
+    PracticeStatus.IDEA: ("Go on", buttons.EDIT),
     PracticeStatus.CHANGES_REQUESTED: ("Change it", buttons.EDIT),
 }
 
 
 def meeting(home: Home) -> list[Block]:
-    """Show the next meeting, and ask whether one comes while there is time."""
+    """Show more of the next meeting: where it is, and who comes."""
     if home.next is None:
-        return [section("*Next meeting:* none is planned yet.")]
-    coming = home.next.meeting
-    lines = ("*Next meeting*", cards.summary(coming))
+        return []
+    lines = ("*Next meeting*", cards.summary(home.next.meeting))
     blocks: list[Block] = [section(cut("\n".join(lines), _SUMMARY))]
-    said = []
-    if is_open(coming, now=home.as_of):
-        said.append(rsvp_words.own(home.next.own, home.next.own_represented_by))
     if home.next.forecast.seats:
-        said.append(rsvp_words.counts(home.next.forecast))
-    if said:
-        blocks.append(note(cut(" ".join(said), _SUMMARY)))
-    if is_open(coming, now=home.as_of):
-        blocks.append(rsvp_buttons(coming))
+        blocks.append(note(cut(rsvps.counts(home.next.forecast), _SUMMARY)))
     return blocks
 
 
@@ -76,9 +68,18 @@ def actions(home: Home) -> list[Block]:
     return blocks
 
 
+def to_do(home: Home) -> Iterable[SectionBlock]:
+    """Show the actions that nobody put off, each with one button: it is done."""
+    for each in home.actions.items:
+        if not each.is_snoozed(home.today):
+            value = f"{home.sig.id}:{each.number}"
+            done = ButtonElement(text="Done", action_id=DONE, value=value)
+            yield _row(_to_do(home, each), done)
+
+
 def practices(home: Home) -> list[Block]:
     """Show somebody's practices and their states."""
-    return [_practice(each) for each in home.practices.items]
+    return [practice(each) for each in home.practices.items]
 
 
 def reviews(home: Home) -> list[Block]:
@@ -89,6 +90,11 @@ def reviews(home: Home) -> list[Block]:
 def polls(home: Home) -> list[Block]:
     """Show the polls that somebody has not answered."""
     return [_poll(each, home.sig.id) for each in home.polls.items]
+
+
+def calls(home: Home) -> list[Block]:
+    """Show what the group asks somebody's cluster."""
+    return [call_cards.waiting(each) for each in home.unanswered[:_CALLS]]
 
 
 def rounds(home: Home) -> list[Block]:
@@ -149,13 +155,14 @@ def _buttons(sig_id: int, to_do: ToDo) -> ActionsBlock:
     )
 
 
-def _practice(practice: Practice) -> SectionBlock:
-    name, action = _PRACTICE_BUTTONS.get(practice.status, ("Read", buttons.READ))
-    standing = labels.STATUSES[practice.status]
-    if practice.label is not None:
-        standing += f", {labels.ACCEPTED_AS[practice.label]}"
-    text = f"{_named(practice)}\n{standing[:1].upper()}{standing[1:]}"
-    return _row(text, buttons.button(name, action, practice))
+def practice(one: Practice) -> SectionBlock:
+    """Show a practice and its state, with what its author does next."""
+    name, action = _PRACTICE_BUTTONS.get(one.status, ("Read", buttons.READ))
+    standing = labels.STATUSES[one.status]
+    if one.label is not None:
+        standing += f", {labels.ACCEPTED_AS[one.label]}"
+    text = f"{_named(one)}\n{standing[:1].upper()}{standing[1:]}"
+    return _row(text, buttons.button(name, action, one))
 
 
 def _review(task: Task) -> SectionBlock:

@@ -1,12 +1,71 @@
-"""The questions to two people, and what follows when both agree."""
+"""Words that the form, the lists and the questions share. All of it is mrkdwn."""
 
-from collections.abc import Mapping
+import re
+from collections.abc import Mapping, Sequence
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.matching import Direct, OfferKind, Request, Standing, Together
-from templates.matching import sentences
-from templates.messages import Post, section
+from bot.domain.matching import Direct, Offer, OfferKind, Request, Standing, Together
+from bot.domain.references import Kind, label
+from templates.documents.words import long_date
+from templates.messages import Post, button, row, section
+from templates.text import cut, mrkdwn
+
+# A need or offer has 300 characters; escaped, the worst of them has five times that.
+_TEXT = 900
+_NAME = 150
+# On the card of a practice, which is long already, they are short.
+_LINE = 300
+_LINES = 5
+_EMPTY_LINES = re.compile(r"\n\s*\n")
+VERBS: Mapping[OfferKind, str] = {
+    OfferKind.NEED: "looks for",
+    OfferKind.OFFER: "offers",
+}
+OUR_VERBS: Mapping[OfferKind, str] = {
+    OfferKind.NEED: "Your cluster looks for",
+    OfferKind.OFFER: "Your cluster offers",
+}
+
+
+def cluster(offer: Offer) -> str:
+    """Return the name of the cluster."""
+    return cut(mrkdwn(offer.cluster_name), _NAME)
+
+
+def quoted(offer: Offer) -> str:
+    """Return the text as a quotation."""
+    text = cut(mrkdwn(_EMPTY_LINES.sub("\n", offer.text)), _TEXT)
+    return "> " + text.replace("\n", "\n> ")
+
+
+def facts(offer: Offer) -> str:
+    """Return theme, last day and practice on one line."""
+    found = [
+        mrkdwn(offer.theme_label),
+        f"until {long_date(offer.until)}",
+        label(Kind.PRACTICE, offer.practice_number) if offer.practice_number else "",
+    ]
+    return cut(" · ".join(each for each in found if each), _NAME)
+
+
+def on_practice(offers: Sequence[Offer]) -> str:
+    """List the needs and offers on a practice, one line each, for its card."""
+    lines = [
+        f"• {cluster(offer)} {VERBS[offer.kind]}: {cut(mrkdwn(offer.text), _LINE)} "
+        f"(until {long_date(offer.until)})"
+        for offer in offers[:_LINES]
+    ]
+    if len(offers) > _LINES:
+        lines.append(f"… and {len(offers) - _LINES} more: `/sig offer list`")
+    return "\n".join(("*Needs and offers*", *lines))
+
+
+def statement(offer: Offer) -> str:
+    """Return who looks for it or offers it, the facts, and the text."""
+    head = f"*{cluster(offer)}* {VERBS[offer.kind]}"
+    return f"{head} ({facts(offer)}):\n{quoted(offer)}"
+
 
 YES = "introduction_yes"
 NO = "introduction_no"
@@ -45,17 +104,16 @@ _ANSWERS: Mapping[Standing, str] = {
 def request(asked: Request) -> Post:
     """Ask one of the two, or say how it stands by now."""
     other = asked.other
-    own_words = f"{sentences.OUR_VERBS[asked.side]}:\n{sentences.quoted(asked.own)}"
-    their_words = f"{sentences.cluster(other)} {sentences.VERBS[other.kind]}"
-    theirs = f"*{their_words}* ({sentences.facts(other)}):\n{sentences.quoted(other)}"
+    own_words = f"{OUR_VERBS[asked.side]}:\n{quoted(asked.own)}"
+    their_words = f"{cluster(other)} {VERBS[other.kind]}"
+    theirs = f"*{their_words}* ({facts(other)}):\n{quoted(other)}"
     said = _ANSWERS[asked.standing]
-    buttons = _buttons(asked)
     return Post(
-        text=f"{said} {their_words}:\n{sentences.quoted(other)}",
+        text=f"{said} {their_words}:\n{quoted(other)}",
         blocks=[
             section(f"{own_words}\n{theirs}"),
             section(said),
-            *([ActionsBlock(elements=buttons)] if buttons else []),
+            *row(*_buttons(asked)),
         ],
     )
 
@@ -69,26 +127,23 @@ def together(both: Together) -> Post:
         f"{_with_contact(both.offer_user, OfferKind.OFFER, both)}\n"
         "Over to you: this conversation is yours, I do not take part in it."
     )
-    short = (
-        f"You both agreed to be introduced: {sentences.cluster(need)} and "
-        f"{sentences.cluster(offer)}."
-    )
+    short = f"You both agreed to be introduced: {cluster(need)} and {cluster(offer)}."
     return Post(text=short, blocks=[section(text)])
 
 
 def direct(told: Direct) -> Post:
     """Tell one of two who agreed how to reach the other."""
-    what = f"{sentences.OUR_VERBS[told.own.kind]}:\n{sentences.quoted(told.own)}"
-    theirs = sentences.statement(told.other)
+    what = f"{OUR_VERBS[told.own.kind]}:\n{quoted(told.own)}"
+    theirs = statement(told.other)
     if told.other_user is None:
         said = (
             "*You both agreed, but the other person has left in the meantime*, so I "
             "cannot introduce you. Ask in the group's channel who speaks for "
-            f"{sentences.cluster(told.other)} now."
+            f"{cluster(told.other)} now."
         )
     else:
         said = (
-            f"*You both agreed:* at {sentences.cluster(told.other)} it is "
+            f"*You both agreed:* at {cluster(told.other)} it is "
             f"<@{told.other_user}>. Click the name and choose *Message*; the other "
             "side has your name too."
         )
@@ -108,15 +163,13 @@ def read_answer(value: str) -> tuple[int, int]:
 
 def _with_contact(user_id: str, side: OfferKind, both: Together) -> str:
     offer = both.need if side is OfferKind.NEED else both.offer
-    return f"<@{user_id}>, {sentences.statement(offer)}"
+    return f"<@{user_id}>, {statement(offer)}"
 
 
 def _buttons(asked: Request) -> list[ButtonElement]:
     value = f"{asked.introduction.id}:{asked.introduction.sig_id}"
-    yes = ButtonElement(
-        text="Yes, introduce us", action_id=YES, value=value, style="primary"
-    )
-    no = ButtonElement(text="No, thank you", action_id=NO, value=value)
+    yes = button("Yes, introduce us", YES, value, style="primary")
+    no = button("No, thank you", NO, value)
     by_standing = {
         Standing.ASKED: [yes, no],
         Standing.WAITING: [no],

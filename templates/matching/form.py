@@ -1,22 +1,11 @@
 """The form of a need or an offer, written and read here."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    CheckboxesElement,
-    DatePickerElement,
-    ExternalDataSelectElement,
-    InputBlock,
-    InputInteractiveElement,
-    Option,
-    PlainTextInputElement,
-    RadioButtonsElement,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Theme
@@ -24,19 +13,34 @@ from bot.domain.matching import MAX_TEXT, Offer, OfferKind, Statement
 from bot.domain.practices import Practice
 from bot.domain.references import Kind, label
 from templates import forms
-from templates.matching import sentences
+from templates.growing import Growing
+from templates.matching import asking
 from templates.messages import section
-from templates.text import mrkdwn, plain
+from templates.options import MOST, option
+from templates.text import mrkdwn
 
 OFFER_FORM = "offer_form"
 PRACTICE_SEARCH = "offer_practice"
-VALUE = "value"
-_PRINT = "print"
-_OPTION = 75
-_MAX_OPTIONS = 100
-_KINDS: Mapping[OfferKind, str] = {
+_KINDS: Mapping[str, str] = {
     OfferKind.NEED: "We are looking for something",
     OfferKind.OFFER: "We offer something",
+}
+_PRINT = {"print": "It may be listed in the white paper's annex."}
+_PRINTED = {"print": "It names your organisation, never you. Untick it at any time."}
+_TEXT_HINT = (
+    f"One or two sentences, up to {MAX_TEXT} characters, for example: A hospital that "
+    "tries our remote heart check for six months."
+)
+_UNTIL_HINT = "Its last day; after it, it is closed by itself. At most two years ahead."
+_PRACTICE_HINT = (
+    "A practice of your cluster, or one that is accepted and open to everybody."
+)
+_LETTERS = {
+    "nonce": "n",
+    "sig_id": "g",
+    "offer_id": "o",
+    "version": "v",
+    "confirmed": "w",
 }
 
 
@@ -49,9 +53,8 @@ class Form:
     fingerprint of a text whose contact details were asked about.
     """
 
-    nonce: str
-    sig_id: int
-    channel: str | None = None
+    nonce: str = ""
+    sig_id: int = 0
     offer_id: int | None = None
     version: int = 1
     confirmed: str = ""
@@ -74,33 +77,47 @@ def view(
     newer: Offer | None = None,
 ) -> View:
     """Return the form with what is known so far, and what to think about on top."""
-    statement = filled.statement
-    blocks: list[Block] = [
-        *_notes(warned, newer),
-        *([] if form.offer_id else [_kind(statement.kind)]),
-        *_themes(themes, statement.theme),
-        _text(statement.text),
-        _until(statement.until),
-        _practice(filled),
-        _printing(may_print=statement.may_print),
+    said, labels = filled.statement, {each.slug: each.label for each in themes}
+    theme = said.theme if said.theme in labels else None
+    number, name = said.practice_id, filled.practice or f"Practice {said.practice_id}"
+    blocks: list[Block] = [*_notes(warned, newer)]
+    if not form.offer_id:
+        blocks.append(
+            forms.radios("kind", "What is it?", _KINDS, said.kind, required=True)
+        )
+    if themes:
+        blocks.append(forms.menu("theme", "Theme", labels, theme, required=True))
+    blocks += [
+        forms.text(
+            "text",
+            "What exactly?",
+            said.text,
+            limit=MAX_TEXT,
+            lines=True,
+            hint=_TEXT_HINT,
+            required=True,
+        ),
+        forms.day("until", "Until", said.until, hint=_UNTIL_HINT, required=True),
+        forms.search(
+            "practice",
+            "Does it belong to a practice?",
+            PRACTICE_SEARCH,
+            option(str(number), name) if number else None,
+            placeholder="Type a number or a word of its title",
+            hint=_PRACTICE_HINT,
+        ),
+        forms.ticks(
+            "print",
+            "White paper",
+            _PRINT,
+            _PRINT if said.may_print else (),
+            meaning=_PRINTED,
+        ),
     ]
-    meta = {
-        "n": form.nonce,
-        "g": form.sig_id,
-        "c": form.channel,
-        "o": form.offer_id,
-        "v": form.version,
-        "w": form.confirmed,
-    }
-    return View(
-        type="modal",
-        callback_id=OFFER_FORM,
-        title="Change it" if form.offer_id else "Need or offer",
-        submit="Save",
-        close="Cancel",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
-        blocks=blocks,
-    )
+    meta = forms.written(form, _LETTERS)
+    title = "Change it" if form.offer_id else "Need or offer"
+    shown = forms.dialog(OFFER_FORM, meta, blocks, title=title, submit="Save")
+    return Growing(shown, Offer)
 
 
 def filled_with(offer: Offer) -> Filled:
@@ -121,50 +138,32 @@ def filled_with(offer: Offer) -> Filled:
 
 def read_form(submitted: Mapping[str, Any]) -> Form:
     """Read what the view is about."""
-    meta = json.loads(submitted.get("private_metadata") or "{}")
-    return Form(
-        nonce=str(meta.get("n", "")),
-        sig_id=int(meta.get("g", 0)),
-        channel=meta.get("c"),
-        offer_id=meta.get("o"),
-        version=int(meta.get("v", 1)),
-        confirmed=str(meta.get("w", "")),
-    )
+    return forms.read_as(Form, _LETTERS, submitted)
 
 
 def read_filled(submitted: Mapping[str, Any]) -> Filled:
     """Read what somebody entered."""
-    values: Mapping[str, Any] = submitted.get("state", {}).get("values", {})
-    states: dict[str, Any] = {
-        block: next(iter(state.values()), {}) for block, state in values.items()
-    }
-    kind, practice = _chosen(states, "kind"), _chosen(states, "practice")
-    theme = _chosen(states, "theme")
-    until = (states.get("until") or {}).get("selected_date")
-    ticked = (states.get("print") or {}).get("selected_options")
+    typed: dict[str, Any] = forms.read_typed(submitted)
+    kind, until, practice = (typed.get(each) for each in ("kind", "until", "practice"))
     return Filled(
         statement=Statement(
-            kind=OfferKind(kind["value"]) if kind else None,
-            theme=theme["value"] if theme else None,
-            text=(states.get("text") or {}).get("value") or "",
+            kind=OfferKind(kind) if kind else None,
+            theme=typed.get("theme"),
+            text=typed.get("text") or "",
             until=date.fromisoformat(until) if until else None,
-            practice_id=int(practice["value"]) if practice else None,
-            may_print=bool(ticked),
+            practice_id=int(practice) if practice else None,
+            may_print=bool(typed.get("print")),
         ),
-        practice=practice["text"]["text"] if practice else "",
+        practice=forms.read_word(submitted, "practice"),
     )
 
 
 def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
     """Return practices as the options of the search."""
     return [
-        _option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
-        for each in practices[:_MAX_OPTIONS]
+        option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
+        for each in practices[:MOST]
     ]
-
-
-def _chosen(states: Mapping[str, Any], name: str) -> Mapping[str, Any] | None:
-    return (states.get(name) or {}).get("selected_option")
 
 
 def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
@@ -172,7 +171,7 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
     if newer is not None:
         notes.append(
             ":warning: *Somebody saved another text in the meantime:*\n"
-            f"{sentences.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
+            f"{asking.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
             "it in the place of theirs."
         )
     if warned:
@@ -184,89 +183,3 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
             "Take them out, or press *Save* again to keep them."
         )
     return [section(note) for note in notes]
-
-
-def _input(
-    name: str,
-    title: str,
-    element: InputInteractiveElement,
-    *,
-    hint: str | None = None,
-    required: bool = True,
-) -> InputBlock:
-    return InputBlock(
-        block_id=name, label=title, element=element, hint=hint, optional=not required
-    )
-
-
-def _option(value: str, text: str) -> Option:
-    return Option(value=value, label=plain(text, _OPTION))
-
-
-def _kind(chosen: OfferKind | None) -> InputBlock:
-    options = {kind: _option(kind, text) for kind, text in _KINDS.items()}
-    element = RadioButtonsElement(
-        action_id=VALUE,
-        options=list(options.values()),
-        initial_option=options[chosen] if chosen else None,
-    )
-    return _input("kind", "What is it?", element)
-
-
-def _themes(themes: Sequence[Theme], chosen: str | None) -> list[Block]:
-    if not themes:
-        return []
-    labels = {each.slug: each.label for each in themes}
-    known = chosen if chosen in labels else None
-    return [forms.menu("theme", "Theme", labels, known, required=True)]
-
-
-def _text(text: str) -> InputBlock:
-    element = PlainTextInputElement(
-        action_id=VALUE,
-        multiline=True,
-        max_length=MAX_TEXT,
-        initial_value=text[:MAX_TEXT] or None,
-    )
-    hint = (
-        f"One or two sentences, up to {MAX_TEXT} characters, for example: A hospital "
-        "that tries our remote heart check for six months."
-    )
-    return _input("text", "What exactly?", element, hint=hint)
-
-
-def _until(day: date | None) -> InputBlock:
-    element = DatePickerElement(
-        action_id=VALUE, initial_date=day.isoformat() if day else None
-    )
-    hint = "Its last day; after it, it is closed by itself. At most two years ahead."
-    return _input("until", "Until", element, hint=hint)
-
-
-def _practice(filled: Filled) -> InputBlock:
-    chosen = filled.statement.practice_id
-    name = filled.practice or (f"Practice {chosen}" if chosen else "")
-    element = ExternalDataSelectElement(
-        action_id=PRACTICE_SEARCH,
-        placeholder="Type a number or a word of its title",
-        min_query_length=0,
-        initial_option=_option(str(chosen), name) if chosen else None,
-    )
-    hint = "A practice of your cluster, or one that is accepted and open to everybody."
-    return _input(
-        "practice", "Does it belong to a practice?", element, hint=hint, required=False
-    )
-
-
-def _printing(*, may_print: bool) -> InputBlock:
-    option = Option(
-        value=_PRINT,
-        label="It may be listed in the white paper's annex.",
-        description="It names your organisation, never you. Untick it at any time.",
-    )
-    element = CheckboxesElement(
-        action_id=VALUE,
-        options=[option],
-        initial_options=[option] if may_print else None,
-    )
-    return _input("print", "White paper", element, required=False)

@@ -3,12 +3,13 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block
 
 from bot.domain.matching import Listed, Match, Offer, OfferKind, Shown
+from templates import pages
 from templates.documents.words import long_date
-from templates.matching import sentences
-from templates.messages import Post, paragraph, section
+from templates.matching import asking
+from templates.messages import Post, button, paragraph, row, section
 
 NEW = "offer_new"
 EDIT = "offer_edit"
@@ -46,14 +47,14 @@ class Place:
 
 def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
     """List needs and offers, a page at a time; ``said`` is what just happened."""
-    offset = _clamped(place.offset, len(lines), PAGE)
+    offset = pages.start_of(len(lines), place.offset, PAGE)
     here = Place(shown=place.shown, offset=offset)
     page = lines[offset : offset + PAGE]
     head = f"*{_HEADS[place.shown]}:* {_counted(len(lines), offset, len(page))}"
     if not lines:
         head += " Type `/sig offer` to state one."
     blocks: list[Block] = [section(said)] if said else []
-    blocks += [section(head), _filters(place.shown)]
+    blocks += [section(head), *_filters(place.shown)]
     for line in page:
         blocks += _row(line, here)
     blocks += _pager((BEFORE, AFTER), len(lines), here)
@@ -73,18 +74,16 @@ def saved(offer: Offer) -> Post:
     )
     place = _value(offer.id, Place())
     buttons = [
-        ButtonElement(text="Edit", action_id=EDIT, value=place),
-        ButtonElement(text="Close", action_id=CLOSE, value=place),
-        ButtonElement(
-            text="All of ours", action_id=SHOW[Shown.OURS], value=f"{Shown.OURS}:0"
-        ),
+        button("Edit", EDIT, place),
+        button("Close", CLOSE, place),
+        button("All of ours", SHOW[Shown.OURS], f"{Shown.OURS}:0"),
     ]
     return Post(
         text=text,
         blocks=[
             section(text),
-            section(sentences.statement(offer)),
-            ActionsBlock(elements=buttons),
+            section(asking.statement(offer)),
+            *row(*buttons),
         ],
     )
 
@@ -108,31 +107,23 @@ def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
             "offers with `/sig offer`: I compare all clusters each time you ask."
         ).strip()
         return paragraph(text)
-    offset = _clamped(offset, len(found), MATCH_PAGE)
+    offset = pages.start_of(len(found), offset, MATCH_PAGE)
     page = found[offset : offset + MATCH_PAGE]
     head = f"*Needs and offers that fit:* {_counted(len(found), offset, len(page))}"
     blocks: list[Block] = [section(said)] if said else []
     blocks.append(section(head))
     for match in page:
         blocks += _pair(match, offset)
-    buttons = _turns((MATCH_BEFORE, MATCH_AFTER), len(found), offset, MATCH_PAGE)
-    if buttons:
-        blocks.append(
-            ActionsBlock(
-                elements=[
-                    ButtonElement(text=text, action_id=action, value=str(at))
-                    for text, action, at in buttons
-                ]
-            )
-        )
+    actions = (MATCH_BEFORE, MATCH_AFTER)
+    blocks += row(*pages.turning(actions, offset, len(found), size=MATCH_PAGE))
     return Post(text=f"{said} {head}".strip(), blocks=blocks)
 
 
 def asked(match: Match) -> str:
     """Say what follows after somebody asked for an introduction."""
     need, offer = (
-        sentences.cluster(match.pair.need),
-        sentences.cluster(match.pair.offer),
+        asking.cluster(match.pair.need),
+        asking.cluster(match.pair.offer),
     )
     return (
         f"I ask the two people of *{need}* and *{offer}* privately. If both agree, I "
@@ -170,28 +161,19 @@ def _counted(total: int, offset: int, shown: int) -> str:
     return f"{total}, here {offset + 1} to {offset + shown}."
 
 
-def _clamped(offset: int, total: int, size: int) -> int:
-    """Return the offset, or that of the last page when the list became shorter."""
-    last = max(0, (total - 1) // size * size)
-    return min(max(0, offset), last)
-
-
-def _filters(shown: Shown) -> ActionsBlock:
+def _filters(shown: Shown) -> list[Block]:
     buttons = [
-        ButtonElement(
-            text=name,
-            action_id=SHOW[each],
-            value=f"{each}:0",
-            style="primary" if each is shown else None,
+        button(
+            name, SHOW[each], f"{each}:0", style="primary" if each is shown else None
         )
         for each, name in _NAMES.items()
     ]
-    return ActionsBlock(elements=[*buttons, ButtonElement(text="New", action_id=NEW)])
+    return row(*buttons, button("New", NEW))
 
 
 def _row(line: Listed, place: Place) -> list[Block]:
     offer = line.offer
-    text = sentences.statement(offer)
+    text = asking.statement(offer)
     if not line.is_open:
         text = f"_Closed._ {text}"
     elif line.may_change:
@@ -199,42 +181,27 @@ def _row(line: Listed, place: Place) -> list[Block]:
     value = _value(offer.id, place)
     buttons = []
     if line.may_change:
-        buttons.append(ButtonElement(text="Edit", action_id=EDIT, value=value))
+        buttons.append(button("Edit", EDIT, value))
     if line.may_close:
-        buttons.append(ButtonElement(text="Close", action_id=CLOSE, value=value))
+        buttons.append(button("Close", CLOSE, value))
     if line.may_change and not line.is_open:
-        buttons.append(ButtonElement(text="Re-open", action_id=REOPEN, value=value))
-    return [section(text), *([ActionsBlock(elements=buttons)] if buttons else [])]
+        buttons.append(button("Re-open", REOPEN, value))
+    return [section(text), *row(*buttons)]
 
 
 def _pager(actions: tuple[str, str], total: int, place: Place) -> list[Block]:
-    buttons = [
-        ButtonElement(text=text, action_id=action, value=f"{place.shown}:{at}")
-        for text, action, at in _turns(actions, total, place.offset, PAGE)
-    ]
-    return [ActionsBlock(elements=buttons)] if buttons else []
-
-
-def _turns(
-    actions: tuple[str, str], total: int, offset: int, size: int
-) -> list[tuple[str, str, int]]:
-    """Return text, action and offset of the buttons that turn the page."""
-    before, after = actions
-    turns = []
-    if offset > 0:
-        turns.append(("Earlier", before, max(0, offset - size)))
-    if offset + size < total:
-        turns.append(("Later", after, offset + size))
-    return turns
+    turning = pages.turning(
+        actions, place.offset, total, value=lambda at: f"{place.shown}:{at}", size=PAGE
+    )
+    return row(*turning)
 
 
 def _pair(match: Match, offset: int) -> list[Block]:
     need, offer = match.pair.need, match.pair.offer
-    text = f"{sentences.statement(need)}\n{sentences.statement(offer)}"
+    text = f"{asking.statement(need)}\n{asking.statement(offer)}"
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
-        button = ButtonElement(text="Introduce them", action_id=INTRODUCE, value=value)
-        return [section(text), ActionsBlock(elements=[button])]
+        return [section(text), *row(button("Introduce them", INTRODUCE, value))]
     return [section(f"{text}\n_{_state(match)}_")]
 
 

@@ -2,18 +2,16 @@
 
 from collections.abc import Iterable
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block
 
 from bot.domain.agendas import listed
 from bot.domain.meeting_views import Shown
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.zones import is_known
-from templates import calendars
+from templates import calendars, rsvps
 from templates.forms import note
 from templates.meetings import words
-from templates.messages import Post, section
-from templates.rsvps.buttons import buttons as rsvp_buttons
-from templates.rsvps.words import counts
+from templates.messages import Post, button, row, section
 from templates.text import cut, mrkdwn
 
 MOVE = "meeting_move"
@@ -38,7 +36,7 @@ def card(shown: Shown, *, lead: str = "", reader: str | None = None) -> list[Blo
     if facts:
         blocks.append(note(facts))
     if meeting.status in _COMING and not shown.is_over:
-        blocks += [rsvp_buttons(meeting), calendars.block(meeting)]
+        blocks += [rsvps.buttons(meeting), calendars.block(meeting)]
     if shown.may_change:
         blocks += _changing(shown)
     return blocks
@@ -87,7 +85,7 @@ def _facts(shown: Shown) -> Iterable[str]:
         planned = words.length(sum(item.minutes for item in agenda))
         yield f"Agenda: {points}, {planned or '0 min'}"
     if meeting.status in _COMING and shown.forecast.seats:
-        yield counts(shown.forecast)
+        yield rsvps.counts(shown.forecast)
 
 
 def _changing(shown: Shown) -> list[Block]:
@@ -95,9 +93,9 @@ def _changing(shown: Shown) -> list[Block]:
     elements = []
     if meeting.status in _COMING:
         elements = [
-            ButtonElement(text="Move or change", action_id=MOVE, value=value),
-            ButtonElement(text="Cancel it", action_id=CANCEL, value=value),
+            button("Move or change", MOVE, value),
+            button("Cancel it", CANCEL, value),
         ]
     elif meeting.status is MeetingStatus.CANCELLED and not shown.is_over:
-        elements = [ButtonElement(text="Re-open", action_id=REOPEN, value=value)]
-    return [ActionsBlock(elements=elements)] if elements else []
+        elements = [button("Re-open", REOPEN, value)]
+    return row(*elements)

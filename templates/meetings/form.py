@@ -1,6 +1,5 @@
 """The forms of meetings: schedule, change one or its series, cancel."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -9,11 +8,14 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.meeting_views import Changed, Versions
+from bot.domain.meetings import Meeting
+from bot.domain.recurrence import Series
+from bot.domain.registers.typed import Values
 from bot.domain.schedules import Scope
+from templates import forms
+from templates.growing import Growing
 from templates.meetings import cards, inputs
-from templates.meetings.inputs import Filled
 from templates.messages import section
-from templates.text import plain
 
 SCHEDULE = "meeting_schedule"
 CHANGE = "meeting_change"
@@ -30,27 +32,24 @@ class Form:
     also in the step before.
     """
 
-    channel: str | None
     sig_id: int
     nonce: str = ""
     number: int = 0
     seen: Versions = field(default_factory=Versions)
     scope: Scope = Scope.THIS
-    typed: Filled = field(default_factory=dict)
+    typed: Values = field(default_factory=dict)
 
 
 def read(view: Mapping[str, Any]) -> Form:
     """Read a form with what was typed now and before."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    typed = _tuples(meta.get("t") or {}) | _typed(view)
-    chosen = typed.get("scope") or meta.get("s") or Scope.THIS
+    meta = forms.unpacked(view)
+    typed = {**(meta.get("t") or {}), **forms.read_typed(view)}
     return Form(
-        channel=meta.get("c"),
         sig_id=int(meta.get("g") or 0),
         nonce=str(meta.get("n") or ""),
         number=int(meta.get("i") or 0),
         seen=Versions(meeting=int(meta.get("v") or 1), series=int(meta.get("w") or 1)),
-        scope=Scope(str(chosen)),
+        scope=Scope(typed.get("scope") or meta.get("s") or Scope.THIS),
         typed=typed,
     )
 
@@ -58,7 +57,10 @@ def read(view: Mapping[str, Any]) -> Form:
 def schedule(about: Form) -> View:
     """Return the form for a new meeting or series."""
     blocks = [*inputs.details(about.typed), *inputs.rule(about.typed)]
-    return modal(SCHEDULE, about, blocks, title="Schedule a meeting", submit="Preview")
+    kept = replace(about, typed={})
+    title, submit = "Schedule a meeting", "Preview"
+    view = modal(SCHEDULE, kept, blocks, title=title, submit=submit)
+    return Growing(view, Meeting, Series)
 
 
 def rule(about: Form) -> View:
@@ -72,7 +74,9 @@ def rule(about: Form) -> View:
     typed = {name: value for name, value in about.typed.items() if name == "reason"}
     blocks = [section(said), *inputs.details(about.typed), *inputs.rule(about.typed)]
     kept = replace(about, typed=typed)
-    return modal(RULE, kept, blocks, title="Change the series", submit="Preview")
+    title, submit = "Change the series", "Preview"
+    view = modal(RULE, kept, blocks, title=title, submit=submit)
+    return Growing(view, Meeting, Series)
 
 
 def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
@@ -87,7 +91,8 @@ def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
     blocks.append(inputs.reason(about.typed, required=False))
     title = f"Change {changed.meeting.ref}"
     kept = replace(about, typed={})
-    return modal(CHANGE, kept, blocks, title=title, submit="Save")
+    view = modal(CHANGE, kept, blocks, title=title, submit="Save")
+    return Growing(view, Meeting)
 
 
 def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> View:
@@ -120,7 +125,6 @@ def modal(
 ) -> View:
     """Return a modal that remembers what it is about."""
     meta = {
-        "c": about.channel,
         "g": about.sig_id,
         "n": about.nonce,
         "i": about.number,
@@ -128,16 +132,12 @@ def modal(
         "w": about.seen.series,
         "s": about.scope.value,
         # Nothing chosen in a menu of several says something, an empty text does not.
-        "t": {name: value for name, value in about.typed.items() if value != ""},
+        "t": {
+            name: said for name, said in about.typed.items() if said not in ("", None)
+        },
     }
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=plain(title, 24),
-        submit=submit,
-        close=close,
-        private_metadata=json.dumps(meta, separators=(",", ":"), ensure_ascii=False),
-        blocks=list(blocks),
+    return forms.dialog(
+        callback_id, meta, blocks, title=title, submit=submit, close=close
     )
 
 
@@ -150,29 +150,3 @@ def _stale(changed: Changed, reader: str | None) -> list[str]:
         "What you typed is below. If it should hold instead, press the button again."
     )
     return [said]
-
-
-def _typed(view: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    return {
-        name: _entered(next(iter(state.values()), {})) for name, state in values.items()
-    }
-
-
-def _entered(state: Mapping[str, Any]) -> str | tuple[str, ...]:
-    """Return the plain value of one element's state, whatever its type."""
-    if "selected_options" in state:
-        return tuple(str(option["value"]) for option in state["selected_options"] or ())
-    if "selected_option" in state:
-        return str((state["selected_option"] or {}).get("value") or "")
-    for name in ("selected_time", "selected_date", "value"):
-        if name in state:
-            return str(state[name] or "")
-    return ""
-
-
-def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
-    return {
-        name: tuple(value) if isinstance(value, list) else str(value)
-        for name, value in typed.items()
-    }

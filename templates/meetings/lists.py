@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Mapping
 
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.meeting_views import Listed, Which
 from bot.domain.meetings import Meeting, MeetingStatus
 from templates import pages
 from templates.meetings import cards, words
-from templates.messages import Post, section
+from templates.messages import Post, button, row, section
 from templates.text import cut, mrkdwn
 
 COMING = "meeting_list_coming"
@@ -47,7 +47,7 @@ def listing(listed: Listed, *, offset: int = 0, reader: str | None = None) -> Po
     if not total:
         blocks.append(section(_nothing(listed)))
     buttons = [*_pager(listed, offset), *_filters(listed)]
-    blocks.append(ActionsBlock(elements=buttons))
+    blocks += row(*buttons)
     return Post(text=head, blocks=blocks)
 
 
@@ -81,18 +81,16 @@ def _pager(listed: Listed, offset: int) -> Iterable[ButtonElement]:
     first = pages.start_of(total, offset)
     if first > 0:
         value = f"{listed.which}:{max(0, first - pages.PAGE)}"
-        yield ButtonElement(text="Back", action_id=BEFORE, value=value)
+        yield button("Back", BEFORE, value)
     if first + pages.PAGE < total:
         value = f"{listed.which}:{first + pages.PAGE}"
-        yield ButtonElement(text="More", action_id=AFTER, value=value)
+        yield button("More", AFTER, value)
 
 
 def _filters(listed: Listed) -> Iterable[ButtonElement]:
     for action_id, which in FILTERS.items():
         if which is not listed.which:
             value = f"{which}:0"
-            yield ButtonElement(text=_BUTTONS[which], action_id=action_id, value=value)
+            yield button(_BUTTONS[which], action_id, value)
     if listed.may_schedule:
-        yield ButtonElement(
-            text="Schedule", action_id=NEW, value="new", style="primary"
-        )
+        yield button("Schedule", NEW, "new", style="primary")

@@ -2,8 +2,6 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement
-
 from bot.domain.meeting_views import (
     Changed,
     Choice,
@@ -16,7 +14,7 @@ from bot.domain.meeting_views import (
 )
 from bot.domain.meetings import Meeting, MeetingStatus
 from templates.meetings import cards, words
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, button, paragraph
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -69,7 +67,7 @@ def cancelled(shown: Shown) -> Post:
     meeting = shown.meeting
     said = (
         f":x: *{meeting.ref} is cancelled:* {mrkdwn(meeting.title)}, "
-        f"{words.there(meeting)} ({reader_time(meeting.starts_at)}).\n"
+        f"{reader_time(meeting.starts_at)}.\n"
         f"{mrkdwn(meeting.cancelled_reason)}"
     ).rstrip()
     return paragraph(said)
@@ -105,11 +103,8 @@ def question(asked: HolidayQuestion) -> Post:
         f"{words.holidays(asked.holidays)}. What shall it be?"
     )
     value = f"{asked.sig_id}:{meeting.number}"
-    buttons = [
-        ButtonElement(text=text, action_id=action_id, value=value)
-        for action_id, text in _BUTTONS.items()
-    ]
-    return Post(text=said, blocks=[section(said), ActionsBlock(elements=buttons)])
+    buttons = [button(text, action_id, value) for action_id, text in _BUTTONS.items()]
+    return paragraph(said, *buttons)
 
 
 def read_question(value: str) -> tuple[int, int]:
@@ -184,7 +179,7 @@ def _listed(meetings: Sequence[Meeting], reader: str | None = None) -> list[str]
 
 def _day(meeting: Meeting, reader: str | None) -> str:
     own = reader_time(meeting.starts_at)
-    if words.is_twice(meeting, reader):
+    if words.is_enough(meeting, reader):
         return own
     return f"{words.there(meeting)} ({own})"
 

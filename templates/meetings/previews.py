@@ -8,11 +8,11 @@ from slack_sdk.models.views import View
 from bot.domain.meeting_views import Preview, Reshaping
 from bot.domain.meetings import MeetingStatus
 from bot.domain.recurrence import USUAL_AHEAD, Fate, Series
+from bot.domain.registers.typed import Typed
 from bot.domain.schedules import AHEAD, REASON_LIMIT
 from templates import forms
 from templates.meetings import words
 from templates.meetings.form import Form, modal
-from templates.meetings.inputs import number
 from templates.messages import section
 from templates.text import cut, mrkdwn
 
@@ -31,9 +31,8 @@ def schedule(about: Form, preview: Preview) -> View:
     series = preview.schedule.series
     blocks: list[Block] = [section(f"*{mrkdwn(preview.schedule.details.title)}*")]
     if series is None:
-        note = forms.text(
-            "reason", "A note for everybody", _text(about), limit=REASON_LIMIT
-        )
+        known = Typed(about.typed).raw("reason")
+        note = forms.text("reason", "A note for everybody", known, limit=REASON_LIMIT)
         blocks += [section(words.turn(turn, preview.people)) for turn in preview.turns]
         blocks.append(note)
     else:
@@ -91,7 +90,7 @@ def _effects(preview: Reshaping) -> Iterable[str]:
 def _ahead(about: Form, series: Series) -> Block:
     low, high = AHEAD
     typed = about.typed.get("ahead")
-    return number(
+    return forms.number(
         "ahead",
         "How many meetings should exist ahead?",
         str(typed or series.ahead or USUAL_AHEAD),
@@ -99,9 +98,5 @@ def _ahead(about: Form, series: Series) -> Block:
         high=high,
         hint="They have an agenda and can be answered. When one is over, the next "
         "is made.",
+        required=True,
     )
-
-
-def _text(about: Form) -> str:
-    value = about.typed.get("reason")
-    return value if isinstance(value, str) else ""

@@ -11,11 +11,9 @@ from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings import MinutesStatus as Minutes
 from bot.domain.reminders import MissingMinutes, Reminder, Rung
 from bot.domain.zones import in_words
-from templates import calendars
+from templates import calendars, rsvps
 from templates.documents.words import count, long_date
 from templates.messages import SECTION_LIMIT, Post, paragraph, section
-from templates.rsvps.buttons import buttons
-from templates.rsvps.words import counts
 from templates.text import cut, link, mrkdwn
 from templates.times import WEEKDAYS, reader_time
 
@@ -38,7 +36,7 @@ def agenda(found: Reminder, posted: Post) -> Post:
     if found.note:
         note = f":warning: {mrkdwn(found.note)}"
         text, blocks = f"{text}\n{note}", [*blocks, section(note)]
-    return Post(text=text, blocks=[*blocks, buttons(found.meeting)])
+    return Post(text=text, blocks=[*blocks, rsvps.buttons(found.meeting)])
 
 
 def missing_minutes(found: MissingMinutes) -> Post:
@@ -72,14 +70,14 @@ def _call(found: Reminder) -> _Said:
         *_going(found),
         "*What should we talk about?* `/meeting agenda` with a few words proposes it.",
     ]
-    return lines, [buttons(meeting), calendars.block(meeting)]
+    return lines, [rsvps.buttons(meeting), calendars.block(meeting)]
 
 
 def _soon(found: Reminder) -> _Said:
     meeting = found.meeting
     lines = [f"*Reminder:* {_name(meeting)}", *_when(meeting), *_where(meeting)]
     lines += _going(found)
-    return lines, [buttons(meeting)]
+    return lines, [rsvps.buttons(meeting)]
 
 
 def _now(found: Reminder) -> _Said:
@@ -98,7 +96,7 @@ _SAID: Mapping[Rung, Callable[[Reminder], _Said]] = {
 
 def _going(found: Reminder) -> Iterator[str]:
     if found.forecast.seats:
-        yield counts(found.forecast)
+        yield rsvps.counts(found.forecast)
 
 
 def _name(meeting: Meeting) -> str:

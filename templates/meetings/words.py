@@ -8,7 +8,7 @@ from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.public_holidays import Holiday
 from bot.domain.recurrence import Cadence, Fate, OnHoliday, Series, Turn
 from bot.domain.reminders import LADDER
-from bot.domain.zones import Moment, Shift, agree, in_words, local_times, place_of
+from bot.domain.zones import Moment, Shift, in_words, local_times, place_of, same_day
 from templates.documents.words import count, long_date
 from templates.text import cut, link, mrkdwn
 from templates.times import WEEKDAYS, reader_time
@@ -61,23 +61,23 @@ def named(meeting: Meeting) -> str:
 
 
 def when(meeting: Meeting, *, reader: str | None = None) -> str:
-    """Return a time as its reader's clock shows it, and where the meeting is.
+    """Return a time as its reader's clock shows it; see ``is_enough`` for more.
 
     ``reader`` is the zone of the one person who reads it, where that is known.
     """
     own = reader_time(meeting.starts_at)
-    return own if is_twice(meeting, reader) else f"{own}\n{there(meeting)}"
+    return own if is_enough(meeting, reader) else f"{own}\n{there(meeting)}"
 
 
 def on_line(meeting: Meeting, *, reader: str | None = None) -> str:
     """Return the same on one line, the reader's clock first."""
     own = reader_time(meeting.starts_at)
-    return own if is_twice(meeting, reader) else f"{own} ({there(meeting)})"
+    return own if is_enough(meeting, reader) else f"{own} ({there(meeting)})"
 
 
-def is_twice(meeting: Meeting, reader: str | None) -> bool:
-    """Whether the reader's clock shows what is shown where the meeting is."""
-    return bool(reader) and agree(meeting.starts_at, str(reader), meeting.zone)
+def is_enough(meeting: Meeting, reader: str | None) -> bool:
+    """Whether the reader's clock says it all: it is the same day for the others."""
+    return reader is None or same_day(meeting.starts_at, reader, meeting.zone)
 
 
 def there(meeting: Meeting) -> str:
@@ -183,8 +183,7 @@ def holidays(found: Iterable[Holiday]) -> str:
     """Return holidays in words: Labour Day in Belgium and Estonia."""
     by_name: dict[str, list[str]] = {}
     for each in found:
-        country = COUNTRIES.get(each.country, each.country)
-        by_name.setdefault(each.name, []).append(country)
+        by_name.setdefault(each.name, []).append(each.where)
     said = [f"{name} ({', '.join(where)})" for name, where in by_name.items()]
     return cut(mrkdwn("; ".join(said)), _HOLIDAYS)
 

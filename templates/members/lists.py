@@ -1,21 +1,18 @@
 """Who is in the group: the list, one person, and questions before somebody goes."""
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     ButtonElement,
-    ConfirmObject,
 )
 
+from bot.domain.clusters import OrganisationKind
 from bot.domain.members import Card, Entry, Member, Roster
 from bot.domain.permissions import Role
-from bot.domain.registers.clusters import OrganisationKind
 from bot.domain.sigs import Sig
-from templates import labels
-from templates.clusters.words import KINDS
+from templates import labels, pages
 from templates.documents.words import inside, look_up
 from templates.members.messages import day
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 BEFORE = "members_page_before"
@@ -31,6 +28,7 @@ PAGE = 15
 _NAME = 110
 _KIND = 40
 _TEXT = 3500
+_KINDS = {str(each): each.word for each in OrganisationKind}
 # So many lines of the longest names fit into one section.
 _LINES = 8
 
@@ -40,13 +38,10 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
     entries = roster.entries
     if not entries:
         said = f"I find nobody for “{mrkdwn(only[:60])}”." if only else "Nobody yet."
-        text = f"{said} Type `/sig members` for everybody."
-        return paragraph(text)
-    offset = min(offset, (len(entries) - 1) // PAGE * PAGE)
-    page = entries[offset : offset + PAGE]
+        return paragraph(f"{said} Type `/sig members` for everybody.")
+    page = pages.page_of(entries, offset, PAGE)
     many = "1 person" if len(entries) == 1 else f"{len(entries)} people"
-    if len(entries) > PAGE:
-        many += f", {offset + 1} to {offset + len(page)}"
+    many += pages.shown(len(entries), offset, PAGE)
     head = f"*{many}* in {mrkdwn(sig.name)}. More on one: `/sig members show @name`."
     groups: dict[str, list[str]] = {}
     for entry in page:
@@ -75,13 +70,12 @@ def card(shown: Card) -> Post:
     text = "\n".join(lines)
     buttons = []
     if shown.may_manage and person.user_id and place.role is not Role.EXTERNAL:
-        buttons.append(_button("Change", CHANGE_ONE, person.user_id))
+        buttons.append(button("Change", CHANGE_ONE, person.user_id))
     if shown.may_invite and person.user_id and place.role is Role.EXTERNAL:
-        buttons.append(_button("Change", INVITATION, str(person.id)))
+        buttons.append(button("Change", INVITATION, str(person.id)))
     if shown.may_manage:
         buttons.append(_remove(entry))
-    actions = [ActionsBlock(elements=buttons)] if buttons else []
-    return Post(text=text, blocks=[section(text), *actions])
+    return paragraph(text, *buttons)
 
 
 def changed(entry: Entry) -> Post:
@@ -103,16 +97,14 @@ def invitation_stands(entry: Entry) -> Post:
 def ask_to_remove(entry: Entry) -> Post:
     """Ask before somebody is taken out."""
     text = f"Take {_name(entry)} ({_role(entry)}) out of the group? {_CONSEQUENCES}"
-    actions = ActionsBlock(elements=[_remove(entry)])
-    return Post(text=text, blocks=[section(text), actions])
+    return paragraph(text, _remove(entry))
 
 
 def removed(member: Member) -> Post:
     """Say that somebody is out, with the way back."""
     who = _mention(member)
     text = f"{who} is not in the group any more. Their practices stay."
-    button = _button("Put back", PUT_BACK, str(member.person.id))
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[button])])
+    return paragraph(text, button("Put back", PUT_BACK, str(member.person.id)))
 
 
 def ask_to_leave(sig: Sig) -> Post:
@@ -122,34 +114,30 @@ def ask_to_leave(sig: Sig) -> Post:
         "your place. Your practices stay with the group under the name of the "
         "organisation. You can come back: type a command here again."
     )
-    button = ButtonElement(
-        text="Leave the group", action_id=LEAVE, value=str(sig.id), style="danger"
+    return paragraph(
+        text, button("Leave the group", LEAVE, str(sig.id), style="danger")
     )
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[button])])
 
 
 def left(sig: Sig) -> Post:
     """Say goodbye."""
-    text = f"You have left *{mrkdwn(sig.name)}*. Thank you for taking part."
-    return paragraph(text)
+    return paragraph(f"You have left *{mrkdwn(sig.name)}*. Thank you for taking part.")
 
 
 def speaks_already(name: str) -> Post:
     """Answer somebody who wants to choose a cluster and has one."""
-    text = (
+    return paragraph(
         f"You speak for *{mrkdwn(name)}* already. The chair can change it: "
         "`/sig members change`."
     )
-    return paragraph(text)
 
 
 def who_is_meant() -> Post:
     """Ask for a person in a way that Slack turns into an account."""
-    text = (
+    return paragraph(
         "Whom do you mean? Type @ and choose the person, for example "
         "`/sig members show @name`. `/sig members` lists everybody."
     )
-    return paragraph(text)
 
 
 _CONSEQUENCES = (
@@ -188,7 +176,7 @@ def _kind(entry: Entry) -> str:
     """Return the sort of organisation in words; "other" says nothing."""
     if entry.kind in {"", OrganisationKind.OTHER}:
         return ""
-    return inside(look_up(KINDS, entry.kind))
+    return inside(look_up(_KINDS, entry.kind))
 
 
 def _role(entry: Entry) -> str:
@@ -220,17 +208,18 @@ def _terms(entry: Entry) -> list[str]:
 
 
 def _buttons(roster: Roster, offset: int, only: str) -> list[Block]:
-    buttons = []
-    if offset > 0:
-        earlier = f"{max(0, offset - PAGE)}:{only}"
-        buttons.append(_button("Earlier", BEFORE, earlier))
-    if offset + PAGE < len(roster.entries):
-        buttons.append(_button("Later", AFTER, f"{offset + PAGE}:{only}"))
+    buttons = pages.turning(
+        (BEFORE, AFTER),
+        pages.start_of(len(roster.entries), offset, PAGE),
+        len(roster.entries),
+        value=lambda at: f"{at}:{only}",
+        size=PAGE,
+    )
     if roster.may_manage:
-        buttons.append(_button("Change a role or cluster", CHANGE, "0"))
+        buttons.append(button("Change a role or cluster", CHANGE, "0"))
     if roster.may_invite:
-        buttons.append(_button("Invite an external", INVITE, "0"))
-    return [ActionsBlock(elements=buttons)] if buttons else []
+        buttons.append(button("Invite an external", INVITE, "0"))
+    return row(*buttons)
 
 
 def read_page(value: str) -> tuple[int, str]:
@@ -241,19 +230,15 @@ def read_page(value: str) -> tuple[int, str]:
 
 def _remove(entry: Entry) -> ButtonElement:
     """A button that asks first: on a phone it lies under the thumb."""
-    confirm = ConfirmObject(
+    confirm = Sure(
         title="Take them out?",
         text=_CONSEQUENCES,
-        confirm="Take out",
-        deny="Cancel",
-        style="danger",
+        yes="Take out",
+        no="Cancel",
+        is_danger=True,
     )
-    return ButtonElement(
-        text="Take out",
-        action_id=REMOVE,
-        value=str(entry.member.person.id),
-        style="danger",
-        confirm=confirm,
+    return button(
+        "Take out", REMOVE, str(entry.member.person.id), sure=confirm, style="danger"
     )
 
 
@@ -265,7 +250,3 @@ def _mention(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
     return f"{labels.ROLES[member.place.role]} (not linked to a Slack account)"
-
-
-def _button(text: str, action_id: str, value: str) -> ButtonElement:
-    return ButtonElement(text=text, action_id=action_id, value=value)

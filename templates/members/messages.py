@@ -2,12 +2,10 @@
 
 from datetime import date
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement
-
 from bot.domain.countries import COUNTRIES
 from bot.domain.members import Chairless, Entry, Guest, News
 from bot.domain.sigs import ProposalState
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, button, paragraph
 from templates.text import link, mrkdwn
 
 ADD_CLUSTER = "members_cluster_add"
@@ -29,12 +27,9 @@ def proposed(news: News) -> Post:
     if state is ProposalState.OPEN:
         text += " Shall I add it? They speak for it then."
         value = f"{news.sig.id}:{news.proposal.id}:{news.version}"
-        add = ButtonElement(
-            text="Add this cluster", action_id=ADD_CLUSTER, value=value, style="primary"
-        )
-        decline = ButtonElement(text="Decline", action_id=DECLINE_CLUSTER, value=value)
-        buttons = [ActionsBlock(elements=[add, decline])]
-        return Post(text=text, blocks=[section(text), *buttons])
+        add = button("Add this cluster", ADD_CLUSTER, value, style="primary")
+        decline = button("Decline", DECLINE_CLUSTER, value)
+        return paragraph(text, add, decline)
     by = news.decided_by.user_id if news.decided_by else None
     done = "added it" if state is ProposalState.ACCEPTED else "declined it"
     text += f" {_who(by)} {done}."
@@ -55,10 +50,9 @@ def decided(news: News) -> Post:
         "under another name? You stay in the group in any case; ask the chair if "
         "something is not right."
     )
-    button = ButtonElement(
-        text="Choose my cluster", action_id=CHOOSE_CLUSTER, value=str(news.sig.id)
+    return paragraph(
+        text, button("Choose my cluster", CHOOSE_CLUSTER, str(news.sig.id))
     )
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[button])])
 
 
 def decided_for_actor(news: News) -> Post:
@@ -87,12 +81,9 @@ def invited(about: Guest) -> Post:
     if not place.may_submit:
         return paragraph(text)
     value = str(sig.id)
-    share = ButtonElement(
-        text="Share a practice", action_id=SHARE, value=value, style="primary"
-    )
-    mine = ButtonElement(text="My practices", action_id=MINE, value=value)
-    actions = ActionsBlock(elements=[share, mine])
-    return Post(text=text, blocks=[section(text), actions])
+    share = button("Share a practice", SHARE, value, style="primary")
+    mine = button("My practices", MINE, value)
+    return paragraph(text, share, mine)
 
 
 def ending(about: Guest) -> Post:
@@ -107,10 +98,9 @@ def ending(about: Guest) -> Post:
         f"{mrkdwn(place.purpose)}"
     )
     value = f"{sig.id}:{place.person_id}:{last.isoformat()}"
-    longer = ButtonElement(text="Extend by 6 months", action_id=EXTEND, value=value)
-    let_end = ButtonElement(text="Let it end", action_id=LET_END, value=value)
-    actions = ActionsBlock(elements=[longer, let_end])
-    return Post(text=text, blocks=[section(text), actions])
+    longer = button("Extend by 6 months", EXTEND, value)
+    let_end = button("Let it end", LET_END, value)
+    return paragraph(text, longer, let_end)
 
 
 def stays(entry: Entry, *, is_longer: bool) -> Post:

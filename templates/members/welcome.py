@@ -1,44 +1,32 @@
 """Coming into the group: which cluster, the privacy notice, a cluster not listed."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    DividerBlock,
-    ExternalDataSelectElement,
-    InputBlock,
-    Option,
-    OptionGroup,
-    PlainTextInputElement,
-    StaticSelectElement,
-)
+from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
-from bot.domain.countries import CONTINENTS, COUNTRIES
 from bot.domain.members import NAME_LIMIT
 from bot.domain.registers.typed import ADDRESS_LIMIT
 from bot.domain.sigs import Person
+from templates import forms, privacy
+from templates.members.forms import cluster_menu, cluster_options, named
 from templates.messages import Post, paragraph, section
-from templates.privacy import notice
-from templates.text import mrkdwn, plain
+from templates.text import mrkdwn, size
 
 WELCOME = "members_welcome"
 NOT_LISTED = "members_not_listed"
 CLUSTER_SEARCH = "members_cluster_search"
-VALUE = "value"
 UNLISTED = "unlisted"
 NONE = "none"
-_MAX_OPTIONS = 100
-_OPTION_TEXT = 75
 _META_LIMIT = 3000
-_LAST = (
-    Option(value=UNLISTED, label="My cluster is not listed"),
-    Option(value=NONE, label="I do not speak for a cluster"),
-)
+_LAST = {
+    UNLISTED: "My cluster is not listed",
+    NONE: "I do not speak for a cluster",
+}
+_LETTERS = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,7 +40,6 @@ class About:
 
     sig_id: int
     team: str | None = None
-    channel: str | None = None
     zone: str | None = None
     asked: Mapping[str, Any] | None = None
 
@@ -76,22 +63,20 @@ def view(
     """Return the modal; no ``clusters`` asks for none, no ``chairs``: no notice."""
     name = mrkdwn(group)
     head = f"*Welcome to the group: {name}.*" if is_new else f"*{name}*"
-    blocks: list[Block] = [section(f"{head} {_said(clusters, chairs)}")]
+    blocks: list[Block] = [section(f"{head} {_said(clusters)}")]
     if clusters is not None:
-        blocks.append(_cluster(clusters))
+        blocks.append(ask_cluster(clusters))
     if chairs is not None:
-        paragraphs = notice(group, chairs)
-        blocks += [DividerBlock(), section("*Your data in this group*")]
-        blocks += [section(paragraph) for paragraph in paragraphs]
-    return View(
-        type="modal",
-        callback_id=WELCOME,
-        title="Welcome" if is_new else "Before you go on",
-        submit="Join" if is_new else "Go on",
-        close="Not now",
-        private_metadata=_packed(about),
-        blocks=blocks,
-    )
+        blocks.append(privacy.short(about.sig_id))
+    title = "Welcome" if is_new else "Before you go on"
+    return _modal(WELCOME, about, blocks, title, "Join" if is_new else "Go on")
+
+
+def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
+    """Ask which cluster somebody speaks for."""
+    words = named(clusters) | _LAST
+    asks = "Which cluster do you speak for?"
+    return cluster_menu("cluster", asks, words, action_id=CLUSTER_SEARCH)
 
 
 def not_listed(about: About) -> View:
@@ -100,65 +85,33 @@ def not_listed(about: About) -> View:
         "*Your cluster is not listed yet.* The secretariat adds it; I tell you then. "
         "You can go on right away."
     )
-    website = PlainTextInputElement(
-        action_id=VALUE, max_length=ADDRESS_LIMIT, placeholder="https://"
-    )
-    return View(
-        type="modal",
-        callback_id=NOT_LISTED,
-        title="Your cluster",
-        submit="Send",
-        close="Not now",
-        private_metadata=_packed(about),
-        blocks=[
-            section(text),
-            InputBlock(
-                block_id="name",
-                label="Name of the cluster",
-                element=PlainTextInputElement(action_id=VALUE, max_length=NAME_LIMIT),
-            ),
-            InputBlock(block_id="country", label="Country", element=_countries()),
-            InputBlock(
-                block_id="website", label="Website", element=website, optional=True
-            ),
-        ],
-    )
+    blocks = [
+        section(text),
+        forms.text("name", "Name of the cluster", "", limit=NAME_LIMIT, required=True),
+        forms.country(None, placeholder=None, required=True),
+        forms.text(
+            "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
+        ),
+    ]
+    return _modal(NOT_LISTED, about, blocks, "Your cluster", "Send")
 
 
 def options(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
     """Return the answer to somebody who types in the menu of many clusters."""
-    return [option.to_dict() for option in _options(clusters)]
+    return cluster_options(clusters, _LAST)
 
 
 def read_about(view: Mapping[str, Any]) -> About:
     """Read what the view is about."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return About(
-        sig_id=int(meta["g"]),
-        team=meta.get("w"),
-        channel=meta.get("c"),
-        zone=meta.get("z"),
-        asked=meta.get("a"),
-    )
+    return forms.read_as(About, _LETTERS, view)
 
 
 def read_chosen(view: Mapping[str, Any]) -> Chosen:
     """Read which cluster somebody chose."""
-    option = _state(view, "cluster").get("selected_option") or {}
-    value = str(option.get("value", NONE))
+    value = str(forms.read_typed(view).get("cluster") or NONE)
     if value.isdecimal():
         return Chosen(cluster_id=int(value))
     return Chosen(is_unlisted=value == UNLISTED)
-
-
-def read_proposed(view: Mapping[str, Any]) -> dict[str, str]:
-    """Read what somebody typed about their cluster."""
-    country = _state(view, "country").get("selected_option") or {}
-    return {
-        "name": _state(view, "name").get("value") or "",
-        "country": str(country.get("value", "")),
-        "website": _state(view, "website").get("value") or "",
-    }
 
 
 def come_in(cluster: Cluster | None, *, voter: str | None, has_proposed: bool) -> Post:
@@ -179,69 +132,22 @@ def come_in(cluster: Cluster | None, *, voter: str | None, has_proposed: bool) -
 
 def asked_again() -> Post:
     """Ask for a command that was too long to be kept."""
-    text = "You are in. Please type your command once more: it was too long to keep."
-    return paragraph(text)
-
-
-def _said(clusters: object, chairs: object) -> str:
-    if clusters is not None and chairs is not None:
-        return "One question, and what happens with your data. Then you go on."
-    if clusters is not None:
-        return "One question before you go on."
-    return "Please read once what happens with your data. Then you go on."
-
-
-def _cluster(clusters: Sequence[Cluster]) -> InputBlock:
-    many = len(clusters) > _MAX_OPTIONS - len(_LAST)
-    element: ExternalDataSelectElement | StaticSelectElement
-    if many:
-        element = ExternalDataSelectElement(
-            action_id=CLUSTER_SEARCH,
-            min_query_length=0,
-            placeholder="Type a few letters of its name",
-        )
-    else:
-        element = StaticSelectElement(
-            action_id=VALUE,
-            options=_options(clusters),
-            placeholder="Type a few letters of its name",
-        )
-    return InputBlock(
-        block_id="cluster", label="Which cluster do you speak for?", element=element
+    return paragraph(
+        "You are in. Please type your command once more: it was too long to keep."
     )
 
 
-def _options(clusters: Sequence[Cluster]) -> list[Option]:
-    found = [
-        Option(value=str(each.id), label=plain(each.name, _OPTION_TEXT))
-        for each in clusters[: _MAX_OPTIONS - len(_LAST)]
-    ]
-    return [*found, *_LAST]
+def _said(clusters: object) -> str:
+    return "" if clusters is None else "One question before you go on."
 
 
-def _countries() -> StaticSelectElement:
-    groups = [
-        OptionGroup(
-            label=continent,
-            options=[
-                Option(value=code, label=plain(COUNTRIES[code], _OPTION_TEXT))
-                for code in codes
-            ],
-        )
-        for continent, codes in CONTINENTS.items()
-    ]
-    return StaticSelectElement(action_id=VALUE, option_groups=groups)
-
-
-def _packed(about: About) -> str:
-    """Write what a view is about; a command too long for Slack's limit is dropped."""
-    meta = {"c": about.channel, "g": about.sig_id, "z": about.zone, "w": about.team}
-    packed = json.dumps(meta | {"a": about.asked}, separators=(",", ":"))
-    if len(packed) <= _META_LIMIT:
-        return packed
-    return json.dumps(meta | {"a": {}}, separators=(",", ":"))
-
-
-def _state(view: Mapping[str, Any], block_id: str) -> Mapping[str, Any]:
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    return next(iter(values.get(block_id, {}).values()), {})
+def _modal(
+    callback_id: str, about: About, blocks: Sequence[Block], title: str, submit: str
+) -> View:
+    """Return a view; a command too long for what it can remember is dropped."""
+    meta = forms.written(about, _LETTERS)
+    if size(forms.packed(meta)) > _META_LIMIT:
+        meta |= {"a": {}}
+    return forms.dialog(
+        callback_id, meta, blocks, title=title, submit=submit, close="Not now"
+    )

@@ -1,21 +1,24 @@
 """Minutes in Slack: to read, in the channel once circulated, and corrections."""
 
-from typing import Any
+import html
+import re
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import Answer, Correction, Record, Version
 from bot.domain.references import Kind, label
 from templates.documents.words import count, long_date
 from templates.holding.cards import MINUTES
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
-from templates.minutes.reading import pieces
+from templates.messages import (
+    SECTION_LIMIT,
+    Post,
+    Sure,
+    button,
+    paragraph,
+    row,
+    section,
+)
 from templates.reports import Upload
 from templates.text import cut, mrkdwn
 
@@ -70,10 +73,8 @@ def card(record: Record, text: str, *, may_write: bool, may_approve: bool) -> Po
         blocks.append(section("_There is more: press Files to read all of it._"))
     blocks += _open_corrections(record, may_write=may_write)
     elements = _elements(record, may_write=may_write, may_approve=may_approve)
-    blocks += [
-        ActionsBlock(elements=elements[start : start + 5])
-        for start in range(0, len(elements), 5)
-    ]
+    for start in range(0, len(elements), 5):
+        blocks += row(*elements[start : start + 5])
     return Post(text=head, blocks=blocks[:50])
 
 
@@ -102,85 +103,67 @@ def _open_corrections(record: Record, *, may_write: bool) -> list[Block]:
     for each in record.corrections[:5]:
         text = mrkdwn(cut(each.text, _SHORT))
         blocks.append(section(f":pencil: *Proposed:* {text}"))
-        settle = ButtonElement(text="Settled", action_id=SETTLE, value=str(each.id))
-        blocks.append(ActionsBlock(elements=[settle]))
+        blocks += row(button("Settled", SETTLE, str(each.id)))
     return blocks
 
 
-def _elements(record: Record, *, may_write: bool, may_approve: bool) -> list[Any]:
+def _elements(
+    record: Record, *, may_write: bool, may_approve: bool
+) -> list[ButtonElement]:
     value, status = _value(record), record.meeting.minutes_status
-    found: list[Any] = []
-    is_open = status is not MinutesStatus.APPROVED
-    if may_write and is_open:
-        found.append(ButtonElement(text="Edit", action_id=EDIT, value=value))
-        found.append(ButtonElement(text="Upload text", action_id=UPLOAD, value=value))
+    found: list[ButtonElement] = []
+    if may_write and status is not MinutesStatus.APPROVED:
+        found.append(button("Edit", EDIT, value))
+        found.append(button("Upload text", UPLOAD, value))
         if record.meeting.status is MeetingStatus.HELD:
-            found.append(_circulate(value))
+            found.append(button("Circulate", CIRCULATE, value, sure=_CIRCULATE))
     if may_approve and status is MinutesStatus.CIRCULATED:
-        found.append(_approve(value))
+        approve = button("Approve", APPROVE, value, sure=_APPROVE, style="primary")
+        found.append(approve)
     if not may_write and status is MinutesStatus.CIRCULATED:
         found += _answers(value)
-    found.append(ButtonElement(text="Files", action_id=FILES, value=value))
-    found.append(ButtonElement(text="Canvas", action_id=CANVAS, value=value))
+    found.append(button("Files", FILES, value))
+    found.append(button("Canvas", CANVAS, value))
     if len(record.versions) > 1:
-        found.append(ButtonElement(text="Versions", action_id=VERSIONS, value=value))
+        found.append(button("Versions", VERSIONS, value))
     return found
 
 
-def _circulate(value: str) -> ButtonElement:
-    question = ConfirmObject(
-        title="Circulate the minutes?",
-        text="The channel gets them as they read now, and everybody can say whether "
-        "they look right.",
-        confirm="Circulate",
-        deny="Not yet",
-    )
-    return ButtonElement(
-        text="Circulate", action_id=CIRCULATE, value=value, confirm=question
-    )
-
-
-def _approve(value: str) -> ButtonElement:
-    question = ConfirmObject(
-        title="Approve the minutes?",
-        text="From then on nothing in them changes any more.",
-        confirm="Approve",
-        deny="Not yet",
-    )
-    return ButtonElement(
-        text="Approve",
-        action_id=APPROVE,
-        value=value,
-        confirm=question,
-        style="primary",
-    )
+_CIRCULATE = Sure(
+    "Circulate the minutes?",
+    "The channel gets them as they read now, and everybody can say whether "
+    "they look right.",
+    "Circulate",
+    "Not yet",
+)
+_APPROVE = Sure(
+    "Approve the minutes?",
+    "From then on nothing in them changes any more.",
+    "Approve",
+    "Not yet",
+)
 
 
 def _answers(value: str) -> list[ButtonElement]:
     return [
-        ButtonElement(text="Looks right", action_id=RIGHT, value=value),
-        ButtonElement(text="Propose a correction", action_id=CORRECT, value=value),
+        button("Looks right", RIGHT, value),
+        button("Propose a correction", CORRECT, value),
     ]
 
 
 def public(shown: tuple[Record, int]) -> Post:
     """Show the channel the minutes that are circulated, or what became of them."""
-    return _circulated(*shown)
-
-
-def _circulated(record: Record, revision: int) -> Post:
+    record, revision = shown
     meeting = record.meeting
     title = mrkdwn(cut(meeting.title, _TITLE))
-    shown = next((v for v in record.versions if v.revision == revision), None)
+    bodies = [each.body for each in record.versions if each.revision == revision]
     text = f"*Minutes of {meeting.ref}: {title}*"
     if record.approval is not None:
         said = f"{text}\n{_state(record)}"
-        read = ButtonElement(
-            text="Read them", action_id=MINUTES, value=str(meeting.number)
-        )
-        return Post(text=said, blocks=[section(said), ActionsBlock(elements=[read])])
+        read = button("Read them", MINUTES, str(meeting.number))
+        return paragraph(said, read)
     lead = f"{text}\nPlease read them. {_state(record)}"
-    found = pieces(shown.body if shown else "", _PIECE)
+    found = pieces("".join(bodies), _PIECE)
     blocks: list[Block] = [section(cut(lead, SECTION_LIMIT))]
     blocks += [section(each) for each in found[:_SHOWN]]
     is_newest = revision == _revision(record)
@@ -188,8 +171,8 @@ def _circulated(record: Record, revision: int) -> Post:
         blocks.append(section("_A newer text holds now: press Read them._"))
     elif len(found) > _SHOWN:
         blocks.append(section("_There is more: press Read them._"))
-    read = ButtonElement(text="Read them", action_id=MINUTES, value=str(meeting.number))
-    blocks.append(ActionsBlock(elements=[*_answers(_value(record)), read]))
+    read = button("Read them", MINUTES, str(meeting.number))
+    blocks += row(*_answers(_value(record)), read)
     return Post(text=lead, blocks=blocks)
 
 
@@ -216,10 +199,7 @@ def versions(record: Record) -> Post:
         is_old = record.approval is None and each.revision != _revision(record)
         if is_old:
             value = f"{record.meeting.number}:{each.revision}"
-            button = ButtonElement(
-                text="Let it hold again", action_id=RESTORE, value=value
-            )
-            blocks.append(ActionsBlock(elements=[button]))
+            blocks += row(button("Let it hold again", RESTORE, value))
     return Post(text=text, blocks=blocks)
 
 
@@ -229,10 +209,8 @@ def saved(record: Record) -> Post:
     text = f"Saved as version {_revision(record)} of the minutes of {ref}."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " Circulate them when they are ready."
-    read = ButtonElement(
-        text="Minutes", action_id=MINUTES, value=str(record.meeting.number)
-    )
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[read])])
+    read = button("Minutes", MINUTES, str(record.meeting.number))
+    return paragraph(text, read)
 
 
 def not_taken(newer: Version) -> Post:
@@ -305,14 +283,72 @@ def not_made(sentence: str) -> Post:
     return paragraph(f"The files could not be made. {mrkdwn(sentence)}")
 
 
-def canvas_made(record: Record) -> Post:
-    """Say where the canvas is."""
-    return paragraph(
-        f"The minutes of {record.meeting.ref} are a canvas now. You find it under "
-        "Files in Slack."
-    )
+def canvas_made(record: Record, *, is_shared: bool) -> Post:
+    """Say where the canvas is; ``is_shared``: it is that of the group's channel."""
+    where = "You find it under Files in Slack."
+    if is_shared:
+        where = "It is the one of the group's channel, where everybody can read it."
+    return paragraph(f"The minutes of {record.meeting.ref} are a canvas now. {where}")
 
 
 def no_canvas() -> Post:
     """Say that there are no canvases here, and what comes instead."""
     return paragraph("This workspace has no canvases for me, so you get files instead.")
+
+
+_HEADING = re.compile(r"#{1,6} +(?P<title>.+)")
+_BULLET = re.compile(r"[-*+] +(?P<text>.+)")
+_ASIDE = re.compile(r"\*(?P<text>[^*]+)\*")
+_STYLED = re.compile(
+    r"\*\*(?P<bold>[^*]+)\*\*|(?<![\w*])\*(?=\S)(?P<italic>[^*]*[^\s*])\*(?![\w*])"
+)
+
+
+def shown(markdown: str) -> str:
+    """Return the text of minutes as mrkdwn; what people typed is escaped as ever.
+
+    Character references become the characters they stand for before that, so that
+    ``Q&amp;A`` reads as it was typed.
+    """
+    return "\n".join(_line(line) for line in markdown.split("\n"))
+
+
+def _line(line: str) -> str:
+    text = line.strip()
+    if heading := _HEADING.fullmatch(text):
+        return f"*{_plain(heading['title'])}*"
+    if aside := _ASIDE.fullmatch(text):
+        return f"_{_plain(aside['text'])}_"
+    if bullet := _BULLET.fullmatch(text):
+        return f"• {_inline(bullet['text'])}"
+    return _inline(text)
+
+
+def _inline(text: str) -> str:
+    """Turn bold and italics into those of Slack.
+
+    Signs that people typed are character references here, so none of theirs is one.
+    """
+    found, at = [], 0
+    for match in _STYLED.finditer(text):
+        sign = "*" if match["bold"] else "_"
+        inner = _plain(match["bold"] or match["italic"])
+        found += [_plain(text[at : match.start()]), f"{sign}{inner}{sign}"]
+        at = match.end()
+    return "".join([*found, _plain(text[at:])])
+
+
+def _plain(text: str) -> str:
+    return mrkdwn(html.unescape(text))
+
+
+def pieces(markdown: str, limit: int) -> list[str]:
+    """Cut the text at its lines into pieces that fit; a longer line is cut short."""
+    found = [""]
+    for line in shown(markdown).split("\n"):
+        longer = f"{found[-1]}\n{line}"
+        if len(longer) > limit:
+            found.append(line[:limit])
+        else:
+            found[-1] = longer
+    return [piece.strip() for piece in found if piece.strip()]

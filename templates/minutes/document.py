@@ -15,7 +15,7 @@ from bot.domain.references import Kind, label
 from bot.domain.zones import in_words
 from templates.documents.pages import render_html
 from templates.documents.words import long_date
-from templates.holding.words import (
+from templates.holding.forms import (
     ITEM_STATES,
     STATES,
     kind_word,

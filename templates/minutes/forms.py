@@ -1,12 +1,10 @@
 """Forms about minutes: their text in parts, a whole file, a correction."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block, InputBlock
-from slack_sdk.models.blocks.block_elements import FileInputElement
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.minutes import (
@@ -18,7 +16,7 @@ from bot.domain.minutes import (
     Version,
     join,
 )
-from templates import forms
+from templates import forms, uploads
 from templates.forms import About
 from templates.messages import section
 from templates.text import cut, mrkdwn, plain
@@ -42,7 +40,6 @@ class Base(NamedTuple):
     number: int
     revision: int
     takes_in: TakesIn
-    channel: str | None
 
 
 def edit(
@@ -73,7 +70,7 @@ def edit(
         ),
         forms.text("reason", "What did you change?", reason, limit=MAX_REASON),
     ]
-    return _modal(EDIT, base, blocks, title=f"Minutes of {record.meeting.ref}")
+    return _modal(EDIT, base, record, blocks)
 
 
 def too_long(base: Base, record: Record) -> View:
@@ -106,26 +103,23 @@ def upload(base: Base, record: Record, *, lead: str = "") -> View:
     said = lead or "The file takes the place of the whole text; older ones are kept."
     blocks: list[Block] = [
         section(said),
-        InputBlock(
-            block_id=FILE,
-            label="The minutes as Markdown",
-            element=FileInputElement(
-                action_id=forms.VALUE, filetypes=["md", "markdown", "txt"], max_files=1
-            ),
+        uploads.ask(
+            FILE,
+            "The minutes as Markdown",
+            ("md", "markdown", "txt"),
             hint="A .md file. Files gives you the present text.",
+            required=True,
         ),
         forms.text("reason", "What did you change?", None, limit=MAX_REASON),
     ]
-    return _modal(UPLOAD, base, blocks, title=f"Minutes of {record.meeting.ref}")
+    return _modal(UPLOAD, base, record, blocks)
 
 
 def read_file(view: Mapping[str, Any]) -> tuple[str, str]:
     """Read which file somebody added, by its id, and why; no id: none."""
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    states: list[Mapping[str, Any]] = list(values.get(FILE, {}).values())
-    files = (states[0].get("files") if states else None) or ()
+    file = uploads.read(view, FILE)
     reason = str(forms.read_typed(view).get("reason") or "")
-    return (str(files[0]["id"]) if files else ""), reason
+    return file.id if file else "", reason
 
 
 def correct(about: About, record: Record) -> View:
@@ -145,32 +139,15 @@ def correct(about: About, record: Record) -> View:
 
 
 def _modal(
-    callback_id: str, base: Base, blocks: Sequence[Block], *, title: str
+    callback_id: str, base: Base, record: Record, blocks: Sequence[Block]
 ) -> View:
-    meta = {
-        "c": base.channel,
-        "i": base.number,
-        "v": base.revision,
-        "t": asdict(base.takes_in),
-    }
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=plain(title, 24),
-        submit="Save",
-        close="Cancel",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
-        blocks=blocks,
-    )
+    meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
+    title = f"Minutes of {record.meeting.ref}"
+    return forms.dialog(callback_id, meta, blocks, title=title, submit="Save")
 
 
 def read_base(view: Mapping[str, Any]) -> Base:
     """Read what a form began with."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    taken = meta.get("t") or {}
-    return Base(
-        number=int(meta.get("i") or 0),
-        revision=int(meta.get("v") or 0),
-        takes_in=TakesIn(**{name: int(value) for name, value in taken.items()}),
-        channel=meta.get("c"),
-    )
+    meta = forms.unpacked(view)
+    taken = TakesIn(**(meta.get("t") or {}))
+    return Base(int(meta.get("i") or 0), int(meta.get("v") or 0), taken)

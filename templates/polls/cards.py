@@ -2,18 +2,19 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-    MarkdownTextObject,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
 from bot.domain.polls import Board, Count, Poll, PollState
 from templates import forms, pages
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import (
+    SECTION_LIMIT,
+    Post,
+    Sure,
+    button,
+    paragraph,
+    row,
+    section,
+)
 from templates.polls import words
 from templates.text import cut, mrkdwn
 
@@ -24,28 +25,22 @@ _PLACES = "Outside 9:00 to 17:00"
 
 def question(board: Board) -> Post:
     """Return what stands in the channel: the times, the count, how to answer."""
-    poll = board.poll
-    head = _head(board)
-    blocks: list[Block] = [section(head)]
-    blocks += [_slot(board, count) for count in board.tally.counts]
-    if poll.state is PollState.OPEN:
-        blocks.append(ActionsBlock(elements=[_answer(board)]))
-    blocks.append(forms.note(f"{words.taking_part(board)} {words.RULE}"))
-    return Post(text=head, blocks=blocks)
+    is_open = board.poll.state is PollState.OPEN
+    return _shown(board, [_answer(board)] if is_open else [])
 
 
 def card(board: Board) -> Post:
     """Show one poll to one reader, with what they may do about it."""
-    poll = board.poll
-    if board.may_lead and poll.state is PollState.CLOSED:
+    if board.may_lead and board.poll.state is PollState.CLOSED:
         return result(board)
+    return _shown(board, _buttons(board))
+
+
+def _shown(board: Board, buttons: Sequence[ButtonElement]) -> Post:
     head = _head(board)
-    blocks: list[Block] = [section(head)]
-    blocks += [_slot(board, count) for count in board.tally.counts]
-    buttons = _buttons(board)
-    blocks += [ActionsBlock(elements=buttons)] if buttons else []
-    blocks.append(forms.note(f"{words.taking_part(board)} {words.RULE}"))
-    return Post(text=head, blocks=blocks)
+    slots = [section(_about(board, count)) for count in board.tally.counts]
+    note = forms.note(f"{words.taking_part(board)} {words.RULE}")
+    return Post(text=head, blocks=[section(head), *slots, *row(*buttons), note])
 
 
 def result(board: Board) -> Post:
@@ -62,7 +57,7 @@ def result(board: Board) -> Post:
         head += " Choose a time, and the meeting is made and announced."
     blocks: list[Block] = [section(head)]
     blocks += [_choice(board, count) for count in board.tally.ranked]
-    blocks.append(ActionsBlock(elements=_buttons(board)))
+    blocks += row(*_buttons(board))
     blocks.append(forms.note(f"{words.TIE_RULE} {words.RULE}"))
     return Post(text=head, blocks=blocks)
 
@@ -85,7 +80,7 @@ def zone_corrected(board: Board) -> Post:
         f"The time zone of {words.named(poll)} was corrected: its times are in "
         f"{city} time now. Your answers are kept. Please look whether they still hold:"
     )
-    lines = [words.when(slot, poll.zone).replace("\n", " · ") for slot in poll.slots]
+    lines = [words.when(slot) for slot in poll.slots]
     return _with_buttons("\n".join((text, *lines)), board)
 
 
@@ -119,10 +114,8 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     lines = []
     for poll in pages.page_of(polls, offset):
         lines.append(f"{words.named(poll)}\n{_standing(poll)}")
-        shown = ButtonElement(
-            text="Show", action_id=words.SHOW, value=words.value(poll, sig_id)
-        )
-        blocks.append(_row(lines[-1], shown))
+        shown = button("Show", words.SHOW, words.value(poll, sig_id))
+        blocks.append(section(lines[-1], shown))
     blocks += pages.pager(FEATURE, len(polls), offset)
     return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
 
@@ -146,17 +139,13 @@ def _standing(poll: Poll) -> str:
     return words.STATES[poll.state].capitalize()
 
 
-def _slot(board: Board, count: Count) -> SectionBlock:
-    return section(_about(board, count))
-
-
 def _about(board: Board, count: Count) -> str:
     """Return a time, who can come, and for whom it is early or late."""
     poll = board.poll
     slot = poll.slot(count.slot_id)
     if slot is None:
         return words.counts(board, count)
-    lines = [words.when(slot, poll.zone), words.counts(board, count)]
+    lines = [words.when(slot), words.counts(board, count)]
     note = words.fairness(slot.starts_at, poll.duration_minutes, board.zones)
     if note and not poll.is_ended:
         lines.append(f"_{_PLACES}: {note}_")
@@ -171,13 +160,13 @@ def _choice(board: Board, count: Count) -> SectionBlock:
         text = f":trophy: *{_why(board)}*\n{text}"
     if count not in _choosable(board):
         return section(f"{text}\n_This time is over._")
-    button = ButtonElement(
-        text="Make this the meeting",
-        action_id=words.DECIDE,
-        value=words.value(board.poll, board.sig_id, count.slot_id),
+    choose = button(
+        "Make this the meeting",
+        words.DECIDE,
+        words.value(board.poll, board.sig_id, count.slot_id),
         style="primary" if is_winner else None,
     )
-    return _row(text, button)
+    return section(text, choose)
 
 
 def _why(board: Board) -> str:
@@ -202,57 +191,41 @@ def _buttons(board: Board) -> list[ButtonElement]:
         return found
     is_open = poll.state is PollState.OPEN
     if is_open:
-        found.append(_button(board, "Close now", words.CLOSE, confirm=_CLOSE))
+        found.append(_button(board, "Close now", words.CLOSE, sure=_CLOSE))
     more = "Change the deadline" if is_open else "Give more time"
     found.append(_button(board, more, words.DEADLINE))
     found.append(_button(board, "Correct the time zone", words.ZONE))
-    found.append(_button(board, "Cancel the poll", words.CANCEL, confirm=_CANCEL))
+    found.append(_button(board, "Cancel the poll", words.CANCEL, sure=_CANCEL))
     return found
 
 
 def _answer(board: Board) -> ButtonElement:
-    return ButtonElement(
-        text="Answer",
-        action_id=words.ANSWER,
-        value=words.value(board.poll, board.sig_id),
-        style="primary",
+    return button(
+        "Answer", words.ANSWER, words.value(board.poll, board.sig_id), style="primary"
     )
 
 
-_CLOSE = ("Close the poll now?", "Nobody can answer any more. You choose a time next.")
-_CANCEL = ("Cancel the poll?", "The answers are of no use then, and none is chosen.")
+_CLOSE = Sure(
+    "Close the poll now?",
+    "Nobody can answer any more. You choose a time next.",
+    "Yes",
+    "No",
+)
+_CANCEL = Sure(
+    "Cancel the poll?",
+    "The answers are of no use then, and none is chosen.",
+    "Yes",
+    "No",
+)
 
 
 def _button(
-    board: Board, text: str, action_id: str, *, confirm: tuple[str, str] | None = None
+    board: Board, text: str, action_id: str, *, sure: Sure | None = None
 ) -> ButtonElement:
-    asked = None
-    if confirm is not None:
-        title, said = confirm
-        asked = ConfirmObject(title=title, text=said, confirm="Yes", deny="No")
-    return ButtonElement(
-        text=text,
-        action_id=action_id,
-        value=words.value(board.poll, board.sig_id),
-        confirm=asked,
-    )
+    return button(text, action_id, words.value(board.poll, board.sig_id), sure=sure)
 
 
 def _with_buttons(text: str, board: Board) -> Post:
-    shown = ButtonElement(
-        text="Show the poll",
-        action_id=words.SHOW,
-        value=words.value(board.poll, board.sig_id),
-    )
-    is_open = board.poll.state is PollState.OPEN
-    elements = [_answer(board), shown] if is_open else [shown]
-    return Post(
-        text=cut(text, _TEXT), blocks=[section(text), ActionsBlock(elements=elements)]
-    )
-
-
-def _row(text: str, button: ButtonElement) -> SectionBlock:
-    return SectionBlock(
-        text=MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True),
-        accessory=button,
-    )
+    shown = _button(board, "Show the poll", words.SHOW)
+    answers = [_answer(board)] if board.poll.state is PollState.OPEN else []
+    return Post(text=cut(text, _TEXT), blocks=[section(text), *row(*answers, shown)])

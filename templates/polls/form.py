@@ -1,32 +1,21 @@
 """The forms of polls: a new one, one's own answers, another deadline, another zone."""
 
-import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    DatePickerElement,
-    ExternalDataSelectElement,
-    InputBlock,
-    Option,
-    RadioButtonsElement,
-    TimePickerElement,
-)
+from slack_sdk.models.blocks import ActionsBlock, Block
 from slack_sdk.models.views import View
 
 from bot.domain.polls import DURATIONS, MOST_SLOTS, TITLE_LIMIT, Draft, Poll, Sheet
-from bot.domain.registers.typed import ADDRESS_LIMIT, Values
+from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
 from templates import forms
-from templates.messages import section
+from templates.growing import Growing
+from templates.messages import button, section
 from templates.polls import words
-from templates.sigs.inputs import ZONE as ZONE_SEARCH
-from templates.sigs.inputs import zone_option
-from templates.text import mrkdwn, plain
+from templates.sigs import inputs
+from templates.text import mrkdwn
 
 NEW = "poll_new"
 BALLOT = "poll_ballot"
@@ -35,11 +24,24 @@ NEW_ZONE = "poll_new_zone"
 SUGGEST = "poll_suggest"
 MORE = "poll_more"
 _SLOT = "slot_"
+_TIMES = "times"
+_ASKED = (
+    *("title", "minutes", "mode", "join_url", "place", "zone"),
+    *("deadline_day", "deadline_time"),
+)
 _MOVED = (
     ":warning: The time zone of this poll was corrected while you answered. Your "
     "answers are below, not saved yet: look at the times again, then press *Save*."
 )
-_ONE_LINE = 24
+_LETTERS = {
+    "sig_id": "g",
+    "nonce": "n",
+    "poll_id": "i",
+    "version": "v",
+    "zone": "z",
+    "shown": "s",
+    "generation": "k",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -50,8 +52,7 @@ class Form:
     times were shown, ``shown`` and ``generation`` belong to the fields for times.
     """
 
-    sig_id: int
-    channel: str | None = None
+    sig_id: int = 0
     nonce: str = ""
     poll_id: int = 0
     version: int = 1
@@ -79,35 +80,39 @@ class Submitted:
 
 def read(view: Mapping[str, Any]) -> Submitted:
     """Read a form of this feature."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    about = Form(
-        sig_id=int(meta.get("g") or 0),
-        channel=meta.get("c"),
-        nonce=str(meta.get("n") or ""),
-        poll_id=int(meta.get("i") or 0),
-        version=int(meta.get("v") or 1),
-        zone=str(meta.get("z") or ""),
-        shown=min(int(meta.get("s") or 0), MOST_SLOTS),
-        generation=int(meta.get("k") or 0),
+    about, values = forms.read_as(Form, _LETTERS, view), forms.read_typed(view)
+    for number, time in enumerate(values.pop(_TIMES, ()), start=1):
+        values[f"day_{number}"], values[f"time_{number}"] = time.split("T")
+    return Submitted(about=about, values=values)
+
+
+def short(about: Form, draft: Draft) -> View:
+    """Return the form for a new poll as it starts: which of the times that suit?"""
+    found = {f"{local:%Y-%m-%dT%H:%M}": local for local, _ in draft.times()}
+    if not found:
+        return new(about, draft)
+    times = forms.ticks(
+        _TIMES,
+        "Which times do you ask about?",
+        {each: f"{local:%A %-d %B, %H:%M}" for each, local in found.items()},
+        found,
+        hint="They suit most members. For others press More options.",
+        required=True,
     )
-    state: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    times = {
-        name: each.get("selected_time")
-        for name, elements in state.items()
-        for each in elements.values()
-        if "selected_time" in each
-    }
-    return Submitted(about=about, values={**forms.read_typed(view), **times})
+    view = new(about, draft)
+    asked = [each for each in view.blocks or () if each.block_id in _ASKED]
+    view.blocks = [asked[0], times, *asked[1:]]
+    return Growing(view, Poll)
 
 
 def new(about: Form, draft: Draft) -> View:
-    """Return the form for a new poll."""
-    typed = draft.values
+    """Return the whole form for a new poll."""
+    typed = Typed(draft.values).raw
     blocks: list[Block] = [
         forms.text(
             "title",
             "What is the meeting called?",
-            _text(typed, "title"),
+            typed("title"),
             limit=TITLE_LIMIT,
             required=True,
         ),
@@ -115,35 +120,42 @@ def new(about: Form, draft: Draft) -> View:
             "minutes",
             "How long is it?",
             {str(each): words.length(each) for each in DURATIONS},
-            _text(typed, "minutes") or None,
+            typed("minutes"),
             required=True,
         ),
         forms.menu(
             "mode",
             "Where do people meet?",
             words.MODES,
-            _text(typed, "mode") or None,
+            typed("mode"),
             required=True,
         ),
         forms.text(
             "join_url",
             "Link",
-            _text(typed, "join_url"),
+            typed("join_url"),
             limit=ADDRESS_LIMIT,
             hint="If you have one already; it begins with https://",
         ),
-        forms.text("place", "Place", _text(typed, "place"), limit=ADDRESS_LIMIT),
-        _zone(
-            _text(typed, "zone"),
+        forms.text("place", "Place", typed("place"), limit=ADDRESS_LIMIT),
+        inputs.zone(
+            typed("zone"),
             hint="All times of this form are what the clocks show there.",
         ),
-        _day("deadline_day", "Answers until: day", typed),
-        _hour("deadline_time", "Answers until: time", typed),
+        *_deadline(typed("deadline_day"), typed("deadline_time")),
     ]
+    # Slack keeps what an input holds as long as its ids stay the same.
+    again = f"_{draft.generation}" if draft.generation else ""
+    fresh = f"{forms.VALUE}{again}"
     for number in range(1, draft.shown + 1):
-        blocks += _slot(number, draft)
+        day, time = f"day_{number}", f"time_{number}"
+        blocks += [
+            forms.day(day, f"Time {number}: day", typed(day), action_id=fresh),
+            forms.time(time, f"Time {number}: time", typed(time), action_id=fresh),
+        ]
     blocks += [_helpers(draft), *_fairness(draft)]
-    return _modal(NEW, about, blocks, title="Ask for a date", submit="Ask the group")
+    view = _modal(NEW, about, blocks, title="Ask for a date", submit="Ask the group")
+    return Growing(view, Poll)
 
 
 def ballot(about: Form, sheet: Sheet, *, moved: bool = False) -> View:
@@ -157,44 +169,24 @@ def ballot(about: Form, sheet: Sheet, *, moved: bool = False) -> View:
         )
     )
     for number, slot in enumerate(poll.slots, start=1):
+        name, label = f"{_SLOT}{slot.id}", f"Time {number}: can your cluster come?"
         chosen = sheet.answers.get(slot.id)
-        options = {
-            each: Option(value=each.value, label=said)
-            for each, said in words.ANSWERS.items()
-        }
-        element = RadioButtonsElement(
-            action_id=forms.VALUE,
-            options=list(options.values()),
-            initial_option=options[chosen] if chosen else None,
-        )
-        blocks.append(section(words.when(slot, poll.zone)))
-        blocks.append(
-            InputBlock(
-                block_id=f"{_SLOT}{slot.id}",
-                label=f"Time {number}: can your cluster come?",
-                element=element,
-                optional=True,
-            )
-        )
+        blocks.append(section(words.when(slot)))
+        blocks.append(forms.radios(name, label, words.ANSWERS, chosen))
     blocks.append(forms.note(words.RULE))
-    return _modal(BALLOT, about, blocks, title=poll.ref, submit="Save")
+    return _modal(BALLOT, about, blocks, title=poll.ref)
 
 
 def deadline(about: Form, poll: Poll) -> View:
     """Return the form for another deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
-    typed = {
-        "deadline_day": local.date().isoformat(),
-        "deadline_time": f"{local:%H:%M}",
-    }
     city = mrkdwn(poll.zone.rpartition("/")[2].replace("_", " "))
     blocks = [
         section(f"{words.named(poll)}: answers until {words.deadline(poll)} so far."),
-        _day("deadline_day", "Answers until: day", typed),
-        _hour("deadline_time", "Answers until: time", typed),
+        *_deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(f"What the clocks show in {city}. A closed poll opens again."),
     ]
-    return _modal(NEW_DEADLINE, about, blocks, title="Deadline", submit="Save")
+    return _modal(NEW_DEADLINE, about, blocks, title="Deadline")
 
 
 def zone(about: Form, poll: Poll) -> View:
@@ -204,27 +196,22 @@ def zone(about: Form, poll: Poll) -> View:
             f"{words.named(poll)}: the times keep what the clocks show, in another "
             "zone. Answers are kept, and those who answered are told."
         ),
-        _zone(poll.zone, hint="Type the name of a large city."),
+        inputs.zone(poll.zone, hint="Type the name of a large city."),
     ]
-    return _modal(NEW_ZONE, about, blocks, title="Time zone", submit="Save")
+    return _modal(NEW_ZONE, about, blocks, title="Time zone")
 
 
-def _slot(number: int, draft: Draft) -> list[Block]:
-    """Return the fields of one time; filled in anew they have another action id.
-
-    Slack keeps what an input holds as long as its ids stay the same.
-    """
-    typed, grown = draft.values, draft.generation
+def _deadline(day: str, time: str) -> list[Block]:
     return [
-        _day(f"day_{number}", f"Time {number}: day", typed, generation=grown),
-        _hour(f"time_{number}", f"Time {number}: time", typed, generation=grown),
+        forms.day("deadline_day", "Answers until: day", day),
+        forms.time("deadline_time", "Answers until: time", time),
     ]
 
 
 def _helpers(draft: Draft) -> ActionsBlock:
-    buttons = [ButtonElement(text="Suggest times", action_id=SUGGEST, value="suggest")]
+    buttons = [button("Suggest times", SUGGEST, "suggest")]
     if draft.shown < MOST_SLOTS:
-        buttons.append(ButtonElement(text="More times", action_id=MORE, value="more"))
+        buttons.append(button("More times", MORE, "more"))
     return ActionsBlock(elements=buttons)
 
 
@@ -246,65 +233,13 @@ def _fairness(draft: Draft) -> list[Block]:
     return [section("\n".join(("*Early or late for some:*", *lines)))]
 
 
-def _zone(chosen: str, *, hint: str) -> InputBlock:
-    element = ExternalDataSelectElement(
-        action_id=ZONE_SEARCH,
-        placeholder="Type the name of a large city",
-        min_query_length=1,
-        initial_option=zone_option(chosen) if chosen else None,
-    )
-    return InputBlock(
-        block_id="zone", label="Time zone", element=element, hint=hint, optional=False
-    )
-
-
-def _day(name: str, label: str, typed: Values, *, generation: int = 0) -> InputBlock:
-    element = DatePickerElement(
-        action_id=_action(generation), initial_date=_text(typed, name) or None
-    )
-    return InputBlock(block_id=name, label=label, element=element, optional=True)
-
-
-def _hour(name: str, label: str, typed: Values, *, generation: int = 0) -> InputBlock:
-    element = TimePickerElement(
-        action_id=_action(generation), initial_time=_text(typed, name) or None
-    )
-    return InputBlock(block_id=name, label=label, element=element, optional=True)
-
-
-def _action(generation: int) -> str:
-    return f"{forms.VALUE}_{generation}" if generation else forms.VALUE
-
-
-def _text(typed: Values, name: str) -> str:
-    given = typed.get(name)
-    return given if isinstance(given, str) else ""
-
-
 def _modal(
     callback_id: str,
     about: Form,
-    blocks: Sequence[Block],
+    blocks: list[Block],
     *,
     title: str,
-    submit: str,
+    submit: str = "Save",
 ) -> View:
-    meta = {
-        "g": about.sig_id,
-        "c": about.channel,
-        "n": about.nonce,
-        "i": about.poll_id,
-        "v": about.version,
-        "z": about.zone,
-        "s": about.shown,
-        "k": about.generation,
-    }
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=plain(title, _ONE_LINE),
-        submit=submit,
-        close="Cancel",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
-        blocks=blocks,
-    )
+    meta = forms.written(about, _LETTERS)
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

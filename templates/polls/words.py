@@ -4,7 +4,6 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 
 from bot.domain.polls import Board, Count, Poll, PollAnswer, PollState, Slot, unsocial
-from templates.status import clock_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -15,7 +14,7 @@ DEADLINE = "poll_deadline"
 ZONE = "poll_zone"
 CANCEL = "poll_cancel"
 DECIDE = "poll_decide"
-ANSWERS: Mapping[PollAnswer, str] = {
+ANSWERS: Mapping[str, str] = {
     PollAnswer.YES: "Yes",
     PollAnswer.IF_NEED_BE: "If need be",
     PollAnswer.NO: "No",
@@ -79,16 +78,14 @@ def length(minutes: int) -> str:
     return " ".join(each for each in said if each)
 
 
-def when(slot: Slot, zone: str) -> str:
-    """Return a time as its reader's clock shows it, and in the poll's zone."""
-    there = mrkdwn(clock_words(slot.starts_at, zone))
-    return f"*{reader_time(slot.starts_at)}*\n{there}"
+def when(slot: Slot) -> str:
+    """Return a time as its reader's clock shows it."""
+    return f"*{reader_time(slot.starts_at)}*"
 
 
 def deadline(poll: Poll) -> str:
     """Return until when people answer."""
-    there = mrkdwn(clock_words(poll.deadline_at, poll.zone))
-    return f"{reader_time(poll.deadline_at)} ({there})"
+    return reader_time(poll.deadline_at)
 
 
 def counts(board: Board, count: Count) -> str:

@@ -5,29 +5,24 @@ from typing import Any, NamedTuple
 
 from slack_sdk.models.blocks import (
     Block,
-    ButtonElement,
-    InputBlock,
-    MarkdownTextObject,
-    Option,
-    RadioButtonsElement,
     SectionBlock,
 )
-from slack_sdk.models.blocks.block_elements import FileInputElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import LIMITS, Practice
 from bot.domain.rich_text import Document, readable
-from templates.messages import section
-from templates.practices import buttons, inputs
+from templates import forms, messages, uploads
+from templates.messages import row, section
+from templates.practices import buttons
 from templates.practices.buttons import button
-from templates.practices.form import Form, buttons_block, modal, typed_in
+from templates.practices.form import Form, modal
 from templates.text import cut, mrkdwn
 
 ALIKE = "practice_alike"
 FROM_FILE = "practice_from_file"
 TO_FIRST = "practice_to_first"
 _CHOICE = "choice"
-_FILE = "file"
+FILE = "file"
 _NEW = "new"
 _DISCARD = "discard"
 _VERSION = "version:"
@@ -44,44 +39,33 @@ class Choice(NamedTuple):
     version_of: int | None = None
 
 
-class Uploaded(NamedTuple):
-    """A file that somebody put into the form; ``size`` is 0 where Slack is silent."""
-
-    id: str
-    name: str
-    size: int
-
-
 def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> View:
     """Ask whether a text is new; ``editable`` are ids of those the person may edit."""
     first, *others = found
     head = "This looks like " + (
         f"*{first.ref}*" if not others else "practices of this group"
     )
-    options = [Option(value=_NEW, label="It is new. Send it.")]
-    options += [
-        Option(
-            value=f"{_VERSION}{each.id}",
-            label=f"It is a new version of {each.ref}.",
-            description="It takes the place of its text once it is accepted.",
-        )
-        for each in found
-        if each.id in editable
-    ]
-    options.append(Option(value=_DISCARD, label="It is not needed. Discard mine."))
+    newer = {f"{_VERSION}{each.id}": each for each in found if each.id in editable}
+    options = {
+        _NEW: "It is new. Send it.",
+        **{key: f"It is a new version of {each.ref}." for key, each in newer.items()},
+        _DISCARD: "It is not needed. Discard mine.",
+    }
+    meaning = dict.fromkeys(
+        newer, "It takes the place of its text once it is accepted."
+    )
     blocks: list[Block] = [
         section(
             f"*{head}.* Please have a look. Your text is saved as a draft: if you "
             "close this, `/practice mine` takes you back to it."
         ),
         *map(_row, found),
-        InputBlock(
-            block_id=_CHOICE,
-            label="What is yours?",
-            element=RadioButtonsElement(action_id=inputs.VALUE, options=options),
+        forms.radios(
+            _CHOICE, "What is yours?", options, None, meaning=meaning, required=True
         ),
-        buttons_block(
-            "alike_actions", ButtonElement(text="Back to my text", action_id=TO_FIRST)
+        *row(
+            messages.button("Back to my text", TO_FIRST),
+            block_id="alike_actions",
         ),
     ]
     return modal(ALIKE, form, blocks, title="Is it new?", submit="Go on")
@@ -89,7 +73,7 @@ def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> Vie
 
 def read_choice(view: Mapping[str, Any]) -> Choice:
     """Read what somebody wants."""
-    chosen = str(typed_in(view).get(_CHOICE) or "")
+    chosen = str(forms.read_typed(view).get(_CHOICE) or "")
     if chosen.startswith(_VERSION):
         return Choice(version_of=int(chosen.removeprefix(_VERSION)))
     return Choice(is_discarded=chosen == _DISCARD)
@@ -98,35 +82,18 @@ def read_choice(view: Mapping[str, Any]) -> Choice:
 def from_file(form: Form) -> View:
     """Ask for a file with the description in it."""
     limit = LIMITS["description"]
-    element = FileInputElement(
-        action_id=inputs.VALUE, filetypes=["md", "txt"], max_files=1
-    )
     hint = (
         f"Up to {limit:,} characters. Lists, bold and links of a Markdown file are "
         "kept. It takes the place of what stands in the field now."
     )
     blocks: list[Block] = [
         section("*What is done?* from a file. Everything else you typed is kept."),
-        InputBlock(
-            block_id=_FILE, label="Text file (.md or .txt)", element=element, hint=hint
+        uploads.ask(
+            FILE, "Text file (.md or .txt)", ("md", "txt"), hint=hint, required=True
         ),
-        buttons_block(
-            "from_file_actions", ButtonElement(text="Back", action_id=TO_FIRST)
-        ),
+        *row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
     ]
     return modal(FROM_FILE, form, blocks, title="From a file", submit="Take it")
-
-
-def read_file(view: Mapping[str, Any]) -> Uploaded | None:
-    """Read which file somebody put there."""
-    for file in typed_in(view).get(_FILE) or ():
-        size = file.get("size")
-        return Uploaded(
-            id=str(file["id"]),
-            name=str(file.get("name") or "file"),
-            size=size if isinstance(size, int) else 0,
-        )
-    return None
 
 
 def taken(name: str, document: Document) -> str:
@@ -163,7 +130,4 @@ def _row(practice: Practice) -> SectionBlock:
     by = f" ({mrkdwn(practice.cluster_name)})" if practice.cluster_name else ""
     content = practice.content
     text = f"*{practice.ref}* “{mrkdwn(content.title)}”{by}\n{mrkdwn(content.summary)}"
-    return SectionBlock(
-        text=MarkdownTextObject(text=cut(text, 3000), verbatim=True),
-        accessory=button(f"Read {practice.ref}", buttons.READ, practice),
-    )
+    return section(text, button(f"Read {practice.ref}", buttons.READ, practice))

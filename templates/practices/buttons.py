@@ -2,9 +2,10 @@
 
 from dataclasses import dataclass
 
-from slack_sdk.models.blocks import ButtonElement, ConfirmObject
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.practices import Practice
+from templates import messages
 
 READ = "practice_read"
 REVIEW = "practice_review"
@@ -53,22 +54,24 @@ def button(
 ) -> ButtonElement:
     """Return a button about a practice."""
     value = value_of(practice, revision=revision)
-    return ButtonElement(text=text, action_id=action, value=value, style=style)
+    return messages.button(text, action, value, style=style)
+
+
+def opening(practice: Practice) -> ButtonElement:
+    """Return the button that shows it; a draft goes on in its form."""
+    if practice.number is None:
+        return button("Continue", CONTINUE, practice)
+    return button("Read", READ, practice)
 
 
 def withdraw(practice: Practice) -> ButtonElement:
     """Return the button that withdraws, after a question."""
-    question = ConfirmObject(
+    question = messages.Sure(
         title="Withdraw it?",
         text=f"{practice.ref} leaves the next draft of the white paper. Its number "
         "stays taken. Editions that are published cannot be called back.",
-        confirm="Withdraw it",
-        deny="Keep it",
-        style="danger",
+        yes="Withdraw it",
+        no="Keep it",
+        is_danger=True,
     )
-    return ButtonElement(
-        text="Withdraw",
-        action_id=WITHDRAW,
-        value=value_of(practice),
-        confirm=question,
-    )
+    return messages.button("Withdraw", WITHDRAW, value_of(practice), sure=question)

@@ -3,35 +3,34 @@
 from collections.abc import Collection, Sequence
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     ButtonElement,
-    ContextBlock,
-    MarkdownTextObject,
     SectionBlock,
 )
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
 from bot.domain.countries import COUNTRIES
+from bot.domain.dates import first_day
 from bot.domain.matching import Offer
 from bot.domain.practices import (
     DECIDED,
     GONE,
     IN_REVIEW,
+    REQUIRED,
     Practice,
     PracticeEvent,
     PracticeStatus,
     Visibility,
-    is_partial_date,
 )
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
 from templates import labels
 from templates.documents.words import partial_date
 from templates.flags import country
-from templates.matching.sentences import on_practice
-from templates.messages import Post, paragraph, section
+from templates.forms import note
+from templates.matching.asking import on_practice
+from templates.messages import Post, paragraph, row, section
 from templates.practices import buttons, words
 from templates.practices.buttons import button
 from templates.practices.parts import parts_of
@@ -43,6 +42,12 @@ _ROWS = 40
 _RESTING = 8
 _TEXT = 4000
 _PART = 1500
+_WRITING = {
+    PracticeEvent.COMPLETE,
+    PracticeEvent.SUBMIT,
+    PracticeEvent.EDIT,
+    PracticeEvent.RESUBMIT,
+}
 
 
 def announcement(practice: Practice, clusters: Sequence[Cluster] = ()) -> Post:
@@ -60,7 +65,7 @@ def announcement(practice: Practice, clusters: Sequence[Cluster] = ()) -> Post:
             text += f" Reviewers: {mrkdwn(words.clusters(clusters))}."
         else:
             elements.append(accept_button(practice))
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=elements)])
+    return paragraph(text, *elements)
 
 
 def moved_on(practice: Practice) -> Post:
@@ -69,8 +74,7 @@ def moved_on(practice: Practice) -> Post:
         f"*{practice.ref}* {_title(practice)} {_state(practice)} It was changed in the "
         "meantime, so that button was out of date. I brought the message up to date."
     )
-    read = ActionsBlock(elements=[button("Read", buttons.READ, practice)])
-    return Post(text=text, blocks=[section(text), read])
+    return paragraph(text, button("Read", buttons.READ, practice))
 
 
 def card(
@@ -90,10 +94,10 @@ def card(
         section(f"*{name}*\n{cut(mrkdwn(text), _PART)}")
         for name, text, _ in parts_of(practice.content)
     ]
-    actions = ActionsBlock(elements=_actions(practice, possible))
+    actions = row(*_actions(practice, possible))
     wishes = [section(on_practice(offers))] if offers else []
     rests = [section(_resting(advice))] if advice else []
-    blocks = [*_head(practice), *parts, *wishes, *rests, actions]
+    blocks = [*_head(practice), *parts, *wishes, *rests, *actions]
     return Post(text=_spoken(practice), blocks=blocks)
 
 
@@ -123,7 +127,7 @@ def _actions(
     practice: Practice, possible: Collection[PracticeEvent]
 ) -> list[ButtonElement]:
     found = [button("Read all of it", buttons.READ, practice)]
-    if {PracticeEvent.EDIT, PracticeEvent.RESUBMIT, PracticeEvent.SUBMIT} & {*possible}:
+    if _WRITING & {*possible}:
         found.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
         found.append(compare_button(practice))
@@ -172,8 +176,7 @@ def accept_button(practice: Practice) -> ButtonElement:
 def mine(practices: Sequence[Practice]) -> Post:
     """List somebody's drafts and practices, each with what can be done."""
     if not practices:
-        text = "You have no practices yet. Type `/practice` to share one."
-        return paragraph(text)
+        return paragraph("You have no practices yet. Type `/practice` to share one.")
     lines = [f"{each.ref} {mrkdwn(each.content.title)}" for each in practices]
     head = f"Your practices: {len(practices)}"
     if len(practices) > _ROWS:
@@ -186,20 +189,29 @@ def mine(practices: Sequence[Practice]) -> Post:
 def _row(practice: Practice) -> SectionBlock:
     title = cut(mrkdwn(practice.content.title), _TITLE) or "_without a title_"
     text = f"*{practice.ref}* {title} — {labels.STATUSES[practice.status]}"
-    is_draft = practice.number is None
-    name = "Continue" if is_draft else "Read"
-    accessory = button(name, buttons.CONTINUE if is_draft else buttons.READ, practice)
-    return SectionBlock(
-        text=MarkdownTextObject(text=cut(text, 3000), verbatim=True),
-        accessory=accessory,
-    )
+    return section(text, buttons.opening(practice))
 
 
 def _head(practice: Practice) -> list[Block]:
     content = practice.content
     title = f"*{practice.ref} {mrkdwn(content.title)}*\n{mrkdwn(content.summary)}"
-    meta = MarkdownTextObject(text=_meta(practice), verbatim=True)
-    return [section(title), ContextBlock(elements=[meta])]
+    is_idea = practice.status is PracticeStatus.IDEA
+    lacking = [note(_lacking(practice))] if is_idea else []
+    return [section(title), note(_meta(practice)), *lacking]
+
+
+def _lacking(practice: Practice) -> str:
+    """Say what an idea lacks for the paper, and what its author cannot say."""
+    missing = [name for name in REQUIRED if not getattr(practice.content, name)]
+    if not missing:
+        return "Nothing is missing for the white paper but the word of its author."
+    named = (
+        f"{words.heading(name)} (its author does not know)"
+        if name in practice.unknown
+        else words.heading(name)
+        for name in missing
+    )
+    return f"Missing for the white paper: {', '.join(named)}."
 
 
 def _meta(practice: Practice) -> str:
@@ -216,7 +228,7 @@ def _meta(practice: Practice) -> str:
 
 def _day(typed: str) -> str:
     """Return a date in words; what a draft has in its place stands as it was typed."""
-    return partial_date(typed) if is_partial_date(typed) else mrkdwn(typed)
+    return partial_date(typed) if first_day(typed) else mrkdwn(typed)
 
 
 def _status(practice: Practice) -> str:
@@ -251,6 +263,8 @@ def _state(practice: Practice) -> str:
     if practice.status in DECIDED:
         is_new = practice.status is PracticeStatus.ACCEPTED
         return f"is {words.accepted_as(practice.label) if is_new else 'published'}."
+    if practice.status is PracticeStatus.IDEA:
+        return "is a new idea."
     if practice.status is PracticeStatus.SUBMITTED:
         return "has a new version." if practice.has_newer_text else "was submitted."
     if practice.superseded_by and practice.status is PracticeStatus.SUPERSEDED:

@@ -1,6 +1,5 @@
 """Two versions of a practice: what went is struck through, what came is bold."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -8,9 +7,6 @@ from typing import Any
 from slack_sdk.models.blocks import (
     ActionsBlock,
     Block,
-    ButtonElement,
-    ContextBlock,
-    MarkdownTextObject,
     RichTextBlock,
     RichTextElementParts,
     RichTextSectionElement,
@@ -25,7 +21,9 @@ from bot.domain.practices import (
     PracticeContent,
     differences,
 )
-from templates.messages import section
+from templates import forms, pages
+from templates.forms import note
+from templates.messages import button, row, section
 from templates.practices import words
 from templates.text import cut
 
@@ -45,6 +43,9 @@ _STYLES = {
 }
 
 
+_LETTERS = {"practice_id": "i", "first": "f", "offset": "o", "sig_id": "g"}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shown:
     """Which versions a view compares, and from which field on."""
@@ -52,7 +53,6 @@ class Shown:
     practice_id: int
     first: int
     offset: int = 0
-    channel: str | None = None
     sig_id: int | None = None
 
 
@@ -72,26 +72,20 @@ def compare_view(
     head = f"*Version {shown.first} and version {practice.revision}*: "
     blocks: list[Block] = [
         section(head + ("what changed." if fields else "they say the same.")),
-        _note("~Struck through~ is what went, *bold* is what came, … what stayed."),
+        note("~Struck through~ is what went, *bold* is what came, … what stayed."),
     ]
     for name in page:
         old = words.value(before, name, themes)
         new = words.value(practice.content, name, themes)
         blocks += _field(words.field(name), old, new)
     blocks.append(_read(practice, shown.first))
-    blocks += _pager(len(fields), shown.offset)
-    meta = {
-        "i": shown.practice_id,
-        "f": shown.first,
-        "o": shown.offset,
-        "c": shown.channel,
-        "g": shown.sig_id,
-    }
+    turning = pages.turning((BEFORE, AFTER), shown.offset, len(fields), size=PAGE)
+    blocks += row(*turning)
     return View(
         type="modal",
         title=f"{practice.ref}: changes",
         close="Close",
-        private_metadata=json.dumps(meta, separators=(",", ":")),
+        private_metadata=forms.packed(forms.written(shown, _LETTERS)),
         blocks=blocks,
     )
 
@@ -114,14 +108,7 @@ def read_words(typed: str) -> tuple[str, int | None]:
 
 def read_shown(view: Mapping[str, Any]) -> Shown:
     """Read what a view compares."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return Shown(
-        practice_id=int(meta["i"]),
-        first=int(meta["f"]),
-        offset=int(meta.get("o", 0)),
-        channel=meta.get("c"),
-        sig_id=meta.get("g"),
-    )
+    return forms.read_as(Shown, _LETTERS, view)
 
 
 def _field(name: str, old: str, new: str) -> list[Block]:
@@ -161,26 +148,11 @@ def _elided(text: str, *, is_first: bool, is_last: bool) -> str:
 
 def _read(practice: Practice, first: int) -> ActionsBlock:
     elements = [
-        ButtonElement(
-            text=f"Read version {number}",
-            action_id=action,
-            value=f"{practice.id}:{number}:{practice.sig_id}",
+        button(
+            f"Read version {number}",
+            action,
+            f"{practice.id}:{number}:{practice.sig_id}",
         )
         for action, number in ((FIRST, first), (SECOND, practice.revision))
     ]
     return ActionsBlock(elements=elements)
-
-
-def _pager(total: int, offset: int) -> list[Block]:
-    elements = []
-    if offset > 0:
-        earlier = str(max(0, offset - PAGE))
-        elements.append(ButtonElement(text="Earlier", action_id=BEFORE, value=earlier))
-    if offset + PAGE < total:
-        later = str(offset + PAGE)
-        elements.append(ButtonElement(text="Later", action_id=AFTER, value=later))
-    return [ActionsBlock(elements=elements)] if elements else []
-
-
-def _note(text: str) -> ContextBlock:
-    return ContextBlock(elements=[MarkdownTextObject(text=text, verbatim=True)])

@@ -1,32 +1,24 @@
 """What one sees when a message becomes a practice, and which group it is for."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    InputBlock,
-    Option,
-    StaticSelectElement,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent, with_document
 from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
+from templates import forms
 from templates.messages import Post, paragraph, section
-from templates.practices import buttons, fields, inputs
-from templates.practices.form import typed_in
-from templates.text import mrkdwn, plain
+from templates.options import MOST
+from templates.practices import buttons, inputs
+from templates.text import mrkdwn
 
 WHICH = "practice_which_group"
-VALUE = "value"
 GROUP = "group"
-_TEXTS = (fields.TITLE, fields.DESCRIPTION)
-_OPTION_TEXT = 75
-_MOST = 100
+_TEXTS = ("title", "description")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -58,59 +50,43 @@ def which_group(
     content: PracticeContent | None = None,
 ) -> View:
     """Ask which group it is for; a message travels along in what can be changed."""
-    options = [
-        Option(value=str(sig.id), label=plain(sig.name, _OPTION_TEXT))
-        for sig in groups[:_MOST]
-    ]
+    named = {str(sig.id): sig.name for sig in groups[:MOST]}
+    asks = "Which group is it for?"
     blocks: list[Block] = [
-        InputBlock(
-            block_id=GROUP,
-            label="Which group is it for?",
-            element=StaticSelectElement(action_id=VALUE, options=options),
-        )
+        forms.menu(GROUP, asks, named, None, placeholder=None, required=True)
     ]
     links: tuple[str, ...] = ()
     if content is not None:
         links = content.links
-        for text in _TEXTS:
-            block = inputs.text_input(text, content)
+        for name in _TEXTS:
+            block = inputs.asked(name, content)
             block.optional = True
             blocks.append(block)
     meta = {"n": nonce, "l": links}
-    return View(
-        type="modal",
-        callback_id=WHICH,
-        title="Propose a practice",
-        submit="Go on",
-        close="Cancel",
-        private_metadata=json.dumps(meta, separators=(",", ":"), ensure_ascii=False),
-        blocks=blocks,
-    )
+    return forms.dialog(WHICH, meta, blocks, title="Propose a practice", submit="Go on")
 
 
 def read_asked(view: Mapping[str, Any]) -> Asked:
     """Read which group somebody chose, and the message that travelled along."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    typed = typed_in(view)
+    meta, typed = forms.unpacked(view), forms.read_typed(view)
     content = PracticeContent(
-        title=str(typed.get(fields.TITLE.name) or ""), links=tuple(meta.get("l") or ())
+        title=str(typed.get("title") or ""), links=tuple(meta.get("l") or ())
     )
-    written = from_slack(typed.get(fields.DESCRIPTION.name) or {})
+    written = from_slack(typed.get("description") or {})
     return Asked(
         sig_id=int(typed.get(GROUP) or 0),
         nonce=str(meta.get("n") or ""),
-        content=with_document(content, fields.DESCRIPTION.name, written),
+        content=with_document(content, "description", written),
     )
 
 
 def cut_off(practice: Practice) -> Post:
     """Say that a message was longer than what fits."""
     where = " The link to the message is in it." if practice.content.links else ""
-    text = (
+    return paragraph(
         "The message is longer than what fits into *What is done?*, so your draft ends "
         f"with “…”.{where}"
     )
-    return paragraph(text)
 
 
 def continuing(practice: Practice) -> dict[str, Any]:

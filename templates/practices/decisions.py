@@ -1,20 +1,19 @@
 """The forms of those who decide: not accepting a practice, replacing it."""
 
-import json
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from slack_sdk.models.blocks import InputBlock, PlainTextInputElement
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice
+from templates import forms
 from templates.messages import section
 from templates.text import mrkdwn
 
 REJECT_FORM = "practice_reject_form"
 SUPERSEDE_FORM = "practice_supersede_form"
-_VALUE = "value"
 _REASON = 500
 
 
@@ -26,7 +25,7 @@ class Decision:
     text: str
 
 
-def reject_form(practice: Practice, *, channel: str | None, reason: str = "") -> View:
+def reject_form(practice: Practice, *, reason: str = "") -> View:
     """Ask why a practice is not accepted."""
     note = (
         f"*{practice.ref}* {mrkdwn(practice.content.title)}\nIts author reads the "
@@ -34,68 +33,55 @@ def reject_form(practice: Practice, *, channel: str | None, reason: str = "") ->
     )
     if practice.has_newer_text:
         note += " The version that was accepted before stays."
-    reason_input = PlainTextInputElement(
-        action_id=_VALUE,
-        multiline=True,
-        max_length=_REASON,
-        initial_value=reason[:_REASON] or None,
+    title = f"Do not accept {practice.ref}"
+    asks = forms.text(
+        "reason",
+        "Why?",
+        reason,
+        limit=_REASON,
+        lines=True,
+        hint="Say it kindly, and what would make the difference.",
+        required=True,
     )
-    return View(
-        type="modal",
-        callback_id=REJECT_FORM,
-        title=f"Do not accept {practice.ref}",
-        submit="Do not accept",
-        close="Cancel",
-        private_metadata=_meta(practice, channel),
-        blocks=[
-            section(note),
-            InputBlock(
-                block_id="reason",
-                label="Why?",
-                hint="Say it kindly, and what would make the difference.",
-                element=reason_input,
-            ),
-        ],
-    )
+    blocks, submit = [section(note), asks], "Do not accept"
+    return _modal(REJECT_FORM, practice, blocks, title=title, submit=submit)
 
 
-def supersede_form(practice: Practice, *, channel: str | None, newer: str = "") -> View:
+def supersede_form(practice: Practice, *, newer: str = "") -> View:
     """Ask which practice takes the place of this one."""
     note = (
         f"*{practice.ref}* {mrkdwn(practice.content.title)}\nIt leaves the next draft "
         "of the white paper and leads to the newer one. Its number stays taken."
     )
-    number = PlainTextInputElement(
-        action_id=_VALUE, max_length=12, initial_value=newer[:12] or None
+    asks = forms.text(
+        "newer",
+        "Which practice takes its place?",
+        newer,
+        limit=12,
+        hint="Its number, for example P-12. It has to be accepted already.",
+        required=True,
     )
-    return View(
-        type="modal",
-        callback_id=SUPERSEDE_FORM,
-        title=f"Replace {practice.ref}",
-        submit="Replace it",
-        close="Cancel",
-        private_metadata=_meta(practice, channel),
-        blocks=[
-            section(note),
-            InputBlock(
-                block_id="newer",
-                label="Which practice takes its place?",
-                hint="Its number, for example P-12. It has to be accepted already.",
-                element=number,
-            ),
-        ],
-    )
+    title = f"Replace {practice.ref}"
+    blocks, submit = [section(note), asks], "Replace it"
+    return _modal(SUPERSEDE_FORM, practice, blocks, title=title, submit=submit)
 
 
 def read_decision(view: Mapping[str, Any]) -> Decision:
     """Read what was decided."""
-    meta = json.loads(view["private_metadata"])
-    values = view["state"]["values"]
-    block = "reason" if view["callback_id"] == REJECT_FORM else "newer"
-    typed = values[block][_VALUE].get("value") or ""
-    return Decision(practice_id=int(meta["i"]), text=typed)
+    typed = forms.read_typed(view)
+    return Decision(
+        practice_id=forms.unpacked(view)["i"],
+        text=typed.get("reason") or typed.get("newer") or "",
+    )
 
 
-def _meta(practice: Practice, channel: str | None) -> str:
-    meta = {"c": channel, "g": practice.sig_id, "i": practice.id}
-    return json.dumps(meta, separators=(",", ":"))
+def _modal(
+    callback_id: str,
+    practice: Practice,
+    blocks: Sequence[Block],
+    *,
+    title: str,
+    submit: str,
+) -> View:
+    meta = {"g": practice.sig_id, "i": practice.id}
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

@@ -3,15 +3,17 @@
 import csv
 import io
 import json
+import re
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 
-from bot.domain.exchange.practice_writing import practice_json
+from bot.domain.exchange.documents import REFERS_TO, SCHEMA_VERSION
+from bot.domain.exchange.shapes import Json, written
 from bot.domain.exchange.tables import cell
-from bot.domain.exchange.values import SCHEMA_VERSION, PracticeRecord
-from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices import LEVELS, PARTS, Practice, PracticeContent
 from bot.domain.practices.listing import Filters
 from bot.domain.references import Kind
+from bot.domain.returned import VERSION
 from templates import labels
 from templates.documents.words import country
 from templates.messages import Post, paragraph
@@ -30,12 +32,19 @@ _FACTS = (
     *("organisation", "country", "nuts_name", "themes", "type", "scope", "stage"),
     *("start", "end", "target_groups", "trl", "twinning_role", "valid_as_of"),
 )
-_TEXTS = (
-    *("problem", "description", "stakeholders", "resources", "funding", "evidence"),
-    *("evidence_level", "difficulties", "transfer", "transfer_readiness"),
-    *("looking_for", "interest_disclosure"),
+_TEXTS = tuple(
+    each
+    for name in PARTS
+    if name not in _FACTS
+    for each in (name, LEVELS.get(name))
+    if each
 )
 _TITLES = ("title", "title_original", "summary")
+# The columns of the table, and the fields that stand in them.
+FIELDS: Mapping[str, str] = {
+    words.field(name): name for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
+}
+COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
 
 
 class Format(StrEnum):
@@ -48,6 +57,8 @@ class Format(StrEnum):
 
 _WORDS = {Format.CSV: "CSV", Format.JSON: "JSON", Format.MARKDOWN: "Markdown"}
 _FORMATS = {"markdown": Format.MARKDOWN} | {str(kind): kind for kind in Format}
+
+_READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
 
 
 def read_format(typed: str) -> Format | None:
@@ -62,12 +73,16 @@ def file_of(
     group: str,
     filters: Filters,
     themes: Mapping[str, str],
+    referred: Json | None = None,
 ) -> File:
-    """Make the file; ``themes`` are the words for their slugs."""
+    """Make the file; ``themes`` are the words for their slugs.
+
+    ``referred`` are the registers that the practices name, for another group.
+    """
     if kind is Format.CSV:
         content = table(practices, themes)
     elif kind is Format.JSON:
-        content = exchange(practices)
+        content = exchange(practices, referred)
     else:
         content = text(practices, group=group, filters=filters, themes=themes)
     many = _many(len(practices))
@@ -85,28 +100,31 @@ def table(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
     It begins with a byte order mark, without which Excel garbles names; no cell is a
     formula.
     """
-    named = (*_TITLES, *_FACTS, *_TEXTS, "links")
     written = io.StringIO()
     writer = csv.writer(written, lineterminator="\r\n")
-    writer.writerow(["Practice", "State", "Cluster", *map(words.field, named)])
+    writer.writerow(COLUMNS)
     for practice in practices:
-        about = (practice.ref, labels.STATUSES[practice.status], practice.cluster_name)
-        values = [_value(practice.content, name, themes) for name in named]
-        writer.writerow([cell(each) for each in (*about, *values)])
+        writer.writerow([cell(each) for each in cells(practice, themes).values()])
     return written.getvalue().encode("utf-8-sig")
 
 
-def exchange(practices: Sequence[Practice]) -> bytes:
+def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
+    """Return what stands in each column of the table."""
+    about = (practice.ref, labels.STATUSES[practice.status], practice.cluster_name)
+    said = (_value(practice.content, name, themes) for name in FIELDS.values())
+    values = (*about, *said, str(practice.revision))
+    return dict(zip(COLUMNS, (each or "" for each in values), strict=True))
+
+
+def exchange(practices: Sequence[Practice], referred: Json | None = None) -> bytes:
     """Return the practices as ``convenor export`` writes them, without their authors.
 
     Whoever reads it back may be another group, where the people are not known.
     """
     keys = {each.number or 0: each.key or each.ref for each in practices}
-    records = [
-        practice_json(PracticeRecord(practice=each), {Kind.PRACTICE: keys})
-        for each in practices
-    ]
-    value = {"schema_version": SCHEMA_VERSION, "practices": records}
+    records = [written(each, {Kind.PRACTICE: keys}) for each in practices]
+    value: Json = {"schema_version": SCHEMA_VERSION, "practices": records}
+    value |= {REFERS_TO: referred} if referred else {}
     return (json.dumps(value, ensure_ascii=False, indent=2) + "\n").encode()
 
 
@@ -123,6 +141,19 @@ def text(
     for practice in practices:
         parts += _read(practice, themes)
     return ("\n\n".join(part for part in parts if part) + "\n").encode()
+
+
+def is_text(data: bytes) -> bool:
+    """Whether a file is what ``text`` writes, however it is encoded."""
+    return bool(_READ.search(data.replace(b"\0", b"").decode("ascii", "ignore")))
+
+
+def only_to_read() -> Post:
+    """Say to whoever sends that text back which file can be changed."""
+    return paragraph(
+        "This file is to read. To change practices in a file, take `/practice export "
+        "csv`, change what you like in a spreadsheet, and send it to me."
+    )
 
 
 def coming(kind: Format, count: int) -> Post:
@@ -165,13 +196,12 @@ def which(typed: str) -> Post:
     known = (
         f"I do not know a file of the kind “{mrkdwn(typed[:20])}”. " if typed else ""
     )
-    text = (
+    return paragraph(
         f"{known}Choose one: `/practice export csv` (for a spreadsheet), "
         "`/practice export json` (to import it elsewhere) or `/practice export md` (to "
         "read). Filters follow as in `/practice list`, for example "
         "`/practice export csv theme:ai status:accepted`."
     )
-    return paragraph(text)
 
 
 def _read(practice: Practice, themes: Mapping[str, str]) -> list[str]:

@@ -1,40 +1,44 @@
-"""The practice form: two steps of one modal and its details, written and read here."""
+"""The practice form: two steps of one modal and its details, written and read here.
 
-import json
+What is typed into the small form of an idea is read here too: the same goes on.
+"""
+
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     ButtonElement,
-    ContextBlock,
     InputBlock,
-    MarkdownTextObject,
 )
 from slack_sdk.models.blocks.block_elements import InteractiveElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import (
-    Attribution,
+    DETAIL_FIELDS,
+    FORMATTABLE,
+    STEP_1_FIELDS,
+    STEP_2_FIELDS,
     Declaration,
-    EvidenceLevel,
+    Idea,
     PracticeContent,
-    Stage,
-    TransferReadiness,
-    Visibility,
     with_document,
     with_region,
     without_other_region,
 )
 from bot.domain.rich_text import Document, from_slack
 from bot.domain.rich_text.slack import Names
+from templates import forms
+from templates.forms import note
+from templates.messages import button, row
 from templates.practices import details, fields, inputs, notes
-from templates.practices.fields import STEP_1_TEXTS, STEP_2_TEXTS
 from templates.practices.inputs import Choices
 from templates.text import mrkdwn
 
+IDEA = "practice_idea"
+FIRST_IDEA = "practice_first_idea"
+QUESTION = "practice_question"
 STEP_1 = "practice_step_1"
 STEP_2 = "practice_step_2"
 DETAILS = "practice_details"
@@ -54,7 +58,18 @@ _DETAILS_NOTE = (
 )
 # The author's word, one letter each: it travels with the form from step to step.
 _TICKS = {"r": "has_rights", "p": "may_publish", "n": "names_no_patient"}
-_SHORT_DATE = ("start", "end", "valid_as_of")
+_LETTERS = {
+    "nonce": "n",
+    "sig_id": "g",
+    "practice_id": "i",
+    "number": "p",
+    "revision": "r",
+    "turn": "t",
+    "team": "e",
+    "zone": "z",
+    "call_id": "l",
+}
+_ASKED = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -66,10 +81,11 @@ class Form:
     that was opened. ``sig_id`` is the group. ``confirmed`` are signs of contact
     details that were asked about, ``declared`` is what the author ticked so far.
     ``turn`` tells apart texts that are shown one after the other in one modal.
+    ``team`` and ``zone`` are those of the account of somebody who is not in the group.
+    ``call_id`` is the call for which it is shared.
     """
 
-    nonce: str
-    channel: str | None = None
+    nonce: str = ""
     sig_id: int | None = None
     practice_id: int | None = None
     number: int | None = None
@@ -77,11 +93,16 @@ class Form:
     confirmed: frozenset[str] = frozenset()
     declared: Declaration | None = None
     turn: int = 0
+    team: str | None = None
+    zone: str | None = None
+    call_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answers:
     """What somebody typed in one step; ``declared`` where the form asked for it.
+
+    An ``idea`` is all that its form asks.
 
     ``documents`` are the texts that were written in an editor. ``region`` is a code
     as typed; None where the step does not ask for it.
@@ -92,9 +113,12 @@ class Answers:
     region: str | None = None
     cluster_id: int | None = None
     declared: Declaration | None = None
+    idea: Idea | None = None
 
     def onto(self, content: PracticeContent) -> PracticeContent:
         """Return ``content`` with the fields of this step replaced."""
+        if self.idea is not None:
+            return self.idea.onto(content)
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
@@ -103,36 +127,19 @@ class Answers:
         return without_other_region(content)
 
 
-STEP_1_FIELDS = frozenset(
-    {text.name for text in STEP_1_TEXTS} | {"country", "themes", "stage", "cluster"}
-)
-
-
-# Slack refuses a menu without entries.
-_NO_THEMES = (
-    "Themes: this group has none yet, so nothing is to be chosen here. Those who lead "
-    "it add some with `/sig themes add`."
-)
-
-
 def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
     """Return the first step: what it is, where, since when."""
     first = _EDIT_NOTE.format(number=form.number) if form.number else _FIRST_NOTE
     blocks: list[Block] = [
         *_on_top(form, choices),
-        _note(first),
+        note(first),
         *([] if choices.is_kept else notes.drafts(choices.drafts)),
-        *(inputs.text_input(text, content) for text in STEP_1_TEXTS[:5]),
-        inputs.country(content),
-        *inputs.cluster(choices),
-        inputs.themes(content, choices) if choices.themes else _note(_NO_THEMES),
-        inputs.stage(content),
-        *(inputs.text_input(text, content) for text in STEP_1_TEXTS[5:]),
-        buttons_block(
-            "step_1_actions",
+        *fields.asked(STEP_1_FIELDS, content, choices),
+        *row(
             inputs.save_button(),
-            ButtonElement(text="Take the text from a file", action_id=UPLOAD),
+            button("Take the text from a file", UPLOAD),
             *_discard(form, choices),
+            block_id="step_1_actions",
         ),
     ]
     blocks = inputs.with_remarks(blocks, choices)
@@ -143,21 +150,14 @@ def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
     """Return the second step: evidence, lessons, and what may be printed."""
     blocks: list[Block] = [
         *_on_top(form, choices),
-        _note(f"*2 of 2, about three minutes.* {mrkdwn(content.title)}"),
-        inputs.text_input(fields.EVIDENCE, content),
-        inputs.evidence_level(content),
-        inputs.text_input(fields.VALID_AS_OF, content),
-        inputs.text_input(fields.TRANSFER, content),
-        inputs.transfer_readiness(content),
-        inputs.text_input(fields.DIFFICULTIES, content),
-        inputs.text_input(fields.RESOURCES, content),
-        inputs.text_input(fields.LINKS, content),
+        note(f"*2 of 2, about three minutes.* {mrkdwn(content.title)}"),
+        *fields.asked(STEP_2_FIELDS, content, choices),
         *inputs.printing(content, choices),
-        buttons_block(
-            "step_2_actions",
-            ButtonElement(text="Back", action_id=BACK),
-            ButtonElement(text=_more(content), action_id=MORE),
+        *row(
+            button("Back", BACK),
+            button(_more(content), MORE),
             inputs.save_button(),
+            block_id="step_2_actions",
         ),
     ]
     blocks = inputs.with_remarks(blocks, choices)
@@ -167,31 +167,23 @@ def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
 
 def details_view(form: Form, content: PracticeContent) -> View:
     """Return the details that few people give, reached from the second step."""
-    blocks = [_note(_DETAILS_NOTE), *details.blocks(content)]
+    asked = fields.asked(DETAIL_FIELDS, content, Choices(themes=()))
+    blocks = [note(_DETAILS_NOTE), *asked]
     return modal(DETAILS, form, blocks, title=_title(form), submit="Done")
 
 
 def opened(form: Form, content: PracticeContent, choices: Choices) -> View:
     """Return the step where reviewers ask for a change first, else the first step."""
     asked = set(choices.remarks)
-    step = step_2 if asked and not asked & STEP_1_FIELDS else step_1
+    step = step_2 if asked and not asked.intersection(STEP_1_FIELDS) else step_1
     return step(form, content, choices)
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
     """Read what the view is about."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return Form(
-        nonce=str(meta.get("n", "")),
-        channel=meta.get("c"),
-        sig_id=meta.get("g"),
-        practice_id=meta.get("i"),
-        number=meta.get("p"),
-        revision=int(meta.get("r", 1)),
-        confirmed=frozenset(meta.get("w") or ()),
-        declared=_carried(meta),
-        turn=int(meta.get("t", 0)),
-    )
+    meta, about = forms.unpacked(view), forms.read_as(Form, _LETTERS, view)
+    confirmed = frozenset(meta.get("w") or ())
+    return replace(about, confirmed=confirmed, declared=_carried(meta))
 
 
 def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answers:
@@ -202,81 +194,34 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     Raises:
         InvalidInputError: an amount of money is none.
     """
-    typed = typed_in(view)
-    if view.get("callback_id") == DETAILS:
-        return Answers(content=details.read(typed), region=typed.get("nuts") or "")
-    if view.get("callback_id") not in {STEP_1, STEP_2}:
+    typed, form = forms.read_typed(view), str(view.get("callback_id"))
+    if form in {IDEA, FIRST_IDEA}:
+        said = {
+            name: str(typed.get(name) or "") for name in ("what", "where", "result")
+        }
+        return Answers(idea=Idea(**said))
+    asked = tuple(typed) if form == QUESTION else _ASKED.get(form)
+    if asked is None:
         return Answers()
-    is_first = view.get("callback_id") == STEP_1
-    texts = STEP_1_TEXTS if is_first else STEP_2_TEXTS
-    rich = [text.name for text in texts if text.is_formattable]
-    content: dict[str, Any] = {
-        text.name: typed.get(text.name) or ""
-        for text in texts
-        if text.name not in {"links", *rich}
-    }
-    for name in _SHORT_DATE:
-        if name in content:
-            content[name] = content[name].strip() or None
-    answers = _answers_1(content, typed) if is_first else _answers_2(content, typed)
-    written = {name: from_slack(typed.get(name) or {}, names) for name in rich}
-    return replace(answers, documents=written)
-
-
-def _answers_1(content: dict[str, Any], typed: Mapping[str, Any]) -> Answers:
-    content |= {
-        "country": typed.get("country"),
-        "themes": tuple(typed.get("themes") or ()),
-        "stage": Stage(stage) if (stage := typed.get("stage")) else None,
-    }
-    cluster = typed.get("cluster") or inputs.NO_CLUSTER
-    return Answers(content=content, cluster_id=int(cluster) or None)
-
-
-def _answers_2(content: dict[str, Any], typed: Mapping[str, Any]) -> Answers:
-    level, ready = typed.get("evidence_level"), typed.get("transfer_readiness")
-    content |= {
-        "links": tuple((typed.get("links") or "").split()),
-        "evidence_level": EvidenceLevel(level) if level else None,
-        "transfer_readiness": TransferReadiness(ready) if ready else None,
-    }
-    if "consent" not in typed:
-        return Answers(content=content)
-    content |= {
-        "attribution": Attribution(typed.get("attribution") or "organisation"),
-        "visibility": Visibility(typed.get("visibility") or "public"),
-    }
-    return Answers(content=content, declared=_declared(typed))
-
-
-def _declared(typed: Mapping[str, Any]) -> Declaration:
-    return Declaration(
-        has_rights=inputs.RIGHTS in typed["consent"],
-        may_publish=inputs.PUBLISH in typed["consent"],
-        names_no_patient=inputs.PATIENTS in typed["consent"],
-        printed_name=typed.get("printed_name") or "",
+    rich = [name for name in asked if name in FORMATTABLE]
+    documents = {name: from_slack(typed.get(name) or {}, names) for name in rich}
+    content = fields.read((name for name in asked if name != "nuts"), typed)
+    if "consent" in typed:
+        content |= fields.read(("attribution", "visibility"), typed)
+    return Answers(
+        content=content,
+        documents=documents,
+        region=typed.get("nuts") or "" if "nuts" in asked else None,
+        cluster_id=int(typed.get("cluster") or inputs.NO_CLUSTER) or None,
+        declared=_declared(typed) if "consent" in typed else None,
     )
 
 
-def typed_in(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the plain value of each element of a view, by the name of its block."""
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    return {
-        block: _typed(next(iter(state.values()), {})) for block, state in values.items()
+def _declared(typed: Mapping[str, Any]) -> Declaration:
+    ticks = {
+        given: tick in typed["consent"] for tick, (given, _) in inputs.TICKS.items()
     }
-
-
-def _typed(state: Mapping[str, Any]) -> Any:
-    """Return the plain value of one element's state, whatever its type."""
-    if "selected_options" in state:
-        return [option["value"] for option in state["selected_options"] or ()]
-    if "selected_option" in state:
-        option = state["selected_option"]
-        return option["value"] if option else None
-    for name in ("rich_text_value", "files"):
-        if name in state:
-            return state[name]
-    return state.get("value")
+    return Declaration(**ticks, printed_name=typed.get("printed_name") or "")
 
 
 def modal(
@@ -290,33 +235,18 @@ def modal(
             if not isinstance(block, InputBlock):
                 continue
             if isinstance(block.element, InteractiveElement):
-                block.element.action_id = f"{inputs.VALUE}{form.turn}"
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=title,
-        submit=submit,
-        close="Cancel",
-        private_metadata=_metadata(form),
-        blocks=blocks,
+                block.element.action_id = f"{forms.VALUE}{form.turn}"
+    return forms.dialog(
+        callback_id, _metadata(form), blocks, title=title, submit=submit
     )
 
 
-def _metadata(form: Form) -> str:
-    meta: dict[str, Any] = {
-        "n": form.nonce,
-        "c": form.channel,
-        "g": form.sig_id,
-        "i": form.practice_id,
-        "p": form.number,
-        "r": form.revision,
-        "t": form.turn,
-        "w": sorted(form.confirmed),
-    }
+def _metadata(form: Form) -> dict[str, Any]:
+    meta = forms.written(form, _LETTERS) | {"w": sorted(form.confirmed)}
     if form.declared is not None:
         given = (sign for sign, tick in _TICKS.items() if getattr(form.declared, tick))
         meta |= {"d": "".join(given), "a": form.declared.printed_name}
-    return json.dumps(meta, separators=(",", ":"), ensure_ascii=False)
+    return meta
 
 
 def _carried(meta: Mapping[str, Any]) -> Declaration | None:
@@ -325,11 +255,6 @@ def _carried(meta: Mapping[str, Any]) -> Declaration | None:
         return None
     ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
     return Declaration(**ticks, printed_name=str(meta.get("a") or ""))
-
-
-def buttons_block(block_id: str, *elements: ButtonElement) -> ActionsBlock:
-    """Return a row of buttons."""
-    return ActionsBlock(block_id=block_id, elements=list(elements))
 
 
 def _discard(form: Form, choices: Choices) -> list[ButtonElement]:
@@ -354,7 +279,3 @@ def _more(content: PracticeContent) -> str:
 
 def _title(form: Form) -> str:
     return f"Edit P-{form.number}" if form.number else "Share a practice"
-
-
-def _note(text: str) -> ContextBlock:
-    return ContextBlock(elements=[MarkdownTextObject(text=text, verbatim=True)])

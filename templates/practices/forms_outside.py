@@ -3,105 +3,79 @@
 import csv
 import io
 from collections.abc import Mapping, Sequence
-from typing import Any
+from dataclasses import replace
 
 from bot.domain.clusters import Theme
-from bot.domain.countries import COUNTRIES
 from bot.domain.currencies import CURRENCIES
-from bot.domain.languages import LANGUAGES
 from bot.domain.practices import (
+    DETAIL_FIELDS,
+    FIELDS,
     LIMITS,
-    MAX_GRANT,
-    MAX_PROGRAMME,
     MAX_THEMES,
     REQUIRED,
-    TARGET_GROUPS,
+    STEP_1_FIELDS,
+    STEP_2_FIELDS,
+    Funding,
 )
 from bot.domain.practices.outside import Kind, Question
-from bot.domain.practices.outside.markdown import BEGIN, HELP
+from bot.domain.practices.outside.helping import HELP, INTRODUCTION
+from bot.domain.practices.outside.markdown import BEGIN
 from bot.domain.practices.outside.table import HEADER
-from templates import labels
-from templates.documents.words import TARGET_GROUPS as GROUPS
-from templates.documents.words import look_up
-from templates.practices import fields, words
-from templates.practices.fields import TextField
+from bot.domain.records import Choices, Declared, Line, Lines, declared
+from templates.practices import words
 from templates.reports import File
 
 NAME = "practice-form"
 # In Europe a spreadsheet that is opened by a double click expects semicolons.
 _SEPARATOR = ";"
-_INTRODUCTION = (
-    "Thank you for sharing a practice with {group}.",
-    "Write your answers below the questions and leave the headings (##) as they are.",
-    "What you do not know may stay empty.",
-    "Please write nothing about patients who could be recognised, and no contact data.",
-    "Then send this file back. Who gave it to you may ask, and confirms the printing.",
-    "For another practice, copy everything from “# Practice” on and put it below.",
-    "A line of your own text that begins with # needs a \\ in front of it.",
-)
 _IN_A_TABLE = (
     "Write your answers into the third column. What you do not know may stay empty. "
     "Another practice goes into the next column. Please write nothing about patients "
     "who could be recognised, and no contact data of people. Then send this file to "
     "the person who gave it to you."
 )
+# In this order they are asked; what the form in Slack asks besides goes before links.
+_ORDER = (
+    *("title", "title_original", "language", "summary", "problem", "description"),
+    *("stakeholders", "target_groups", "organisation", "country", "scope", "type"),
+    *("themes", "stage", "start", "end", "resources", "funding", "evidence"),
+    *("evidence_level", "difficulties", "transfer", "transfer_readiness", "trl"),
+    *("twinning_role", "looking_for", "links", "valid_as_of", "interest_disclosure"),
+    "submitter_role",
+)
+_OTHERS = [
+    name
+    for name in (*STEP_1_FIELDS, *STEP_2_FIELDS, *DETAIL_FIELDS)
+    if name not in (*_ORDER, "cluster", "nuts")
+]
+_HINTS = {
+    "language": "In English, for example Estonian.",
+    "country": "Its name or its two letters.",
+    "trl": "Leave it empty for policies and the like.",
+    "funding_total": "A whole amount in figures, for example 1 200 000.",
+    "funding_currency": "Its three letters or its name, for example EUR.",
+}
 
 
 def questions(themes: Sequence[Theme]) -> tuple[Question, ...]:
     """Return the questions in their order, with the group's themes to choose from."""
     named = {theme.slug: theme.label for theme in themes}
-    groups = {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS}
-    role = words.field("submitter_role")
-    return (
-        _text(fields.TITLE),
-        _text(fields.TITLE_ORIGINAL),
-        _choice(
-            "language", LANGUAGES, "In English, for example Estonian.", listed=False
-        ),
-        _text(fields.SUMMARY),
-        _text(fields.PROBLEM),
-        _text(fields.DESCRIPTION),
-        _text(fields.STAKEHOLDERS),
-        _choice("target_groups", groups, kind=Kind.CHOICES),
-        _text(fields.ORGANISATION),
-        _choice("country", COUNTRIES, "Its name or its two letters.", listed=False),
-        _choice("scope", labels.SCOPES),
-        _choice("type", labels.TYPES),
-        _choice("themes", named, kind=Kind.CHOICES, limit=MAX_THEMES),
-        _choice("stage", labels.STAGES),
-        _text(fields.START),
-        _text(fields.END),
-        _text(fields.RESOURCES),
-        *_money(),
-        _text(fields.EVIDENCE),
-        _choice("evidence_level", labels.EVIDENCE_LEVELS),
-        _text(fields.DIFFICULTIES),
-        _text(fields.TRANSFER),
-        _choice("transfer_readiness", labels.TRANSFER_READINESS),
-        _choice("trl", labels.TRL, "Leave it empty for policies and the like."),
-        _choice("twinning_role", labels.TWINNING_ROLES),
-        _text(fields.LOOKING_FOR),
-        Question(
-            name="links",
-            label=fields.LINKS.label,
-            kind=Kind.LINKS,
-            help=fields.LINKS.hint,
-        ),
-        _text(fields.VALID_AS_OF),
-        _text(fields.DISCLOSURE),
-        _line(
-            "submitter_role",
-            role,
-            LIMITS["submitter_role"],
-            "Your role, for example project manager. No name.",
-        ),
+    at = _ORDER.index("links")
+    return tuple(
+        question
+        for name in (*_ORDER[:at], *_OTHERS, *_ORDER[at:])
+        for question in (
+            map(_money, declared(Funding))
+            if name == "funding"
+            else [_question(name, named)]
+        )
     )
 
 
 def markdown(asked: Sequence[Question], *, group: str) -> str:
     """Return the empty form as Markdown, easy in any editor."""
     lines = [f"# {BEGIN}", ""]
-    lines += [f"{HELP} {line.format(group=group)}" for line in _INTRODUCTION]
+    lines += [f"{HELP} {line.format(group=group)}" for line in INTRODUCTION]
     for question in asked:
         lines += ["", f"## {question.label}"]
         lines += [f"{HELP} {hint}" for hint in question.hints]
@@ -141,63 +115,37 @@ def files(asked: Sequence[Question], *, group: str) -> tuple[File, File]:
     )
 
 
-def _text(field: TextField) -> Question:
-    is_date = field.limit is not None and field.name not in LIMITS
-    kind = Kind.TEXT if field.lines else Kind.DATE if is_date else Kind.LINE
-    return Question(
-        name=field.name,
-        label=field.label,
-        kind=kind,
-        help=field.hint if is_date else field.advice,
-        limit=field.max_length,
-        is_required=field.is_required,
+def _question(name: str, themes: Mapping[str, str]) -> Question:
+    field = FIELDS[name]
+    kind, hint = field.kind, field.label.hint or ""
+    asks = field.label.asks or field.label.text
+    question = Question(name=name, label=asks, is_required=name in REQUIRED)
+    if isinstance(kind, Lines):
+        return replace(question, kind=Kind.LINKS, help=hint)
+    if field.is_date:
+        return replace(question, kind=Kind.DATE, help=hint, limit=words.room(name))
+    if name in LIMITS:
+        is_line = isinstance(kind, Line)
+        question = replace(question, kind=Kind.LINE if is_line else Kind.TEXT)
+        return replace(question, help=words.advice(name), limit=LIMITS[name])
+    if name == "themes":
+        return replace(question, kind=Kind.CHOICES, limit=MAX_THEMES, words=themes)
+    return replace(
+        question,
+        kind=Kind.CHOICES if isinstance(kind, Choices) else Kind.CHOICE,
+        help=_HINTS.get(name, ""),
+        words=words.offered(name),
+        is_listed=name not in {"language", "country"},
     )
 
 
-def _choice(
-    name: str,
-    known: Mapping[Any, str],
-    hint: str = "",
-    *,
-    kind: Kind = Kind.CHOICE,
-    limit: int | None = None,
-    listed: bool = True,
-) -> Question:
-    """Return a question with a choice; a long one is not ``listed`` in the form."""
-    return Question(
-        name=name,
-        label=words.field(name),
-        kind=kind,
-        help=hint,
-        limit=limit,
-        is_required=name in REQUIRED,
-        words={str(slug): said for slug, said in known.items()},
-        is_listed=listed,
-    )
-
-
-def _money() -> tuple[Question, ...]:
-    figures = "A whole amount in figures, for example 1 200 000."
-    return (
-        _amount("funding_total", "Money in total", figures),
-        _amount("funding_eu", "Part of it from the EU", "In the same currency."),
-        Question(
-            name="funding_currency",
-            label="Currency",
-            kind=Kind.CHOICE,
-            help="Its three letters or its name, for example EUR.",
-            words=CURRENCIES,
-            is_listed=False,
-        ),
-        _line("funding_programme", "Programme that paid", MAX_PROGRAMME),
-        _line("funding_grant", "Grant number", MAX_GRANT),
-    )
-
-
-def _amount(name: str, label: str, hint: str) -> Question:
-    return Question(name=name, label=label, kind=Kind.AMOUNT, help=hint)
-
-
-def _line(name: str, label: str, limit: int, hint: str = "") -> Question:
-    said = f"{hint} Up to {limit} characters.".strip()
-    return Question(name=name, label=label, kind=Kind.LINE, help=said, limit=limit)
+def _money(field: Declared) -> Question:
+    name, kind = f"funding_{field.attribute}", field.kind
+    hint = _HINTS.get(name, field.label.hint or "")
+    question = Question(name=name, label=field.label.text, kind=Kind.AMOUNT, help=hint)
+    if field.attribute == "currency":
+        return replace(question, kind=Kind.CHOICE, words=CURRENCIES, is_listed=False)
+    if isinstance(kind, Line):
+        said = f"Up to {kind.limit} characters."
+        return replace(question, kind=Kind.LINE, help=said, limit=kind.limit)
+    return question

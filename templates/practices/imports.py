@@ -1,34 +1,30 @@
 """Taking in a form from outside: how it goes, what is in it, what became of it."""
 
 import json
-from collections.abc import Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
-    ButtonElement,
-    InputBlock,
     MarkdownTextObject,
     SectionBlock,
 )
-from slack_sdk.models.blocks.block_elements import FileInputElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice
 from bot.domain.practices.outside import MAX_BYTES, Outside, Reading
 from bot.domain.sigs import Sig
-from templates.messages import Post, paragraph, read_value, section
+from templates import forms, uploads
+from templates.messages import Post, button, paragraph, read_value, row, section
 from templates.practices import buttons
-from templates.practices.form import typed_in
 from templates.reports import Upload
 from templates.text import cut, mrkdwn
 
 IMPORT = "practice_import"
 TAKE = "practice_import_take"
+READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
 FILE = "file"
-_VALUE = "value"
-_ENDINGS = ("md", "markdown", "csv", "txt")
+_ENDINGS = ("md", "markdown", "csv", "tsv", "txt")
 _PROBLEMS = 15
 _TITLE = 150
 _SHOWN = 2600
@@ -40,55 +36,31 @@ _HOW = (
 )
 
 
-class Added(NamedTuple):
-    """A file that somebody added to the form: its id, its name, its size in bytes."""
-
-    id: str
-    name: str
-    size: int
-
-
 class File(NamedTuple):
-    """Which file a button takes in, and for which group."""
+    """Which file a button takes in, for which group, and in which code page."""
 
     file_id: str
     sig_id: int
+    page: str | None = None
 
 
-def view(*, channel: str | None, sig_id: int) -> View:
+def view(sig_id: int) -> View:
     """Explain how it goes and ask for the file."""
-    send = ButtonElement(text="Send me the empty form", action_id=SEND_FORM)
-    meta = json.dumps({"c": channel, "g": sig_id}, separators=(",", ":"))
+    send = button("Send me the empty form", SEND_FORM)
     kilobytes = MAX_BYTES // 1000
-    return View(
-        type="modal",
-        callback_id=IMPORT,
-        title="Practice from outside",
-        submit="Read it",
-        close="Cancel",
-        private_metadata=meta,
-        blocks=[
-            section(_HOW),
-            ActionsBlock(elements=[send]),
-            InputBlock(
-                block_id=FILE,
-                label="The form, filled in",
-                element=FileInputElement(
-                    action_id=_VALUE, filetypes=list(_ENDINGS), max_files=1
-                ),
-                hint=f"A .md or .csv file of up to {kilobytes} kB. Nothing is saved "
-                "before you have seen what is in it.",
-            ),
-        ],
+    hint = (
+        f"A .md or .csv file of up to {kilobytes} kB. Nothing is saved before you have "
+        "seen what is in it."
     )
-
-
-def read_added(view: Mapping[str, Any]) -> Added | None:
-    """Read which file somebody added."""
-    for file in typed_in(view).get(FILE) or ():
-        name, size = str(file.get("name") or ""), int(file.get("size") or 0)
-        return Added(str(file["id"]), name, size)
-    return None
+    blocks = [
+        section(_HOW),
+        *row(send),
+        uploads.ask(FILE, "The form, filled in", _ENDINGS, hint=hint, required=True),
+    ]
+    meta = {"g": sig_id}
+    return forms.dialog(
+        IMPORT, meta, blocks, title="Practice from outside", submit="Read it"
+    )
 
 
 def preview(name: str, reading: Reading, file: File) -> Post:
@@ -103,17 +75,27 @@ def preview(name: str, reading: Reading, file: File) -> Post:
         ]
     )
     text = cut(text, _SHOWN)
-    if not reading.is_fine:
+    buttons = [
+        button(way.word, f"{READ_AS}{place}", _value(file._replace(page=way.page)))
+        for place, way in enumerate(reading.ways)
+    ]
+    if reading.is_fine:
+        value = _value(file)
+        buttons = [button("Import", TAKE, value, style="primary")]
+    if not buttons:
         return paragraph(text)
-    value = json.dumps({"f": file.file_id, "g": file.sig_id}, separators=(",", ":"))
-    take = ButtonElement(text="Import", action_id=TAKE, value=value, style="primary")
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[take])])
+    return paragraph(text, *buttons)
+
+
+def _value(file: File) -> str:
+    said = {"f": file.file_id, "g": file.sig_id, "e": file.page}
+    return json.dumps({k: v for k, v in said.items() if v}, separators=(",", ":"))
 
 
 def read_file(value: str) -> File:
     """Read what the button is about."""
     asked = read_value(value)
-    return File(str(asked.get("f", "")), int(asked.get("g", 0)))
+    return File(str(asked.get("f", "")), int(asked.get("g", 0)), asked.get("e"))
 
 
 def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
@@ -144,12 +126,12 @@ def for_sponsor(practice: Practice) -> Post:
         "and printed before it is submitted."
     )
     go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[go_on])])
+    return paragraph(text, go_on)
 
 
 def sending() -> Post:
     """Say that the empty form is on its way."""
-    return _plain("Sending you the empty form…")
+    return paragraph("Sending you the empty form…")
 
 
 def sent(upload: Upload) -> Post:
@@ -162,17 +144,17 @@ def sent(upload: Upload) -> Post:
         Upload.UNCERTAIN: "Slack did not confirm the upload. If the form is not here, "
         "type `/practice import` again.",
     }
-    return _plain(said[upload])
+    return paragraph(said[upload])
 
 
 def form_is_coming() -> Post:
     """Say where the form will be."""
-    return _plain("The empty form comes into your direct messages with me.")
+    return paragraph("The empty form comes into your direct messages with me.")
 
 
 def no_direct_message() -> Post:
     """Say that the form has nowhere to go."""
-    return _plain(
+    return paragraph(
         "I cannot write to you directly, so I cannot send you the form. Whoever runs "
         "Convenor gets it with `convenor practice form`."
     )
@@ -180,13 +162,13 @@ def no_direct_message() -> Post:
 
 def not_read(sentence: str) -> Post:
     """Say why a file cannot be read as a form."""
-    return _plain(f"{mrkdwn(sentence)} Nothing was saved.")
+    return paragraph(f"{mrkdwn(sentence)} Nothing was saved.")
 
 
 def which_channel(groups: Sequence[Sig], command: str) -> Post:
     """Say where to add a file that could be for several groups, and how."""
     named = ", ".join(mrkdwn(sig.name) for sig in groups)
-    return _plain(
+    return paragraph(
         f"You are in several groups ({named}). Please add the file with `{command}` in "
         "the channel of the group that it is for."
     )
@@ -201,6 +183,9 @@ def plain_text(name: str, reading: Reading) -> str:
         title = each.content.title or "(without a title)"
         needs = f" (still needed: {', '.join(each.missing)})" if each.missing else ""
         lines.append(f"  {title}{needs}")
+    if reading.ways:
+        lines.append("  This file does not say how its letters are stored. Choose:")
+        lines += [f"  “{way.word}”: --encoding {way.page}" for way in reading.ways]
     return "\n".join(lines)
 
 
@@ -226,6 +211,8 @@ def _line(each: Outside) -> str:
 
 
 def _next(reading: Reading) -> list[str]:
+    if reading.ways:
+        return ["This file does not say how its letters are stored. Which is right?"]
     if reading.problems:
         return ["Nothing was saved. Please let the file be mended, and share it again."]
     if any(each.missing for each in reading.practices):
@@ -242,7 +229,3 @@ def _row(practice: Practice) -> SectionBlock:
         text=MarkdownTextObject(text=_title(practice), verbatim=True),
         accessory=buttons.button("Continue", buttons.CONTINUE, practice),
     )
-
-
-def _plain(text: str) -> Post:
-    return paragraph(text)

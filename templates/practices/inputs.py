@@ -2,50 +2,48 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
 
 from slack_sdk.models.blocks import (
     Block,
     ButtonElement,
-    CheckboxesElement,
-    ConfirmObject,
     InputBlock,
-    InputInteractiveElement,
-    Option,
-    OptionGroup,
-    PlainTextInputElement,
     PlainTextObject,
-    RadioButtonsElement,
     RichTextInputElement,
-    StaticMultiSelectElement,
-    StaticSelectElement,
 )
 
 from bot.domain.clusters import Cluster, Theme
-from bot.domain.countries import CONTINENTS, COUNTRIES
 from bot.domain.practices import (
+    FIELDS,
+    FORMATTABLE,
     MAX_THEMES,
+    REQUIRED,
     Declaration,
     Practice,
     PracticeContent,
     document_of,
 )
 from bot.domain.rich_text import to_slack
-from templates import labels
-from templates.forms import grouped, offered
-from templates.practices.fields import TextField
+from templates import fields, forms, labels
+from templates.messages import Sure, button
+from templates.options import MOST
+from templates.practices import words
 from templates.text import plain
 
 SAVE_FOR_LATER = "practice_save_for_later"
 DISCARD = "practice_discard"
-RIGHTS = "rights"
-PUBLISH = "publish"
-PATIENTS = "patients"
-VALUE = "value"
 NO_CLUSTER = "0"
-_MAX_OPTIONS = 100
-_OPTION_TEXT = 75
+# What the author confirms: the box, what is kept of it, and its sentence.
+TICKS = {
+    "rights": ("has_rights", "I may share this text; my employer agrees."),
+    "publish": ("may_publish", "It may be printed under {}."),
+    "patients": ("names_no_patient", "No patient can be recognised in it."),
+}
+_PRINTED_NAME = 80
 _HINT = 2000
+_NO_THEMES = (
+    "Themes: this group has none yet, so nothing is to be chosen here. Those who lead "
+    "it add some with `/sig themes add`."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,53 +74,46 @@ class Choices:
 
 def save_button() -> ButtonElement:
     """Return the button that keeps everything typed."""
-    return ButtonElement(text="Save and finish later", action_id=SAVE_FOR_LATER)
+    return button("Save and finish later", SAVE_FOR_LATER)
 
 
 def discard_button() -> ButtonElement:
     """Return the button that throws a draft away, after a question."""
-    question = ConfirmObject(
+    question = Sure(
         title="Throw it away?",
         text="Nobody but you has seen this draft. It cannot be brought back.",
-        confirm="Throw it away",
-        deny="Keep it",
-        style="danger",
+        yes="Throw it away",
+        no="Keep it",
+        is_danger=True,
     )
-    return ButtonElement(text="Discard", action_id=DISCARD, confirm=question)
+    return button("Discard", DISCARD, sure=question)
 
 
-def text_input(text: TextField, content: PracticeContent) -> InputBlock:
-    """Return one text input with what is known so far."""
-    if text.is_formattable:
-        return _rich_input(text, content)
-    value = getattr(content, text.name) or ""
-    if text.name == "links":
-        value = "\n".join(content.links)
-    element = PlainTextInputElement(
-        action_id=VALUE,
-        multiline=text.lines,
-        max_length=text.max_length,
-        initial_value=value[: text.max_length] or None,
-    )
-    return _text_input(text, element)
+def asked(name: str, content: PracticeContent) -> InputBlock:
+    """Return one input with what is known so far.
 
-
-def _rich_input(text: TextField, content: PracticeContent) -> InputBlock:
-    """Return an editor with lists, links and bold.
-
-    It takes more than the 3,000 characters of a plain input
-    (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
+    An editor with lists, links and bold takes more than the 3,000 characters of a plain
+    input (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
     """
-    document = document_of(content, text.name)
-    element = RichTextInputElement(
-        action_id=VALUE, initial_value=to_slack(document) if document else None
+    declared, is_required = FIELDS[name], name in REQUIRED
+    if name in FORMATTABLE:
+        document = document_of(content, name)
+        element = RichTextInputElement(
+            action_id=forms.VALUE,
+            initial_value=to_slack(document) if document else None,
+        )
+        asks, hint = declared.label.text, words.advice(name)
+        return forms.field(name, asks, element, hint=hint, required=is_required)
+    offered = words.offered(name)
+    return fields.ask(
+        declared,
+        getattr(content, name),
+        words=offered,
+        limit=words.room(name),
+        placeholder=None,
+        hint=None if offered else words.advice(name),
+        required=is_required,
     )
-    return _text_input(text, element)
-
-
-def _text_input(text: TextField, element: InputInteractiveElement) -> InputBlock:
-    required = text.is_required
-    return _input(text.name, text.label, element, hint=text.advice, required=required)
 
 
 def with_remarks(blocks: Sequence[Block], choices: Choices) -> list[Block]:
@@ -135,163 +126,74 @@ def with_remarks(blocks: Sequence[Block], choices: Choices) -> list[Block]:
     return list(blocks)
 
 
-def _input(
-    name: str,
-    label: str,
-    element: InputInteractiveElement,
-    *,
-    hint: str | None = None,
-    required: bool = False,
-) -> InputBlock:
-    return InputBlock(
-        block_id=name, label=label, element=element, hint=hint, optional=not required
-    )
-
-
-def select(
-    name: str, label: str, words: Mapping[Any, str], chosen: str | None
-) -> InputBlock:
-    """Return a menu of words."""
-    options = {
-        str(slug): Option(value=slug, label=text) for slug, text in words.items()
-    }
-    element = StaticSelectElement(
-        action_id=VALUE,
-        options=list(options.values()),
-        initial_option=options.get(chosen) if chosen else None,
-    )
-    return _input(name, label, element)
-
-
-def stage(content: PracticeContent) -> InputBlock:
-    """Ask how far it has got."""
-    return select("stage", "How far is it?", labels.STAGES, content.stage)
-
-
-def evidence_level(content: PracticeContent) -> InputBlock:
-    """Ask how well the effect is known."""
-    chosen = content.evidence_level
-    return select(
-        "evidence_level", "What is this based on?", labels.EVIDENCE_LEVELS, chosen
-    )
-
-
-def transfer_readiness(content: PracticeContent) -> InputBlock:
-    """Ask how ready it is for others."""
-    chosen = content.transfer_readiness
-    known = labels.TRANSFER_READINESS
-    return select("transfer_readiness", "How ready is it for others?", known, chosen)
-
-
-def country(content: PracticeContent) -> InputBlock:
+def country(content: PracticeContent, _choices: Choices) -> list[InputBlock]:
     """Return the menu of all countries, Europe first."""
-    chosen = content.country if content.country in COUNTRIES else None
-    element = StaticSelectElement(
-        action_id=VALUE,
-        placeholder="Type to search",
-        option_groups=[
-            OptionGroup(label=continent, options=[_country_option(c) for c in codes])
-            for continent, codes in CONTINENTS.items()
-        ],
-        initial_option=_country_option(chosen) if chosen else None,
-    )
-    return _input("country", "Country", element, required=True)
+    return [forms.country(content.country, placeholder="Type to search", required=True)]
 
 
-def _country_option(code: str) -> Option:
-    return Option(value=code, label=plain(COUNTRIES[code], _OPTION_TEXT))
-
-
-def cluster(choices: Choices) -> list[InputBlock]:
+def cluster(_content: PracticeContent, choices: Choices) -> list[InputBlock]:
     """Ask which cluster the author speaks for, where that is not known yet."""
     if not choices.clusters:
         return []
-    options = [
-        Option(value=str(cluster.id), label=plain(cluster.name, _OPTION_TEXT))
-        for cluster in choices.clusters[: _MAX_OPTIONS - 1]
+    known = {str(each.id): each.name for each in choices.clusters[: MOST - 1]}
+    return [
+        forms.menu(
+            "cluster",
+            "Which cluster do you speak for?",
+            known | {NO_CLUSTER: "None of these"},
+            None,
+            placeholder=None,
+            hint="Your practices are counted for it.",
+        )
     ]
-    options.append(Option(value=NO_CLUSTER, label="None of these"))
-    element = StaticSelectElement(action_id=VALUE, options=options)
-    hint = "Your practices are counted for it."
-    return [_input("cluster", "Which cluster do you speak for?", element, hint=hint)]
 
 
-def themes(content: PracticeContent, choices: Choices) -> InputBlock:
-    """Return the menu of the group's themes."""
-    options = {
-        theme.slug: Option(value=theme.slug, label=plain(theme.label, _OPTION_TEXT))
-        for theme in choices.themes
-    }
-    chosen = [options[slug] for slug in content.themes if slug in options]
-    element = StaticMultiSelectElement(
-        action_id=VALUE,
-        **offered(grouped({theme.slug: theme.label for theme in choices.themes})),
-        initial_options=chosen or None,
-        max_selected_items=MAX_THEMES,
+def themes(content: PracticeContent, choices: Choices) -> Sequence[Block]:
+    """Return the menu of the group's themes; Slack refuses one without entries."""
+    if not choices.themes:
+        return [forms.note(_NO_THEMES)]
+    known = {theme.slug: theme.label for theme in choices.themes}
+    return forms.many(
+        "themes",
+        FIELDS["themes"].label.text,
+        known,
+        [slug for slug in content.themes if slug in known],
+        placeholder=None,
+        most=MAX_THEMES,
+        hint=f"Up to {MAX_THEMES}; the first decides the chapter of the paper.",
+        required=True,
     )
-    hint = f"Up to {MAX_THEMES}; the first decides the chapter of the paper."
-    return _input("themes", "Themes", element, hint=hint, required=True)
 
 
 def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
     """Who may read it, whom the paper names, and the author's word on the licence."""
-    if choices.declared is None:
+    declared = choices.declared
+    if declared is None:
         return []
-    name = PlainTextInputElement(
-        action_id=VALUE,
-        max_length=80,
-        initial_value=choices.declared.printed_name or None,
-    )
+    licence = labels.LICENCES.get(choices.licence, choices.licence)
     return [
-        _radio(
-            "visibility", "Who may read it?", labels.VISIBILITIES, content.visibility
+        *(
+            forms.radios(
+                name,
+                words.field(name),
+                words.offered(name),
+                getattr(content, name),
+                required=True,
+            )
+            for name in ("visibility", "attribution")
         ),
-        _radio(
-            "attribution",
-            "Whom may the paper name?",
-            labels.ATTRIBUTIONS,
-            content.attribution,
-        ),
-        _input(
+        forms.text(
             "printed_name",
             "Your name as it should be printed",
-            name,
+            declared.printed_name,
+            limit=_PRINTED_NAME,
             hint="Only if you chose your name above. Otherwise leave it empty.",
         ),
-        _input(
+        forms.ticks(
             "consent",
             "Please confirm",
-            _consent(choices.licence, choices.declared),
+            {tick: said.format(licence) for tick, (_, said) in TICKS.items()},
+            [tick for tick, (given, _) in TICKS.items() if getattr(declared, given)],
             hint="You can take it back: /practice withdraw takes a practice out again.",
         ),
     ]
-
-
-def _consent(licence: str, declared: Declaration) -> CheckboxesElement:
-    known = labels.LICENCES.get(licence, licence)
-    options = {
-        RIGHTS: Option(
-            value=RIGHTS, label="I may share this text; my employer agrees."
-        ),
-        PUBLISH: Option(value=PUBLISH, label=f"It may be printed under {known}."),
-        PATIENTS: Option(value=PATIENTS, label="No patient can be recognised in it."),
-    }
-    given = {
-        RIGHTS: declared.has_rights,
-        PUBLISH: declared.may_publish,
-        PATIENTS: declared.names_no_patient,
-    }
-    ticked = [option for name, option in options.items() if given[name]]
-    return CheckboxesElement(
-        action_id=VALUE, options=list(options.values()), initial_options=ticked or None
-    )
-
-
-def _radio(name: str, label: str, words: Mapping[Any, str], chosen: str) -> InputBlock:
-    options = {
-        str(slug): Option(value=slug, label=text) for slug, text in words.items()
-    }
-    element = RadioButtonsElement(
-        action_id=VALUE, options=list(options.values()), initial_option=options[chosen]
-    )
-    return _input(name, label, element, required=True)

@@ -2,13 +2,9 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
-    ButtonElement,
-    MarkdownTextObject,
     SectionBlock,
 )
 
@@ -16,7 +12,7 @@ from bot.domain.practices import Practice
 from bot.domain.practices.listing import Filters
 from templates import labels, pages
 from templates.flags import country
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import Post, paragraph, row, section
 from templates.practices import buttons
 from templates.text import cut, mrkdwn
 
@@ -59,11 +55,10 @@ def read_place(value: str) -> tuple[str, int]:
 def suggestion(practice: Practice | None, *, waiting: int) -> Post:
     """Say which practice the next meeting could hear of."""
     if practice is None:
-        text = (
+        return paragraph(
             "Every accepted practice was presented in a meeting already. "
             "`/practice review` shows what waits for its review."
         )
-        return paragraph(text)
     since = ""
     if practice.accepted_at:
         since = f", accepted on {practice.accepted_at:%-d %B %Y}"
@@ -75,8 +70,7 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
         f"*Practice of the month:* *{practice.ref}* {_title(practice)} "
         f"({mrkdwn(country(practice.content.country))}){since}.{by} {others}"
     )
-    read = ActionsBlock(elements=[buttons.button("Read", buttons.READ, practice)])
-    return Post(text=text, blocks=[section(text), read])
+    return paragraph(text, buttons.button("Read", buttons.READ, practice))
 
 
 def _head(filters: Filters, found: int, total: int) -> str:
@@ -102,15 +96,7 @@ def _row(practice: Practice, line: str, themes: Mapping[str, str]) -> SectionBlo
     named = [themes.get(slug, slug) for slug in practice.content.themes]
     about = [practice.cluster_name or "", ", ".join(named)]
     said = cut(mrkdwn(" · ".join(part for part in about if part)), _THEMES)
-    name, action = "Read", buttons.READ
-    if practice.number is None:
-        name, action = "Continue", buttons.CONTINUE
-    return SectionBlock(
-        text=MarkdownTextObject(
-            text=cut(f"{line}\n{said}".rstrip(), SECTION_LIMIT), verbatim=True
-        ),
-        accessory=buttons.button(name, action, practice),
-    )
+    return section(f"{line}\n{said}".rstrip(), buttons.opening(practice))
 
 
 def _title(practice: Practice) -> str:
@@ -124,16 +110,10 @@ def _standing(practice: Practice) -> str:
 
 def _pager(filters: Filters, total: int, offset: int) -> list[Block]:
     first = pages.start_of(total, offset)
-    places = []
-    if first > 0:
-        places.append(("Earlier", BEFORE, max(0, first - pages.PAGE)))
-    if first + pages.PAGE < total:
-        places.append(("Later", AFTER, first + pages.PAGE))
-    elements: list[Any] = [
-        ButtonElement(text=text, action_id=action, value=_place(filters, at))
-        for text, action, at in places
-    ]
-    return [ActionsBlock(elements=elements)] if elements else []
+    turning = pages.turning(
+        (BEFORE, AFTER), first, total, value=lambda at: _place(filters, at)
+    )
+    return row(*turning)
 
 
 def _place(filters: Filters, offset: int) -> str:

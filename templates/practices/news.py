@@ -3,8 +3,6 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement
-
 from bot.domain.practices import (
     Attribution,
     Label,
@@ -13,7 +11,7 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.references import Kind, label
-from templates.messages import Post, section
+from templates.messages import Post, paragraph
 from templates.practices import buttons, words
 from templates.practices.buttons import button
 from templates.practices.cards import compare_button
@@ -35,7 +33,7 @@ def submitted_for_author(practice: Practice, *, is_reviewed: bool = False) -> Po
         " You can edit it until it is accepted, and after that as a new version.\n"
         f"{_printed_as(practice)}"
     )
-    return _post(
+    return paragraph(
         text,
         button("Read", buttons.READ, practice),
         button("Edit", buttons.EDIT, practice),
@@ -47,21 +45,20 @@ def edited_for_author(practice: Practice) -> Post:
     text = f"*{practice.ref}* {_quoted(practice)} is saved with your changes."
     if practice.has_newer_text:
         text += " What was accepted before stays printed until this is accepted too."
-    return _post(text, button("Read", buttons.READ, practice))
+    return paragraph(text, button("Read", buttons.READ, practice))
 
 
 def saved_for_author(practice: Practice) -> Post:
     """Say that a text is kept, where the form can no longer say it."""
-    return _post(f"{_quoted(practice)} is saved. Go on with {_resume(practice)}.")
+    return paragraph(f"{_quoted(practice)} is saved. Go on with {_resume(practice)}.")
 
 
 def taken_up(practice: Practice) -> Post:
     """Tell the author that the review has begun."""
-    text = (
+    return paragraph(
         f"*{practice.ref}* {_quoted(practice)} is under review now. I tell you what "
         "the reviewers say."
     )
-    return _post(text)
 
 
 def changes(practice: Practice, remarks: Mapping[str, Sequence[str]]) -> Post:
@@ -76,7 +73,7 @@ def changes(practice: Practice, remarks: Mapping[str, Sequence[str]]) -> Post:
         f"*{practice.ref}* {_quoted(practice)}: the reviewers ask for a change.\n"
         f"{listed}\nThe form opens at these questions, with what you wrote."
     )
-    return _post(
+    return paragraph(
         text,
         button("Change it", buttons.EDIT, practice, style="primary"),
         button("Read", buttons.READ, practice),
@@ -90,7 +87,7 @@ def nudge(practice: Practice) -> Post:
         "reviewers asked for. Ten minutes may do; if it is not worth it any more, "
         "withdraw it."
     )
-    return _post(
+    return paragraph(
         text,
         button("Change it", buttons.EDIT, practice, style="primary"),
         buttons.withdraw(practice),
@@ -103,7 +100,9 @@ def edited(practice: Practice) -> Post:
         f"An editor changed the text of *{practice.ref}* {_quoted(practice)}. Your "
         "own version is kept."
     )
-    return _post(text, compare_button(practice), button("Edit", buttons.EDIT, practice))
+    return paragraph(
+        text, compare_button(practice), button("Edit", buttons.EDIT, practice)
+    )
 
 
 def accepted(practice: Practice) -> Post:
@@ -114,10 +113,9 @@ def accepted(practice: Practice) -> Post:
         else "Only members of the group can read it."
     )
     kind = f" as *{words.LABELS[practice.label]}*" if practice.label else ""
-    text = (
+    return paragraph(
         f"*{practice.ref}* {_quoted(practice)} was accepted{kind}. Thank you! {printed}"
     )
-    return _post(text)
 
 
 def rejected(practice: Practice) -> Post:
@@ -130,39 +128,38 @@ def rejected(practice: Practice) -> Post:
         if practice.status is not PracticeStatus.REJECTED
         else f"*{practice.ref}* {_quoted(practice)} was not accepted.\n"
     )
-    return _post(f"{text}Why: {mrkdwn(practice.reason)}\n{follows}")
+    return paragraph(f"{text}Why: {mrkdwn(practice.reason)}\n{follows}")
 
 
 def withdrawn_for_author(practice: Practice) -> Post:
     """Tell the author that somebody who leads the group withdrew it."""
-    text = (
+    return paragraph(
         f"*{practice.ref}* {_quoted(practice)} was withdrawn by those who lead the "
         "group. Ask your chair why; your text is kept."
     )
-    return _post(text)
 
 
 def published(practice: Practice) -> Post:
     """Tell the author that it is part of a published edition."""
-    text = f"*{practice.ref}* {_quoted(practice)} is in the published white paper."
-    return _post(text)
+    return paragraph(
+        f"*{practice.ref}* {_quoted(practice)} is in the published white paper."
+    )
 
 
 def superseded(practice: Practice) -> Post:
     """Tell the author which practice has taken the place of theirs."""
     newer = label(Kind.PRACTICE, practice.superseded_by or 0)
-    text = (
+    return paragraph(
         f"*{practice.ref}* {_quoted(practice)} is replaced by *{newer}*, which is "
         f"printed instead. Read it with `/practice show {newer}`."
     )
-    return _post(text)
 
 
 def accepted_for_actor(practice: Practice, *, asked: Label | None = None) -> Post:
     """Confirm an acceptance to whoever accepted; ``asked`` is the label they chose."""
     kind = f" as {words.LABELS[practice.label]}" if practice.label else ""
     if asked is not None and asked is not practice.label:
-        return _post(
+        return paragraph(
             f"*{practice.ref}* {_quoted(practice)} was accepted{kind} before, and that "
             "stays. Nothing was changed."
         )
@@ -171,7 +168,7 @@ def accepted_for_actor(practice: Practice, *, asked: Label | None = None) -> Pos
     )
     if practice.is_ruling:
         text += " It is recorded as a ruling."
-    return _post(text)
+    return paragraph(text)
 
 
 def rejected_for_actor(practice: Practice) -> Post:
@@ -182,13 +179,13 @@ def rejected_for_actor(practice: Practice) -> Post:
             f"The new text of *{practice.ref}* is not accepted; the one before stays. "
             "Its author is told why."
         )
-    return _post(text)
+    return paragraph(text)
 
 
 def superseded_for_actor(practice: Practice) -> Post:
     """Confirm a replacement to whoever made it."""
     newer = label(Kind.PRACTICE, practice.superseded_by or 0)
-    return _post(f"*{practice.ref}* is replaced by *{newer}*. Its author is told.")
+    return paragraph(f"*{practice.ref}* is replaced by *{newer}*. Its author is told.")
 
 
 def ask_to_withdraw(practice: Practice) -> Post:
@@ -198,21 +195,14 @@ def ask_to_withdraw(practice: Practice) -> Post:
         "the white paper, and its number stays taken. Editions that are published "
         "cannot be called back."
     )
-    return _post(
+    return paragraph(
         text, button("Withdraw it", buttons.WITHDRAW, practice, style="danger")
     )
 
 
 def withdrawn(practice: Practice) -> Post:
     """Confirm a withdrawal."""
-    return _post(f"*{practice.ref}* is withdrawn. The next draft is without it.")
-
-
-def _post(text: str, *elements: ButtonElement) -> Post:
-    blocks = [section(text)]
-    if not elements:
-        return Post(text=text, blocks=blocks)
-    return Post(text=text, blocks=[*blocks, ActionsBlock(elements=list(elements))])
+    return paragraph(f"*{practice.ref}* is withdrawn. The next draft is without it.")
 
 
 def _resume(practice: Practice) -> str:

@@ -3,9 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
-    ButtonElement,
     MarkdownTextObject,
     Option,
     SectionBlock,
@@ -13,7 +11,7 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.practices import Practice
-from templates.messages import section
+from templates.messages import button, row, section
 from templates.practices import buttons, words
 from templates.practices.inputs import Choices
 from templates.text import cut, mrkdwn, plain
@@ -75,10 +73,8 @@ def changed(
     named = ", ".join(words.field(name) for name in choices.others)
     text = _CHANGED.format(number=number, fields=mrkdwn(named))
     value = f"{practice_id}:{choices.since}:{sig_id or ''}"
-    look = ButtonElement(
-        text="Show what changed", action_id=buttons.COMPARE, value=value
-    )
-    return [section(text), ActionsBlock(block_id="changed_actions", elements=[look])]
+    look = button("Show what changed", buttons.COMPARE, value)
+    return [section(text), *row(look, block_id="changed_actions")]
 
 
 def warned(found: Mapping[str, Sequence[str]], *, is_edit: bool) -> list[Block]:

@@ -4,10 +4,7 @@ import json
 from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
-    ButtonElement,
-    MarkdownTextObject,
     SectionBlock,
 )
 
@@ -21,11 +18,11 @@ from bot.domain.practices.search import (
     is_query,
 )
 from bot.domain.text import normalise, normalise_line
-from templates import labels
+from templates import labels, pages
 from templates.flags import country
 from templates.help import nearest
-from templates.messages import SECTION_LIMIT, Post, paragraph, read_value, section
-from templates.practices import buttons
+from templates.messages import Post, button, paragraph, read_value, row, section
+from templates.practices import buttons, words
 from templates.text import cut, mrkdwn
 
 BEFORE = "practice_search_before"
@@ -39,26 +36,13 @@ _SHOWN = 200
 # Slack takes 2,000 characters (https://docs.slack.dev/reference/block-kit).
 _BUTTON = 2000
 _SIGNS = set("*_~`")
-_FIELDS = {
-    "title": "Title",
+# What is called otherwise where it was found, or is no field.
+_NAMES = {
     "title_original": "Title in its own language",
-    "summary": "Summary",
-    "problem": "Problem",
-    "description": "What is done",
-    "evidence": "Evidence",
-    "transfer": "What others can take over",
-    "difficulties": "Difficulties",
-    "resources": "Resources",
     "stakeholders": "Stakeholders",
-    "looking_for": "Looks for or offers",
-    "themes": "Themes",
     "organisation": "Organisation",
     "cluster": "Cluster",
-    "country": "Country",
-    "nuts_name": "Region",
-    "networks": "Networks",
     "funding": "Funding",
-    "links": "Links",
 }
 
 
@@ -81,12 +65,11 @@ def found(page: Found) -> Post:
 
 def nothing(words: str) -> Post:
     """Say that nothing was found, and what to try."""
-    text = (
+    return paragraph(
         f"I found no practice with “{mrkdwn(words)}”. Try fewer words, or only the "
         "beginning of one: `presc` finds _prescription_. All words must be there; "
         "capitals and accents do not matter. `/practice list` shows every practice."
     )
-    return paragraph(text)
 
 
 def offer(typed: str) -> Post:
@@ -98,17 +81,11 @@ def offer(typed: str) -> Post:
         f"I do not know `{_COMMAND} {shown}`.{meant} Is it the title of a practice "
         "that you want to share, or shall I look for it?"
     )
-    elements: list[Any] = [
-        ButtonElement(
-            text="Share it as a practice",
-            action_id=BEGIN,
-            value=_kept(typed),
-        )
-    ]
+    elements: list[Any] = [button("Share it as a practice", BEGIN, _kept(typed))]
     if is_query(typed):
         value = _kept(normalise_line(typed))
-        elements.append(ButtonElement(text="Look for it", action_id=WORDS, value=value))
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=elements)])
+        elements.append(button("Look for it", WORDS, value))
+    return paragraph(text, *elements)
 
 
 def read_beginning(value: str) -> PracticeContent:
@@ -144,15 +121,13 @@ def _kept(text: str, offset: int = 0) -> str:
 
 def _row(hit: Hit) -> SectionBlock:
     practice = hit.practice
-    name, action = "Read", buttons.READ
-    if practice.number is None:
-        name, action = "Continue", buttons.CONTINUE
-    where = f"_{_FIELDS[hit.field]}:_ {_marked(hit.parts)}" if hit.parts else ""
-    text = f"*{practice.ref}* {_title(hit)} — {_standing(hit)}\n{cut(where, _EXCERPT)}"
-    return SectionBlock(
-        text=MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True),
-        accessory=buttons.button(name, action, practice),
+    where = (
+        f"_{_NAMES.get(hit.field) or words.heading(hit.field)}:_ {_marked(hit.parts)}"
+        if hit.parts
+        else ""
     )
+    text = f"*{practice.ref}* {_title(hit)} — {_standing(hit)}\n{cut(where, _EXCERPT)}"
+    return section(text, buttons.opening(practice))
 
 
 def _title(hit: Hit) -> str:
@@ -180,13 +155,11 @@ def _bold(word: str) -> str:
 
 
 def _pager(page: Found) -> list[Block]:
-    places: list[tuple[str, str, int]] = []
-    if page.offset > 0:
-        places.append(("Earlier", BEFORE, max(0, page.offset - PAGE)))
-    if page.offset + PAGE < page.total:
-        places.append(("Later", AFTER, page.offset + PAGE))
-    elements: list[Any] = [
-        ButtonElement(text=text, action_id=action, value=_kept(page.query.text, place))
-        for text, action, place in places
-    ]
-    return [ActionsBlock(elements=elements)] if elements else []
+    turning = pages.turning(
+        (BEFORE, AFTER),
+        page.offset,
+        page.total,
+        value=lambda at: _kept(page.query.text, at),
+        size=PAGE,
+    )
+    return row(*turning)

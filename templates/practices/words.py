@@ -5,63 +5,65 @@ from typing import Any
 
 from bot.domain.clusters import Cluster
 from bot.domain.countries import COUNTRIES
+from bot.domain.languages import LANGUAGES
 from bot.domain.practices import (
+    ADVISED,
+    FIELDS,
     FORMATTABLE,
+    LIMITS,
+    TARGET_GROUPS,
     Funding,
     Label,
     PracticeContent,
+    Visibility,
     readable_text,
 )
+from bot.domain.records import Worded
 from templates import labels
-from templates.documents.words import TARGET_GROUPS, plain_words
-from templates.practices import fields
+from templates.documents.words import TARGET_GROUPS as GROUPS
+from templates.documents.words import look_up, plain_words
 
 LABELS = labels.ACCEPTED_AS
-FIELDS: Mapping[str, str] = {
-    text.name: text.label for text in (*fields.STEP_1_TEXTS, *fields.STEP_2_TEXTS)
-} | {
-    "title_original": "Title in its own language",
-    "language": "Language of that title",
-    "country": "Country",
-    "nuts": "Region code",
-    "nuts_name": "Region",
-    "nuts_version": "Version of the region code",
-    "scope": "How wide it reaches",
-    "type": "Kind of practice",
-    "themes": "Themes",
-    "stage": "How far is it?",
-    "stakeholders": "Who takes part",
-    "target_groups": "Whom it is for",
-    "funding": "Money",
-    "evidence_level": "What is this based on?",
-    "transfer_readiness": "How ready is it for others?",
-    "trl": "Technology readiness level",
-    "twinning_role": "Does it offer or look for experience?",
-    "looking_for": "What it looks for or offers",
-    "interest_disclosure": "Disclosure of interest",
-    "networks": "Networks",
-    "attribution": "Whom may the paper name?",
-    "visibility": "Who may read it?",
-    "valid_as_of": "Facts as of",
-    "submitter_role": "Role of who submitted it",
-    "provenance": "Where the claims come from",
-}
-_WORDS: Mapping[str, Mapping[Any, str]] = {
-    "stage": labels.STAGES,
-    "evidence_level": labels.EVIDENCE_LEVELS,
-    "transfer_readiness": labels.TRANSFER_READINESS,
-    "attribution": labels.ATTRIBUTIONS,
-    "visibility": labels.VISIBILITIES,
-    "scope": labels.SCOPES,
-    "type": labels.TYPES,
-    "twinning_role": labels.TWINNING_ROLES,
+# What can be chosen where it is not an enumeration in its order.
+_OFFERED: Mapping[str, Mapping[Any, str]] = {
     "country": COUNTRIES,
+    "language": LANGUAGES,
+    "target_groups": {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS},
+    "trl": labels.TRL,
+    "visibility": {each: each.word for each in reversed(Visibility)},
 }
+_LINKS, _DATE = 2600, 40
 
 
 def field(name: str) -> str:
     """Return what a field is called."""
-    return FIELDS.get(name, name.replace("_", " ").capitalize())
+    known = FIELDS[name].label.text if name in FIELDS else ""
+    return known or name.replace("_", " ").capitalize()
+
+
+def heading(name: str) -> str:
+    """Return what stands above a field where one reads it."""
+    return FIELDS[name].label.heading or field(name)
+
+
+def offered(name: str) -> dict[str, str]:
+    """Return what can be chosen in a field, in words."""
+    if name in _OFFERED:
+        return {str(slug): said for slug, said in _OFFERED[name].items()}
+    return FIELDS[name].words
+
+
+def room(name: str) -> int:
+    """Return how many characters a form takes in a field."""
+    return LIMITS.get(name) or (_LINKS if name == "links" else _DATE)
+
+
+def advice(name: str) -> str:
+    """Return the hint of a text, with what fits."""
+    hint, most = FIELDS[name].label.hint, room(name)
+    if name not in ADVISED:
+        return f"{hint} Up to {most} characters."
+    return f"{hint} Best within {ADVISED[name]:,} characters; up to {most:,} fit."
 
 
 def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
@@ -77,7 +79,8 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
         return "\n".join(f"{claim.claim} ({claim.status})" for claim in found)
     if isinstance(found, tuple):
         return "\n".join(map(_group if name == "target_groups" else str, found))
-    return _WORDS.get(name, {}).get(found, str(found))
+    said = found.word if isinstance(found, Worded) else str(found)
+    return COUNTRIES.get(said, said) if name == "country" else said
 
 
 def clusters(named: Iterable[Cluster]) -> str:
@@ -100,7 +103,7 @@ def accepted_as(label: Label | None) -> str:
 
 
 def _group(slug: str) -> str:
-    return TARGET_GROUPS.get(slug, plain_words(slug))
+    return GROUPS.get(slug, plain_words(slug))
 
 
 def _money(money: Funding) -> str:

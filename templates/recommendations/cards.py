@@ -4,21 +4,15 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.consensus import Outcome, Position, Proposed, Stance, Standing, mark
 from bot.domain.recommendations import RecommendationStatus
 from templates import pages
 from templates.documents import words
-from templates.messages import Post, paragraph, read_value, section
-from templates.recommendations import words as wording
-from templates.recommendations.words import LINE, TEXT
+from templates.messages import Post, Sure, button, paragraph, read_value, row, section
+from templates.recommendations import forms as wording
+from templates.recommendations.forms import LINE, TEXT
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -73,8 +67,7 @@ def card(found: Standing) -> Post:
     blocks: list[Block] = [section("\n".join([head, *_facts(found)]))]
     if proposed.round is not None:
         blocks.append(section("\n".join(_voices(found))))
-    rows = (_answers(found), _steps(found))
-    blocks += [ActionsBlock(elements=row) for row in rows if row]
+    blocks += [*row(*_answers(found)), *row(*_steps(found))]
     return Post(text=head, blocks=blocks)
 
 
@@ -87,7 +80,7 @@ def question(found: Standing) -> Post:
         text=head,
         blocks=[
             section("\n".join(lines)),
-            ActionsBlock(elements=[_say(each, proposed) for each in Stance]),
+            *row(*(_say(each, proposed) for each in Stance)),
         ],
     )
 
@@ -104,7 +97,7 @@ def reminder(found: Standing) -> Post:
         text=head,
         blocks=[
             section(text),
-            ActionsBlock(elements=[_say(each, proposed) for each in Stance]),
+            *row(*(_say(each, proposed) for each in Stance)),
         ],
     )
 
@@ -291,11 +284,11 @@ def _end(proposed: Proposed) -> ButtonElement:
         "Count now",
         END,
         proposed,
-        confirm=ConfirmObject(
-            title="Count now?",
-            text=PlainTextObject(text="Clusters that said nothing so far agree."),
-            confirm="Count",
-            deny="Leave it open",
+        sure=Sure(
+            "Count now?",
+            "Clusters that said nothing so far agree.",
+            "Count",
+            "Leave it open",
         ),
     )
 
@@ -306,19 +299,14 @@ def _button(
     proposed: Proposed,
     *,
     style: str | None = None,
-    confirm: ConfirmObject | None = None,
+    sure: Sure | None = None,
     seen: str = "",
 ) -> ButtonElement:
     said: dict[str, Any] = {"r": proposed.recommendation.number, "g": proposed.sig_id}
     if seen:
         said["w"] = seen
-    return ButtonElement(
-        text=text,
-        action_id=action_id,
-        value=json.dumps(said, separators=(",", ":")),
-        style=style,
-        confirm=confirm,
-    )
+    value = json.dumps(said, separators=(",", ":"))
+    return button(text, action_id, value, sure=sure, style=style)
 
 
 def _count(number: int, word: str) -> str:

@@ -1,11 +1,10 @@
-"""The forms about a recommendation: its words, a round, an objection, a ruling."""
+"""Words that the views of recommendations share. All texts are mrkdwn, escaped."""
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import Block, CheckboxesElement, InputBlock
-from slack_sdk.models.blocks.basic_components import Option
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Theme
@@ -14,6 +13,7 @@ from bot.domain.consensus import (
     TEXT_LIMIT,
     TITLE_LIMIT,
     Answer,
+    Facet,
     Outcome,
     Proposed,
     Ruling,
@@ -25,8 +25,60 @@ from bot.domain.references import Kind, parse
 from templates import forms, messages
 from templates.documents import words
 from templates.forms import About
+from templates.growing import Growing
 from templates.messages import section
-from templates.recommendations import words as wording
+from templates.text import cut, mrkdwn
+
+LINE, TEXT = 150, 1200
+_STATUS = {
+    RecommendationStatus.PROPOSED: ":bulb: proposed",
+    RecommendationStatus.DISCUSSED: ":speech_balloon: discussed",
+    RecommendationStatus.ADOPTED: ":white_check_mark: adopted",
+    RecommendationStatus.REJECTED: ":x: rejected",
+    RecommendationStatus.MERGED: ":twisted_rightwards_arrows: merged",
+    RecommendationStatus.SUPERSEDED: ":arrow_right: replaced",
+}
+_FACETS = {
+    Facet.TITLE: "its title",
+    Facet.STATEMENT: "what should be done",
+    Facet.RATIONALE: "the reasons",
+    Facet.ADDRESSEES: "whom it is addressed to",
+    Facet.EVIDENCE: "the practices it rests on",
+    Facet.THEMES: "its themes",
+    Facet.HORIZON: "its horizon",
+    Facet.STATUS: "where it stands",
+    Facet.ROUND: "the round of the clusters",
+}
+
+
+def named(proposed: Proposed) -> str:
+    """Return its number and title in one line."""
+    title = mrkdwn(cut(proposed.recommendation.title, LINE))
+    return f"*{proposed.ref}* {title}"
+
+
+def head(proposed: Proposed) -> str:
+    """Return the same with where it stands."""
+    return f"{named(proposed)} · {_STATUS[proposed.status]}"
+
+
+def said(proposed: Proposed) -> Iterator[str]:
+    """Yield what should be done, why, and by whom."""
+    value = proposed.recommendation
+    yield mrkdwn(cut(value.statement, TEXT))
+    if value.rationale:
+        yield f"*Why:* {mrkdwn(cut(value.rationale, TEXT))}"
+    if value.addressees:
+        yield f"*Addressed to:* {mrkdwn(words.addressees(value.addressees))}"
+
+
+def changed(found: Outcome, *, since: str) -> str:
+    """Say what is different since somebody looked, and that nothing was stored."""
+    ref = found.standing.proposed.ref
+    named = words.series([_FACETS[each] for each in found.changed])
+    what = f": {named}" if named else ""
+    return f"{ref} has changed since {since}{what}."
+
 
 WORDS = "recommendation_form"
 ROUND = "recommendation_round"
@@ -41,7 +93,7 @@ RULING = {
     )
 }
 PRINT = "is_printed"
-_VALUE = "value"
+_PRINTED = {"yes": "Print it with the recommendation if it is adopted"}
 _TITLES = {
     RecommendationStatus.ADOPTED: ("Adopt", "Why, although not all agree"),
     RecommendationStatus.REJECTED: ("Reject", "Why"),
@@ -87,7 +139,7 @@ def words_form(
         forms.menu("horizon", "Horizon", words.HORIZONS, given.horizon),
     ]
     view = forms.modal(WORDS, about, blocks, title="Recommendation", submit="Save")
-    return _remembering(view, sig_id, proposed)
+    return Growing(_remembering(view, sig_id, proposed), Recommendation)
 
 
 def words_again(view: Mapping[str, Any], found: Outcome) -> dict[str, Any]:
@@ -97,9 +149,9 @@ def words_again(view: Mapping[str, Any], found: Outcome) -> dict[str, Any]:
         f"{_changed(found)} What you typed is still here. Look at what it says now: "
         f"/whitepaper recommend {proposed.ref}. To put yours in its place, save again."
     )
-    kept = json.loads(view["private_metadata"]) | {"v": proposed.version}
+    kept = forms.unpacked(view) | {"v": proposed.version}
     kept["m"] = mark(proposed)
-    return messages.with_problem(view, text) | {"private_metadata": _packed(kept)}
+    return messages.with_problem(view, text) | {"private_metadata": forms.packed(kept)}
 
 
 def round_form(
@@ -132,15 +184,7 @@ def objection_form(
     outdated: Outcome | None = None,
 ) -> View:
     """Ask what a cluster objects to, and whether that is to be printed."""
-    printed = Option(
-        value="yes", text="Print it with the recommendation if it is adopted"
-    )
     is_printed = given is not None and given.is_printed
-    element = CheckboxesElement(
-        action_id=_VALUE,
-        options=[printed],
-        initial_options=[printed] if is_printed else None,
-    )
     blocks = [
         *_what(proposed, outdated),
         forms.text(
@@ -151,9 +195,7 @@ def objection_form(
             lines=True,
             required=True,
         ),
-        InputBlock(
-            block_id=PRINT, label="In the paper", element=element, optional=True
-        ),
+        forms.ticks(PRINT, "In the paper", _PRINTED, _PRINTED if is_printed else ()),
     ]
     view = forms.modal(OBJECTION, about, blocks, title="Object", submit="Object")
     return _remembering(view, proposed.sig_id, proposed)
@@ -191,27 +233,18 @@ def ruling_form(
     return _remembering(view, proposed.sig_id, proposed)
 
 
-def in_place_of(view: Mapping[str, Any], again: View) -> View:
-    """Let a form that comes back remember where the one was opened that was sent."""
-    kept = json.loads(view["private_metadata"])
-    again.private_metadata = _packed(kept | json.loads(again.private_metadata or "{}"))
-    return again
-
-
 def read_seen(view: Mapping[str, Any]) -> str:
     """Read the mark of the recommendation that a form is about."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    return str(meta.get("m") or "")
+    return str(forms.unpacked(view).get("m") or "")
 
 
 def read_objection(view: Mapping[str, Any]) -> Answer:
     """Read what a cluster objects to."""
     typed = forms.read_typed(view)
-    ticked = view["state"]["values"].get(PRINT, {}).get(_VALUE, {})
     return Answer(
         stance=Stance.OBJECT,
         reason=str(typed.get("reason") or ""),
-        is_printed=bool(ticked.get("selected_options")),
+        is_printed=bool(typed.get(PRINT)),
         seen=read_seen(view),
     )
 
@@ -235,7 +268,7 @@ def read_ruling(view: Mapping[str, Any], status: RecommendationStatus) -> Ruling
 
 def _what(proposed: Proposed, outdated: Outcome | None) -> list[Block]:
     """Show what a form is about; above it what changed since it was opened."""
-    shown = section("\n".join((wording.head(proposed), *wording.said(proposed))))
+    shown = section("\n".join((head(proposed), *said(proposed))))
     if outdated is None:
         return [shown]
     text = (
@@ -246,7 +279,7 @@ def _what(proposed: Proposed, outdated: Outcome | None) -> list[Block]:
 
 
 def _changed(found: Outcome) -> str:
-    return wording.changed(found, since="you opened this form")
+    return changed(found, since="you opened this form")
 
 
 def _remembering(view: View, sig_id: int, proposed: Proposed | None = None) -> View:
@@ -254,9 +287,5 @@ def _remembering(view: View, sig_id: int, proposed: Proposed | None = None) -> V
     kept = json.loads(view.private_metadata or "{}") | {"g": sig_id}
     if proposed is not None:
         kept["m"] = mark(proposed)
-    view.private_metadata = _packed(kept)
+    view.private_metadata = forms.packed(kept)
     return view
-
-
-def _packed(meta: Mapping[str, Any]) -> str:
-    return json.dumps(meta, separators=(",", ":"))

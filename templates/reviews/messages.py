@@ -1,33 +1,75 @@
-"""Messages about reviews: who is asked, reminded, told that it is over; the queue."""
+"""The ten questions of a review, the answers and the verdicts in words."""
 
 from collections.abc import Mapping, Sequence
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    MarkdownTextObject,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
 from bot.domain.practices import (
     STATUS_WORDS,
+    Answer,
     Criterion,
+    Label,
     Practice,
     PracticeStatus,
     Review,
     ReviewKind,
     Verdict,
 )
-from templates.messages import Post, section
+from templates.messages import Post, row, section
 from templates.practices import buttons
 from templates.practices import words as practice_words
 from templates.practices.buttons import button
 from templates.practices.cards import accept_button
-from templates.reviews import words
 from templates.text import cut, mrkdwn
+
+# The EU's criteria of a good practice as questions a colleague can answer.
+QUESTIONS: Mapping[str, str] = {
+    Criterion.RELEVANCE: "Does it matter to other regions?",
+    Criterion.DESIGN: "Is it clear what is done, and for whom?",
+    Criterion.EVIDENCE: "Does it rest on evidence or a sound idea?",
+    Criterion.ETHICS: "Does it respect people and their data?",
+    Criterion.EFFECTIVENESS: "Does it work, for a fair effort?",
+    Criterion.EQUITY: "Does it reach those who need it most?",
+    Criterion.TRANSFERABILITY: "Can others take it over?",
+    Criterion.SUSTAINABILITY: "Will it go on without its first funding?",
+    Criterion.COLLABORATION: "Do sectors work together in it?",
+    Criterion.PARTICIPATION: "Had those concerned a say in it?",
+}
+HINTS: Mapping[str, str] = {
+    Criterion.RELEVANCE: "A need that others have too, or a strategy it serves.",
+    Criterion.DESIGN: "Aims, steps, those who take part, the time it took.",
+    Criterion.EVIDENCE: "Figures, a study, or at least a reason to expect it.",
+    Criterion.ETHICS: "Consent, privacy, no harm, conflicts of interest said.",
+    Criterion.EFFECTIVENESS: "Results against aims, and what it costs.",
+    Criterion.EQUITY: "Rural areas, older people, people with little money.",
+    Criterion.TRANSFERABILITY: "What is needed elsewhere is said.",
+    Criterion.SUSTAINABILITY: "Money, people and rules for the years to come.",
+    Criterion.COLLABORATION: "Health, research, companies, authorities.",
+    Criterion.PARTICIPATION: "Patients, staff or citizens took part.",
+}
+ANSWERS: Mapping[str, str] = {
+    Answer.YES: "Yes",
+    Answer.PARTLY: "Partly",
+    Answer.NO: "No",
+}
+VERDICTS: Mapping[str, str] = {
+    Verdict.ACCEPT: "Accept it",
+    Verdict.CHANGES: "Ask for changes",
+    Verdict.DECLINE: "Do not accept it",
+}
+SAID: Mapping[str, str] = {
+    Verdict.ACCEPT: "would accept it",
+    Verdict.CHANGES: "asks for changes",
+    Verdict.DECLINE: "would not accept it",
+}
+LABELS: Mapping[str, str] = {
+    Label.GOOD: "Good practice: it works, and it is shown",
+    Label.PROMISING: "Promising practice: it works, evidence is still thin",
+    Label.LESSONS_LEARNT: "Lessons learnt: what went wrong teaches others",
+}
+
 
 _ROWS = 40
 _TITLE = 110
@@ -150,11 +192,11 @@ def _said(review: Review, clusters: Mapping[int, Cluster]) -> list[Block]:
     opinion = review.opinion
     kind = f" as {practice_words.LABELS[opinion.label]}" if opinion.label else ""
     answers = "\n".join(
-        f"{words.QUESTIONS[criterion]} {words.ANSWERS[opinion.answers[criterion]]}"
+        f"{QUESTIONS[criterion]} {ANSWERS[opinion.answers[criterion]]}"
         for criterion in Criterion
         if criterion in opinion.answers
     )
-    blocks = [section(f"*{who}* {words.SAID[review.verdict]}{kind}.\n{answers}")]
+    blocks = [section(f"*{who}* {SAID[review.verdict]}{kind}.\n{answers}")]
     for name, text in opinion.remarks.items():
         blocks.append(section(f"*{practice_words.field(name)}*: {mrkdwn(text)}"))
     if opinion.comment:
@@ -165,9 +207,8 @@ def _said(review: Review, clusters: Mapping[int, Cluster]) -> list[Block]:
 def _row(practice: Practice, review: Review) -> SectionBlock:
     again = " (new text)" if review.revision > 1 else ""
     title = cut(mrkdwn(practice.content.title), _TITLE)
-    return SectionBlock(
-        text=MarkdownTextObject(text=f"*{practice.ref}* {title}{again}", verbatim=True),
-        accessory=button("Review", buttons.REVIEW, practice),
+    return section(
+        f"*{practice.ref}* {title}{again}", button("Review", buttons.REVIEW, practice)
     )
 
 
@@ -190,5 +231,5 @@ def _named(practice: Practice) -> str:
 def _post(text: str, *elements: ButtonElement) -> Post:
     blocks: list[Block] = [section(text)]
     if elements:
-        blocks.append(ActionsBlock(elements=list(elements)))
+        blocks += row(*list(elements))
     return Post(text=text, blocks=blocks)

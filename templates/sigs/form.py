@@ -1,24 +1,104 @@
-"""The set-up form: four steps of one modal, and each of them alone as settings."""
+"""The settings of a group in words."""
 
-import json
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ContextBlock,
-    MarkdownTextObject,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
+from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
-from bot.domain.setup import OBJECTIVES_LIMIT, STEPS, Typed
-from templates.messages import section
+from bot.domain.languages import LANGUAGES
+from bot.domain.setup import (
+    OBJECTIVES_LIMIT,
+    STEPS,
+    USUAL_CLUSTERS,
+    Typed,
+    is_usual_size,
+)
+from templates import forms, labels
+from templates.messages import button, row, section
 from templates.sigs import inputs
-from templates.sigs.words import SHARED, summary
+from templates.text import mrkdwn, size
+
+SHARED = (
+    ":information_source: This channel is shared with another workspace: its people "
+    "can read what is posted here. I recognise them: whoever is not invited as an "
+    "external can change nothing."
+)
+_LOW, _HIGH = USUAL_CLUSTERS
+
+
+def summary(typed: Typed, *, objectives_since: date | None = None) -> list[str]:
+    """Return what was typed, a text for each step of the form, escaped."""
+    return [
+        _about(typed, objectives_since),
+        _paper_and_size(typed),
+        _times(typed),
+        f"*Those who lead:* {_chairs_channel(typed)}",
+    ]
+
+
+def size_remark(typed: Typed) -> str:
+    """Remark on an unusual number of clusters; nothing on the usual ones."""
+    low, high = _text(typed, "min_clusters"), _text(typed, "max_clusters")
+    if not (low.isdecimal() and high.isdecimal()):
+        return ""
+    if is_usual_size(int(low), int(high)):
+        return ""
+    return (
+        f":information_source: Most groups have {_LOW} to {_HIGH} clusters: enough for "
+        "a vote, few enough to hear everybody. Yours may differ."
+    )
+
+
+def _about(typed: Typed, since: date | None) -> str:
+    objectives = mrkdwn(_text(typed, "objectives")) or "_nothing yet_"
+    head = "*What it is for:*"
+    if since:
+        head = f"*What it is for* (since {since.day} {since:%B %Y})*:*"
+    name = mrkdwn(_text(typed, "name")) or "_nothing yet_"
+    return f"*Name:* {name}\n{head} {objectives}"
+
+
+def _paper_and_size(typed: Typed) -> str:
+    licence, code = _text(typed, "licence"), _text(typed, "language")
+    size = f"{_text(typed, 'min_clusters')} to {_text(typed, 'max_clusters')} clusters"
+    paper = f"{labels.LICENCES.get(licence, licence)}, in {LANGUAGES.get(code, code)}"
+    lines = [
+        f"*White paper:* {mrkdwn(paper)}",
+        f"*Expected:* {mrkdwn(size)}",
+        f"*Quorum:* {mrkdwn(_text(typed, 'quorum_percent'))} % of the clusters",
+        size_remark(typed),
+    ]
+    return "\n".join(line for line in lines if line)
+
+
+def _times(typed: Typed) -> str:
+    codes = typed.get("holiday_countries") or ()
+    countries = ", ".join(COUNTRIES.get(code, code) for code in codes)
+    start, end = _text(typed, "quiet_from"), _text(typed, "quiet_until")
+    quiet = "none" if start == end else f"{start} to {end}, in everybody's own zone"
+    return (
+        f"*Home time zone:* {mrkdwn(_text(typed, 'zone'))}\n"
+        f"*Public holidays to avoid:* {mrkdwn(countries) or 'none'}\n"
+        f"*Quiet hours:* {mrkdwn(quiet)}"
+    )
+
+
+def _chairs_channel(typed: Typed) -> str:
+    channel = _text(typed, "chairs_channel_id")
+    if not channel.isalnum():
+        return "no channel of their own; I write to each of them"
+    return f"<#{channel}>"
+
+
+def _text(typed: Typed, name: str) -> str:
+    value = typed.get(name)
+    return value if isinstance(value, str) else ""
+
 
 WIZARD = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
 SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
@@ -73,13 +153,12 @@ def wizard(form: Form) -> View:
         InvalidInputError: what was typed is more than a form can carry.
     """
     note = f"*{form.step} of {len(STEPS)}.* {_NOTES[form.step - 1]}"
-    blocks: list[Block] = [_note(note), *_inputs(form, is_new=True)]
+    blocks: list[Block] = [forms.note(note), *_inputs(form, is_new=True)]
     if form.is_last:
         blocks += [section(text) for text in summary(form.typed)[:-1]]
         blocks += [section(SHARED)] if form.is_shared else []
     if form.step > 1:
-        back = ButtonElement(text="Back", action_id=BACK)
-        blocks.append(ActionsBlock(block_id=f"back_{form.step}", elements=[back]))
+        blocks += row(button("Back", BACK), block_id=f"back_{form.step}")
     return _modal(
         WIZARD[form.step - 1],
         form,
@@ -93,11 +172,8 @@ def wizard(form: Form) -> View:
 def settings(form: Form, *, warning: str = "") -> View:
     """Return a step alone, to change what is saved; the warning stands on top."""
     blocks: list[Block] = [section(warning)] if warning else []
-    back = ButtonElement(text="Back", action_id=OVERVIEW)
-    blocks += [
-        *_inputs(form, is_new=False),
-        ActionsBlock(block_id="back", elements=[back]),
-    ]
+    blocks += _inputs(form, is_new=False)
+    blocks += row(button("Back", OVERVIEW), block_id="back")
     return _modal(
         SETTINGS[form.step - 1], form, blocks, title="Settings", submit="Save", typed={}
     )
@@ -105,16 +181,11 @@ def settings(form: Form, *, warning: str = "") -> View:
 
 def read_form(view: Mapping[str, Any]) -> Form:
     """Read a form with what was typed in this step and, in the wizard, before it."""
-    meta = json.loads(view.get("private_metadata") or "{}")
+    meta = forms.unpacked(view)
     callback_id = str(view.get("callback_id"))
     known = WIZARD if callback_id in WIZARD else SETTINGS
     step = known.index(callback_id) + 1 if callback_id in known else 1
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    typed = {
-        name: _entered(next(iter(values[name].values()), {}))
-        for name in STEPS[step - 1]
-        if name in values
-    }
+    typed = _tuples(forms.read_typed(view))
     return Form(
         channel=str(meta.get("c")),
         step=step,
@@ -124,21 +195,9 @@ def read_form(view: Mapping[str, Any]) -> Form:
     )
 
 
-def _entered(state: Mapping[str, Any]) -> str | tuple[str, ...]:
-    """Return the plain value of one element's state, whatever its type."""
-    if "selected_options" in state:
-        return tuple(option["value"] for option in state["selected_options"] or ())
-    if "selected_option" in state:
-        return str((state["selected_option"] or {}).get("value") or "")
-    for name in ("selected_time", "selected_conversation", "value"):
-        if name in state:
-            return str(state[name] or "")
-    return ""
-
-
 def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
     return {
-        name: tuple(value) if isinstance(value, list) else str(value)
+        name: tuple(value) if isinstance(value, list) else str(value or "")
         for name, value in typed.items()
     }
 
@@ -168,23 +227,10 @@ def _modal(
         "s": form.is_shared,
         "t": dict(typed),
     }
-    carried = json.dumps(meta, separators=(",", ":"), ensure_ascii=False)
-    if len(carried.encode("utf-16-le", "surrogatepass")) // 2 > _CARRIED:
+    if size(forms.packed(meta)) > _CARRIED:
         message = (
             "This is more than the form can carry. Shorten it here; once the group is "
             "set up, its settings take a longer text."
         )
         raise InvalidInputError({"objectives": message})
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=title,
-        submit=submit,
-        close="Cancel",
-        private_metadata=carried,
-        blocks=blocks,
-    )
-
-
-def _note(text: str) -> ContextBlock:
-    return ContextBlock(elements=[MarkdownTextObject(text=text, verbatim=True)])
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

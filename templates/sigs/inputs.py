@@ -1,24 +1,16 @@
 """The inputs of the set-up form, each with what was typed so far."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from slack_sdk.models.blocks import (
     ConversationFilter,
     ConversationSelectElement,
-    ExternalDataSelectElement,
     InputBlock,
-    InputInteractiveElement,
-    NumberInputElement,
     Option,
-    OptionGroup,
-    PlainTextInputElement,
-    StaticMultiSelectElement,
-    StaticSelectElement,
-    TimePickerElement,
 )
 
-from bot.domain.countries import CONTINENTS, COUNTRIES
-from bot.domain.languages import EUROPEAN, LANGUAGES
+from bot.domain.countries import COUNTRIES
+from bot.domain.languages import LANGUAGES
 from bot.domain.setup import (
     HIGHEST_PERCENT,
     LICENCES,
@@ -28,65 +20,68 @@ from bot.domain.setup import (
     USUAL_CLUSTERS,
     Typed,
 )
-from templates import labels
-from templates.text import plain
+from templates import forms, labels
+from templates.options import COUNTRIES_BY_CONTINENT, LANGUAGES_BY_PLACE, Groups, option
 
-VALUE = "value"
 ZONE = "sig_zone"
-_OPTION_TEXT = 75
+_SEARCH = "Type to search"
 _LOW, _HIGH = USUAL_CLUSTERS
 
 
 def step_1(typed: Typed, *, longest: int) -> list[InputBlock]:
     """Ask what the group is called and what it is for."""
-    name = PlainTextInputElement(
-        action_id=VALUE,
-        max_length=NAME_LIMIT,
-        initial_value=_text(typed, "name")[:NAME_LIMIT] or None,
-    )
-    objectives = PlainTextInputElement(
-        action_id=VALUE,
-        multiline=True,
-        max_length=longest,
-        initial_value=_text(typed, "objectives")[:longest] or None,
-    )
     return [
-        _input(
+        forms.text(
             "name",
             "Name of the group",
-            name,
+            _text(typed, "name"),
+            limit=NAME_LIMIT,
             hint="As the white paper should print it, for example: Digitalisation SIG.",
+            required=True,
         ),
-        _input(
+        forms.text(
             "objectives",
             "What is the group for?",
-            objectives,
+            _text(typed, "objectives"),
+            limit=longest,
+            lines=True,
             hint="A few sentences; they open the white paper. Earlier texts are kept "
             f"with their day. Up to {longest} characters.",
-            optional=True,
         ),
     ]
 
 
 def step_2(typed: Typed, *, is_new: bool) -> list[InputBlock]:
     """Ask for the licence and language of the paper, and the size of the group."""
-    licence = _text(typed, "licence")
+    licence, language = _text(typed, "licence"), _text(typed, "language")
     known = dict.fromkeys((*LICENCES, *([licence] if licence else [])))
-    options = {each: _licence(each) for each in known}
     hint = "Authors agree to it when they share a practice."
     if not is_new:
         hint += (
             " If you change it, practices shared under another one stay out of the "
             "paper until their authors agree to the new one."
         )
-    select = StaticSelectElement(
-        action_id=VALUE,
-        options=list(options.values()),
-        initial_option=options.get(licence),
-    )
+    languages: Groups = LANGUAGES_BY_PLACE
+    if language and language not in LANGUAGES:
+        languages = {"As it is": {language: language}, **languages}
     return [
-        _input("licence", "Licence of the white paper", select, hint=hint),
-        _input("language", "Language of the white paper", _language(typed)),
+        forms.menu(
+            "licence",
+            "Licence of the white paper",
+            {each: labels.LICENCES.get(each, each) for each in known},
+            licence,
+            placeholder=None,
+            hint=hint,
+            required=True,
+        ),
+        forms.menu(
+            "language",
+            "Language of the white paper",
+            languages,
+            language,
+            placeholder=_SEARCH,
+            required=True,
+        ),
         _number(typed, "min_clusters", "Clusters you expect: at least"),
         _number(
             typed,
@@ -107,36 +102,34 @@ def step_2(typed: Typed, *, is_new: bool) -> list[InputBlock]:
 
 def step_3(typed: Typed) -> list[InputBlock]:
     """Ask for what is about time."""
-    zone = _text(typed, "zone")
-    select = ExternalDataSelectElement(
-        action_id=ZONE,
-        placeholder="Type the name of a large city",
-        min_query_length=1,
-        initial_option=zone_option(zone) if zone else None,
-    )
+    holidays = typed.get("holiday_countries") or ()
     return [
-        _input(
-            "zone",
-            "Home time zone",
-            select,
+        zone(
+            _text(typed, "zone"),
+            label="Home time zone",
             hint="Meetings keep their time on the clocks of this place, in summer and "
             "in winter.",
         ),
-        _input(
+        *forms.many(
             "holiday_countries",
             "Public holidays to avoid",
-            _countries(typed),
+            COUNTRIES_BY_CONTINENT,
+            [code for code in holidays if code in COUNTRIES],
+            placeholder=_SEARCH,
+            most=MAX_HOLIDAY_COUNTRIES,
             hint="The countries of your members: no meeting is planned on their "
             "public holidays.",
-            optional=True,
         ),
-        _time(typed, "quiet_from", "Quiet hours: from"),
-        _time(
-            typed,
+        forms.time(
+            "quiet_from", "Quiet hours: from", _text(typed, "quiet_from"), required=True
+        ),
+        forms.time(
             "quiet_until",
             "Quiet hours: until",
+            _text(typed, "quiet_until"),
             hint="In everybody's own time zone; private reminders wait until then. "
             "The same time twice: no quiet hours.",
+            required=True,
         ),
     ]
 
@@ -144,7 +137,7 @@ def step_3(typed: Typed) -> list[InputBlock]:
 def step_4(typed: Typed) -> list[InputBlock]:
     """Ask for the private channel of those who lead."""
     select = ConversationSelectElement(
-        action_id=VALUE,
+        action_id=forms.VALUE,
         placeholder="Choose a private channel",
         initial_conversation=_text(typed, "chairs_channel_id") or None,
         filter=ConversationFilter(
@@ -152,15 +145,28 @@ def step_4(typed: Typed) -> list[InputBlock]:
         ),
     )
     return [
-        _input(
+        forms.field(
             "chairs_channel_id",
             "Private channel of those who lead",
             select,
             hint="For what is not for everybody yet. I have to be in it: type "
             "/invite @Convenor there first. Without one I write to each of you.",
-            optional=True,
         )
     ]
+
+
+def zone(chosen: str, *, hint: str, label: str = "Time zone") -> InputBlock:
+    """Return the menu of time zones, which is searched by the names of cities."""
+    return forms.search(
+        "zone",
+        label,
+        ZONE,
+        zone_option(chosen) if chosen else None,
+        placeholder="Type the name of a large city",
+        least=1,
+        hint=hint,
+        required=True,
+    )
 
 
 def zone_options(zones: Iterable[str]) -> list[Option]:
@@ -170,54 +176,7 @@ def zone_options(zones: Iterable[str]) -> list[Option]:
 
 def zone_option(zone: str) -> Option:
     """Return a time zone as an option."""
-    return Option(value=zone, label=plain(zone.replace("_", " "), _OPTION_TEXT))
-
-
-def _language(typed: Typed) -> StaticSelectElement:
-    chosen = _text(typed, "language")
-    others = [code for code in LANGUAGES if code not in EUROPEAN]
-    others.sort(key=LANGUAGES.__getitem__)
-    middle = next(i for i, code in enumerate(others) if LANGUAGES[code] >= "M")
-    groups: Mapping[str, Iterable[str]] = {
-        "Languages of Europe": EUROPEAN,
-        "Other languages, A to L": others[:middle],
-        "Other languages, M to Z": others[middle:],
-    }
-    if chosen and chosen not in LANGUAGES:
-        groups = {"As it is": [chosen], **groups}
-    return StaticSelectElement(
-        action_id=VALUE,
-        placeholder="Type to search",
-        option_groups=[
-            OptionGroup(label=title, options=[_named(LANGUAGES, c) for c in codes])
-            for title, codes in groups.items()
-        ],
-        initial_option=_named(LANGUAGES, chosen) if chosen else None,
-    )
-
-
-def _countries(typed: Typed) -> StaticMultiSelectElement:
-    chosen = [c for c in typed.get("holiday_countries") or () if c in COUNTRIES]
-    return StaticMultiSelectElement(
-        action_id=VALUE,
-        placeholder="Type to search",
-        option_groups=[
-            OptionGroup(label=title, options=[_named(COUNTRIES, c) for c in codes])
-            for title, codes in CONTINENTS.items()
-        ],
-        initial_options=[_named(COUNTRIES, code) for code in chosen] or None,
-        max_selected_items=MAX_HOLIDAY_COUNTRIES,
-    )
-
-
-def _named(names: Mapping[str, str], code: str) -> Option:
-    return Option(value=code, label=plain(names.get(code, code), _OPTION_TEXT))
-
-
-def _licence(spdx: str) -> Option:
-    return Option(
-        value=spdx, label=plain(labels.LICENCES.get(spdx, spdx), _OPTION_TEXT)
-    )
+    return option(zone, zone.replace("_", " "))
 
 
 def _number(
@@ -229,35 +188,8 @@ def _number(
     highest: int = MAX_CLUSTERS,
 ) -> InputBlock:
     value = _text(typed, name)
-    element = NumberInputElement(
-        action_id=VALUE,
-        is_decimal_allowed=False,
-        min_value="1",
-        max_value=str(highest),
-        initial_value=value if value.isdecimal() else None,
-    )
-    return _input(name, label, element, hint=hint)
-
-
-def _time(
-    typed: Typed, name: str, label: str, *, hint: str | None = None
-) -> InputBlock:
-    element = TimePickerElement(
-        action_id=VALUE, initial_time=_text(typed, name) or None
-    )
-    return _input(name, label, element, hint=hint)
-
-
-def _input(
-    name: str,
-    label: str,
-    element: InputInteractiveElement,
-    *,
-    hint: str | None = None,
-    optional: bool = False,
-) -> InputBlock:
-    return InputBlock(
-        block_id=name, label=label, element=element, hint=hint, optional=optional
+    return forms.number(
+        name, label, value, low=1, high=highest, hint=hint, required=True
     )
 
 

@@ -5,19 +5,16 @@ from collections.abc import Sequence
 from datetime import date
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
-    ButtonElement,
-    MarkdownTextObject,
     SectionBlock,
 )
 from slack_sdk.models.views import View
 
 from bot.domain.setup import FIELDS, Typed, typed_of
 from bot.domain.sigs import Sig
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
-from templates.sigs.words import SHARED, summary
-from templates.text import cut, mrkdwn
+from templates.messages import Post, button, paragraph, row, section
+from templates.sigs.form import SHARED, summary
+from templates.text import mrkdwn
 
 CHANGE = "sig_settings_change"
 FOUND = "sig_setup_new"
@@ -82,12 +79,10 @@ def offer(sigs: Sequence[Sig], *, may_found: bool) -> Post:
     text = "Shall this channel be the home of a group that has none I can post in?"
     blocks: list[Block] = [section(text)]
     for sig in sigs[:_MAX_OFFERS]:
-        move = ButtonElement(text="Move it here", action_id=MOVE, value=str(sig.id))
-        named = MarkdownTextObject(text=f"*{mrkdwn(sig.name)}*", verbatim=True)
-        blocks.append(SectionBlock(text=named, accessory=move))
+        move = button("Move it here", MOVE, str(sig.id))
+        blocks.append(section(f"*{mrkdwn(sig.name)}*", move))
     if may_found:
-        new = ButtonElement(text="Set up a new group", action_id=FOUND)
-        blocks.append(ActionsBlock(block_id="new", elements=[new]))
+        blocks += row(button("Set up a new group", FOUND), block_id="new")
     return Post(text=text, blocks=blocks)
 
 
@@ -97,9 +92,7 @@ def offer_chair(sig: Sig) -> Post:
         f"*{mrkdwn(sig.name)}* lives here, but nobody leads it. As an admin of this "
         "workspace you can become its chair, and name others afterwards."
     )
-    button = ButtonElement(text="Become the chair", action_id=TAKE_OVER)
-    actions = ActionsBlock(block_id="chair", elements=[button])
-    return Post(text=text, blocks=[section(text), actions])
+    return paragraph(text, button("Become the chair", TAKE_OVER))
 
 
 def founded(sig: Sig) -> Post:
@@ -151,13 +144,10 @@ SAVED = ":white_check_mark: Saved."
 
 
 def _part(text: str, *, step: int | None) -> SectionBlock:
-    change = None
-    if step is not None:
-        change = ButtonElement(text="Change", action_id=CHANGE, value=str(step))
-    shown = MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
-    return SectionBlock(
-        block_id=f"part_{step}" if step else None, text=shown, accessory=change
-    )
+    change = None if step is None else button("Change", CHANGE, str(step))
+    shown = section(text, change)
+    shown.block_id = f"part_{step}" if step else None
+    return shown
 
 
 def _view(sig: Sig, blocks: Sequence[Block], *, title: str) -> View:

@@ -1,32 +1,41 @@
 """The form of `/sig merge`: what should happen, then what that would mean."""
 
-import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-)
+from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
+from bot.domain.countries import COUNTRIES
 from bot.domain.successions import (
+    MAX_NOTE,
+    MAX_PREDECESSORS,
+    OpenAction,
     Plan,
     Preview,
     SuccessionKind,
     tidied,
 )
-from templates.messages import SECTION_LIMIT, section
-from templates.successions import inputs
-from templates.successions.words import KINDS, consequences, headline
+from templates import forms
+from templates.growing import Growing
+from templates.messages import SECTION_LIMIT, button, row, section
+from templates.options import Groups
+from templates.successions.messages import KINDS, consequences, headline
+from templates.text import size
 
 STEP_1 = "succession_step_1"
 STEP_2 = "succession_step_2"
 BACK = "succession_back"
+_ACTIONS = "actions_"
+_NOBODY = "nobody"
+# Metadata of a view holds 3,000 characters, so that what is typed has to be short.
+_MAX_NEW = 500
+# https://docs.slack.dev/reference/block-kit/block-elements/checkboxes-element
+_BOXES = 10
+_MAX_ACTIONS = 80
 _FIRST_NOTE = (
     "*1 of 2.* Nothing happens yet: the next step shows what it would mean, and you "
     "can come back from there."
@@ -46,37 +55,75 @@ class Form:
 
     nonce: str
     sig_id: int
-    channel: str | None = None
     digest: str = ""
     plan: Plan = field(default_factory=Plan)
 
 
 def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
     """Return the first step: what happens to whom, and since when."""
-    plan = form.plan
+    plan, groups = form.plan, _by_country(clusters)
+    known = {str(each.id) for each in clusters}
     blocks: list[Block] = [
-        inputs.note(_FIRST_NOTE),
-        inputs.kinds(plan.kind),
-        inputs.clusters(
+        forms.note(_FIRST_NOTE),
+        forms.radios(
+            "kind",
+            "What happens?",
+            {kind: name for kind, (name, _) in KINDS.items()},
+            plan.kind,
+            meaning={kind: meaning for kind, (_, meaning) in KINDS.items()},
+            required=True,
+        ),
+        *forms.many(
             "predecessors",
             "Which clusters end?",
-            clusters,
-            plan.predecessors,
+            groups,
+            [each for each in map(str, plan.predecessors) if each in known],
+            placeholder="Choose",
+            most=MAX_PREDECESSORS,
             hint="What was collected under these names keeps them.",
+            required=True,
         ),
-        inputs.clusters(
+        *forms.many(
             "successors",
             "Which existing clusters go on?",
-            clusters,
-            plan.successors,
+            groups,
+            [each for each in map(str, plan.successors) if each in known],
+            placeholder="Choose",
+            most=MAX_PREDECESSORS,
             hint="Leave this empty when a new cluster begins.",
-            optional=True,
         ),
-        inputs.new_names(plan.new),
-        inputs.country(plan.country),
-        inputs.day(plan.effective_on),
+        forms.text(
+            "new",
+            "Which new cluster?",
+            "\n".join(plan.new),
+            limit=_MAX_NEW,
+            lines=True,
+            hint="Name of the cluster that begins; for a split one name a line.",
+        ),
+        forms.country(
+            plan.country,
+            placeholder="As before",
+            hint="Only needed for a new cluster where the old ones are in several "
+            "countries.",
+        ),
+        forms.day(
+            "effective_on",
+            "Since when?",
+            plan.effective_on,
+            hint="The paper prints the year: (since 2021 part of ...).",
+            required=True,
+        ),
     ]
-    return _modal(STEP_1, form, blocks, title="Change clusters", submit="Preview")
+    view = _modal(STEP_1, form, blocks, title="Change clusters", submit="Preview")
+    return Growing(view, Plan)
+
+
+def _by_country(clusters: Iterable[Cluster]) -> Groups:
+    groups: dict[str, dict[str, str]] = {}
+    for each in sorted(clusters, key=lambda each: each.name.casefold()):
+        place = COUNTRIES.get(each.country, each.country)
+        groups.setdefault(place, {})[str(each.id)] = each.name
+    return dict(sorted(groups.items()))
 
 
 def step_2(form: Form, preview: Preview, *, is_changed: bool = False) -> View:
@@ -86,22 +133,59 @@ def step_2(form: Form, preview: Preview, *, is_changed: bool = False) -> View:
         *([section(_CHANGED)] if is_changed else []),
         section(f"*2 of 2.* {headline(preview)}"),
         *_lines([f"• {line}" for line in consequences(preview)]),
-        *inputs.heir(form.plan, preview),
-        *inputs.actions(form.plan, preview),
-        inputs.note_input(form.plan.note),
-        ActionsBlock(
-            block_id="succession_actions",
-            elements=[ButtonElement(text="Back", action_id=BACK)],
+        *_heir(form.plan, preview),
+        *_actions(form.plan, preview.stock.actions),
+        forms.text(
+            "note",
+            "Note",
+            form.plan.note,
+            limit=MAX_NOTE,
+            lines=True,
+            hint=f"For `/sig merge list`, not for the channel. Up to {MAX_NOTE} "
+            "characters.",
         ),
+        *row(button("Back", BACK), block_id="succession_actions"),
     ]
     name, _ = KINDS[preview.kind]
     return _modal(STEP_2, form, blocks, title=name, submit=_SUBMIT[preview.kind])
 
 
+def _heir(plan: Plan, preview: Preview) -> list[Block]:
+    """Ask, for a split, who takes over what can have one owner only."""
+    if preview.kind is not SuccessionKind.SPLIT:
+        return []
+    heirs = {str(place): name for place, name in enumerate(preview.new_names)}
+    chosen = str(plan.heir) if str(plan.heir) in heirs else _NOBODY
+    heirs |= {_NOBODY: "Nobody yet"}
+    label = "Who takes over its actions, sections and guests?"
+    return [forms.menu("heir", label, heirs, chosen, placeholder=None, required=True)]
+
+
+def _actions(plan: Plan, actions: Sequence[OpenAction]) -> Iterable[Block]:
+    """Ask which open actions are inherited; all of them unless somebody says no."""
+    shown = actions[:_MAX_ACTIONS]
+    for place, first in enumerate(range(0, len(shown), _BOXES)):
+        yield _boxes(place, shown[first : first + _BOXES], plan)
+    if len(actions) > len(shown):
+        rest = len(actions) - len(shown)
+        yield forms.note(f"{rest} more open actions are taken over as well.")
+
+
+def _boxes(place: int, actions: Sequence[OpenAction], plan: Plan) -> InputBlock:
+    return forms.ticks(
+        f"{_ACTIONS}{place}",
+        "More open actions" if place else "Open actions to take over",
+        {str(each.number): f"{each.ref} {each.title}" for each in actions},
+        {str(each.number) for each in actions if each.number not in plan.left},
+        meaning={str(each.number): each.owner for each in actions},
+        hint=None if place else "What you do not tick waits for an owner.",
+    )
+
+
 def _lines(lines: Sequence[str]) -> list[Block]:
     """Return lines in one section where they fit, else in one each."""
     together = "\n".join(lines)
-    fits = len(together) <= SECTION_LIMIT
+    fits = size(together) <= SECTION_LIMIT
     return [section(together)] if fits else [section(line) for line in lines]
 
 
@@ -115,60 +199,40 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 
 def read(view: Mapping[str, Any]) -> Form:
     """Read what a view is about, with what was filled in in this step."""
-    form = _read_form(json.loads(view.get("private_metadata") or "{}"))
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    typed: dict[str, Any] = {
-        block: next(iter(state.values()), {}) for block, state in values.items()
-    }
+    form, typed = _read_form(forms.unpacked(view)), forms.read_typed(view)
     is_first = view.get("callback_id") == STEP_1
-    plan = _first_answers(form.plan, typed) if is_first else form.plan
-    if not is_first:
-        plan = _second_answers(plan, typed, view)
-    return replace(form, plan=tidied(plan))
+    read_answers = _first_answers if is_first else _second_answers
+    return replace(form, plan=tidied(read_answers(form.plan, typed, view)))
 
 
-def _first_answers(plan: Plan, typed: Mapping[str, Any]) -> Plan:
-    day = typed["effective_on"].get("selected_date")
+def _first_answers(plan: Plan, typed: Mapping[str, Any], _view: Any) -> Plan:
+    day = typed["effective_on"]
     return replace(
         plan,
-        kind=SuccessionKind(_picked(typed["kind"]) or SuccessionKind.MERGER),
-        predecessors=_ids(typed["predecessors"]),
-        successors=_ids(typed["successors"]),
-        new=tuple((typed["new"].get("value") or "").splitlines()),
-        country=_picked(typed["country"]),
+        kind=SuccessionKind(typed["kind"] or SuccessionKind.MERGER),
+        predecessors=tuple(map(int, typed["predecessors"])),
+        successors=tuple(map(int, typed["successors"])),
+        new=tuple((typed["new"] or "").splitlines()),
+        country=typed["country"],
         effective_on=date.fromisoformat(day) if day else None,
     )
 
 
 def _second_answers(plan: Plan, typed: Mapping[str, Any], view: Any) -> Plan:
-    ticked = {
-        int(option["value"])
-        for block, state in typed.items()
-        if block.startswith(inputs.ACTIONS)
-        for option in state.get("selected_options") or ()
-    }
+    boxes = {name for name in typed if name.startswith(_ACTIONS)}
     shown = {
         int(option["value"])
         for block in view["blocks"]
-        if block.get("block_id", "").startswith(inputs.ACTIONS)
+        if block.get("block_id", "").startswith(_ACTIONS)
         for option in block["element"]["options"]
     }
-    heir = _picked(typed.get("heir", {}))
+    heir = typed.get("heir")
     return replace(
         plan,
-        note=typed.get("note", {}).get("value") or "",
-        left=frozenset(shown - ticked),
-        heir=int(heir) if heir and heir != inputs.NOBODY else None,
+        note=typed.get("note") or "",
+        left=frozenset(shown - {int(each) for name in boxes for each in typed[name]}),
+        heir=int(heir) if heir and heir != _NOBODY else None,
     )
-
-
-def _picked(state: Mapping[str, Any]) -> str | None:
-    option = state.get("selected_option")
-    return option["value"] if option else None
-
-
-def _ids(state: Mapping[str, Any]) -> tuple[int, ...]:
-    return tuple(int(each["value"]) for each in state.get("selected_options") or ())
 
 
 def _read_form(meta: Mapping[str, Any]) -> Form:
@@ -176,7 +240,6 @@ def _read_form(meta: Mapping[str, Any]) -> Form:
     return Form(
         nonce=str(meta.get("n", "")),
         sig_id=int(meta.get("g") or 0),
-        channel=meta.get("c"),
         digest=str(meta.get("d", "")),
         plan=Plan(
             kind=SuccessionKind(meta.get("k") or SuccessionKind.MERGER),
@@ -192,13 +255,12 @@ def _read_form(meta: Mapping[str, Any]) -> Form:
     )
 
 
-def _metadata(form: Form) -> str:
+def _metadata(form: Form) -> dict[str, Any]:
     plan = form.plan
     day = plan.effective_on.isoformat() if plan.effective_on else None
-    meta = {
+    return {
         "n": form.nonce,
         "g": form.sig_id,
-        "c": form.channel,
         "d": form.digest,
         "k": plan.kind.value,
         "p": plan.predecessors,
@@ -210,18 +272,11 @@ def _metadata(form: Form) -> str:
         "l": sorted(plan.left),
         "h": plan.heir,
     }
-    return json.dumps(meta, ensure_ascii=False, separators=(",", ":"))
 
 
 def _modal(
     callback_id: str, form: Form, blocks: Sequence[Block], *, title: str, submit: str
 ) -> View:
-    return View(
-        type="modal",
-        callback_id=callback_id,
-        title=title,
-        submit=submit,
-        close="Cancel",
-        private_metadata=_metadata(form),
-        blocks=blocks,
+    return forms.dialog(
+        callback_id, _metadata(form), blocks, title=title, submit=submit
     )

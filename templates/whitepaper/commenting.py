@@ -4,13 +4,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper.comments import (
@@ -30,7 +24,7 @@ from bot.domain.whitepaper.sections import Kept
 from templates import forms, pages
 from templates.documents.words import long_date
 from templates.forms import About
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn, plain
 from templates.times import reader_time
 from templates.whitepaper.outlining import COMMENTS
@@ -78,7 +72,8 @@ def overview(found: Overview) -> Post:
         lines.append("No time for comments is open. What you say is welcome anyway.")
     blocks: list[Block] = [section("\n".join(lines))]
     if found.may_open:
-        blocks.append(ActionsBlock(elements=_leading(found)))
+        ends = (_end(each) for each in found.windows[:1])
+        blocks += row(button("Ask for comments", OPEN), *ends)
     for kept, count, waiting in found.sections:
         if count:
             said = f"{count} ({waiting} open)" if waiting else str(count)
@@ -91,21 +86,16 @@ def overview(found: Overview) -> Post:
     return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks[:50])
 
 
-def _leading(found: Overview) -> list[ButtonElement]:
-    ask = ButtonElement(text="Ask for comments", action_id=OPEN)
-    return [ask, *(_end(each) for each in found.windows[:1])]
-
-
 def _end(window: Window) -> ButtonElement:
-    return ButtonElement(
-        text="End it now",
-        action_id=END,
-        value=str(window.id),
-        confirm=ConfirmObject(
-            title="End the time for comments?",
-            text=PlainTextObject(text="Later comments wait for the next edition."),
-            confirm="End it",
-            deny="Leave it open",
+    return button(
+        "End it now",
+        END,
+        str(window.id),
+        sure=Sure(
+            "End the time for comments?",
+            "Later comments wait for the next edition.",
+            "End it",
+            "Leave it open",
         ),
     )
 
@@ -131,11 +121,10 @@ def board(found: Board, *, offset: int = 0) -> Post:
     for each in found.said[offset : offset + pages.PAGE]:
         blocks.append(section(_comment(each)))
         if found.may_answer:
-            blocks.append(_answering(each))
+            blocks += row(button("Answer", ANSWER, str(each.comment.id)))
     total = len(found.said)
     blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
-    if buttons := _saying(found):
-        blocks.append(ActionsBlock(elements=buttons))
+    blocks += row(*_saying(found))
     return Post(text=cut(head, _TEXT), blocks=blocks)
 
 
@@ -157,20 +146,14 @@ def _comment(said: Said) -> str:
     return "\n".join(filter(None, lines))
 
 
-def _answering(said: Said) -> ActionsBlock:
-    value = str(said.comment.id)
-    button = ButtonElement(text="Answer", action_id=ANSWER, value=value)
-    return ActionsBlock(elements=[button])
-
-
 def _saying(found: Board) -> list[ButtonElement]:
     if not found.may_comment:
         return []
     value = str(found.kept.id)
-    buttons = [ButtonElement(text="Comment", action_id=SAY, value=value)]
+    buttons = [button("Comment", SAY, value)]
     if found.has_cluster:
         ours = "Our cluster's position"
-        buttons.append(ButtonElement(text=ours, action_id=POSITION, value=value))
+        buttons.append(button(ours, POSITION, value))
     return buttons
 
 

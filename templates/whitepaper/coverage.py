@@ -6,7 +6,8 @@ from slack_sdk.models.blocks import Block
 
 from bot.domain.whitepaper import Document, Picture
 from bot.domain.whitepaper.document import Contribution, GapKind, OverviewRow
-from templates.documents.pictures import COVERAGE, descriptions
+from bot.domain.whitepaper.editions import COVERAGE
+from templates.documents.pictures import descriptions
 from templates.documents.sentences import missing_lines
 from templates.documents.words import count
 from templates.messages import SECTION_LIMIT, Post, paragraph, section

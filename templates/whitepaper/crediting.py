@@ -1,12 +1,13 @@
 """What somebody is credited with: a form with the fourteen roles of CRediT."""
 
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.whitepaper.credit import CreditRole
+from bot.domain.whitepaper.credit import Crediting, CreditRole
 from templates import forms
 from templates.documents.words import CREDIT_ROLES, series
 from templates.forms import About
@@ -25,26 +26,18 @@ _NEWER = (
 )
 
 
-def form(
-    person_id: int,
-    *,
-    version: int,
-    roles: Sequence[CreditRole],
-    counted: Sequence[CreditRole],
-    whose: str,
-    channel: str | None,
-    refused: Sequence[CreditRole] | None = None,
-) -> View:
-    """Return the form; ``whose`` is empty for one's own roles.
+def form(about: About, found: Crediting) -> View:
+    """Return the form about somebody's roles.
 
-    With ``refused`` it comes back with what was chosen, above it what stands now.
+    Where others were chosen meanwhile it comes back with what was chosen, above it what
+    stands now.
     """
-    found = _listed(counted) if counted else "nothing yet"
-    who = f"What <@{whose}> did" if whose else "What you did"
+    counted = _listed(found.counted) if found.counted else "nothing yet"
+    who = "What you did" if found.is_own else f"What <@{found.user_id}> did"
     words = {str(role): CREDIT_ROLES[role] for role in CreditRole}
-    chosen = roles if refused is None else refused
+    chosen = found.roles if found.refused is None else found.refused
     blocks: list[Block] = [
-        section(f"{who} in the group, as I count it: {found}.\n{_HOW}"),
+        section(f"{who} in the group, as I count it: {counted}.\n{_HOW}"),
         *forms.many(
             _ROLES,
             "Roles",
@@ -53,10 +46,10 @@ def form(
             hint="Leave it empty for none.",
         ),
     ]
-    if refused is not None:
-        blocks.insert(0, section(_NEWER.format(_listed(roles) or "no role")))
+    if found.refused is not None:
+        blocks.insert(0, section(_NEWER.format(_listed(found.roles) or "no role")))
     # The version that a form remembers begins with 1.
-    about = About(record_id=person_id, channel=channel, version=version + 1)
+    about = replace(about, version=found.version + 1)
     return forms.modal(CREDIT, about, blocks, title="Roles in the paper", submit="Save")
 
 
@@ -71,12 +64,12 @@ def read_roles(view: Mapping[str, Any]) -> list[str]:
     return [str(each) for each in chosen] if isinstance(chosen, list) else []
 
 
-def saved(roles: Sequence[CreditRole], *, whose: str) -> Post:
+def saved(found: Crediting) -> Post:
     """Confirm it."""
-    who = f"<@{whose}> is" if whose else "You are"
-    if not roles:
+    who = "You are" if found.is_own else f"<@{found.user_id}> is"
+    if not found.roles:
         return paragraph(f"{who} credited with no role in the next draft.")
-    return paragraph(f"{who} credited in the next draft with: {_listed(roles)}.")
+    return paragraph(f"{who} credited in the next draft with: {_listed(found.roles)}.")
 
 
 def _listed(roles: Sequence[CreditRole]) -> str:

@@ -3,13 +3,7 @@
 import json
 from collections.abc import Iterator, Sequence
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission, who_may
@@ -22,7 +16,7 @@ from templates.documents.differences import marked, render_differences
 from templates.documents.sentences import missing_lines
 from templates.documents.words import inside, long_date
 from templates.forms import About
-from templates.messages import Post, paragraph, read_value, section
+from templates.messages import Post, Sure, button, paragraph, read_value, row, section
 from templates.reports import File, Upload
 from templates.text import cut, mrkdwn
 from templates.whitepaper.outlining import STATES
@@ -104,7 +98,9 @@ def status(found: Readiness) -> Post:
     """Say how far the paper is: editions, sections, holes, what to do next."""
     lines = [_newest(found.newest), *_waiting(found)]
     blocks: list[Block] = [section("\n".join(lines))]
-    rows = [_section(each, found) for each in found.sections if _is_theirs(each)]
+    rows = [
+        _section(each, found) for each in found.sections if each.section.is_protected
+    ]
     blocks += [
         section("\n".join(rows[start : start + _SHOWN * 2]))
         for start in range(0, len(rows), _SHOWN * 2)
@@ -134,20 +130,19 @@ def to_publish(found: Readiness, sig_id: int) -> Post:
         "author. Copies cannot be recalled."
     )
     value = json.dumps({"g": sig_id}, separators=(",", ":"))
-    button = ButtonElement(
-        text="Publish" if is_clean else "Publish all the same",
-        action_id=PUBLISH,
-        value=value,
+    publish = button(
+        "Publish" if is_clean else "Publish all the same",
+        PUBLISH,
+        value,
         style="primary",
-        confirm=ConfirmObject(
-            title=f"Publish edition {found.version}?",
-            text=PlainTextObject(text="The group's channel gets it at once."),
-            confirm="Publish",
-            deny="Not yet",
+        sure=Sure(
+            f"Publish edition {found.version}?",
+            "The group's channel gets it at once.",
+            "Publish",
+            "Not yet",
         ),
     )
-    text = "\n".join(lines)
-    return Post(text=head, blocks=[section(text), ActionsBlock(elements=[button])])
+    return Post(text=head, blocks=[section("\n".join(lines)), *row(publish)])
 
 
 def read_group(value: str) -> int:
@@ -284,10 +279,6 @@ def _waiting(found: Readiness) -> Iterator[str]:
 def _settled_by(found: Readiness, words: str) -> str:
     """Return the command that settles something, for those who may use it."""
     return f": `/whitepaper {words}`" if _may_settle(found) else ""
-
-
-def _is_theirs(kept: Kept) -> bool:
-    return kept.section.is_protected
 
 
 def _section(kept: Kept, found: Readiness) -> str:

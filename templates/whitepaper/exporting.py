@@ -1,7 +1,7 @@
 """Messages about an edition on its way to one person, in the format they want."""
 
 from bot.domain.whitepaper import Edition, EditionState
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from templates.documents.exporting import file_name
 from templates.documents.values import Replacement, Written
 from templates.messages import Post, paragraph
@@ -41,12 +41,12 @@ def no_canvas(edition: Edition) -> Post:
     )
 
 
-def canvas_made(edition: Edition) -> Post:
-    """Say where the canvas is."""
-    return paragraph(
-        f"{_name(edition, Format.CANVAS)} is ready; only you can read it. You find it "
-        "under Files in Slack."
-    )
+def canvas_made(edition: Edition, *, is_shared: bool) -> Post:
+    """Say where the canvas is; ``is_shared``: it is that of the group's channel."""
+    where = "only you can read it. You find it under Files in Slack."
+    if is_shared:
+        where = "it is the one of the group's channel, where everybody can read it."
+    return paragraph(f"{_name(edition, Format.CANVAS)} is ready; {where}")
 
 
 def file_of(edition: Edition, form: Format, written: Written) -> File:

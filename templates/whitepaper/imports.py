@@ -5,13 +5,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     ButtonElement,
     InputBlock,
-    RadioButtonsElement,
 )
-from slack_sdk.models.blocks.basic_components import Option
 from slack_sdk.models.blocks.block_elements import FileInputElement
 from slack_sdk.models.views import View
 
@@ -22,7 +19,7 @@ from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms
 from templates.forms import About
-from templates.messages import Post, paragraph, read_value, section
+from templates.messages import Post, button, paragraph, read_value, row, section
 from templates.text import cut, mrkdwn
 
 IMPORT = "whitepaper_import"
@@ -34,7 +31,6 @@ SETTLE_FORM = "whitepaper_settle_form"
 FILE = "file"
 CHOICE = "choice"
 BODY = "body"
-_VALUE = "value"
 _CHANGED = (
     ":warning: Somebody changed this section just now. Below is how it differs today; "
     "what you typed is still there."
@@ -43,9 +39,8 @@ _SHOWN = 8
 _EXCERPT = 120
 _LONGEST = 2600
 _HOW = (
-    "Add the Markdown file of a draft after you edited it. I take what you wrote "
-    "between the marks (`<!-- sig:begin … -->` and `<!-- sig:end … -->`); the rest is "
-    "assembled from the group's records. You see first what would change."
+    "Add the Word file of a draft after you edited it, with comments and tracked "
+    "changes if you like, or its Markdown. You see first what would change."
 )
 _FATES = {
     Fate.CHANGED: "changes",
@@ -70,8 +65,8 @@ _BY_SECTION = {
 }
 _AS_COMMENTS = "Keep as comments"
 _NOT_TAKEN = (
-    "Edits in assembled parts were not taken. You can keep them as comments on their "
-    "sections, so that nobody has to remember them."
+    "Suggestions and edits in assembled parts were not taken. You can keep them as "
+    "comments on their sections, so that nobody has to remember them."
 )
 _OTHERWISE = "the group's records; title and order: `/whitepaper outline`"
 
@@ -92,32 +87,20 @@ class Asked(NamedTuple):
 
 def view(*, channel: str | None, sig_id: int) -> View:
     """Explain how it goes and ask for the file."""
-    meta = json.dumps({"c": channel, "g": sig_id}, separators=(",", ":"))
     element = FileInputElement(
-        action_id=_VALUE, filetypes=["md", "markdown", "txt"], max_files=1
+        action_id=forms.VALUE,
+        filetypes=["docx", "md", "markdown", "txt"],
+        max_files=1,
     )
-    return View(
-        type="modal",
-        callback_id=IMPORT,
-        title="Edited draft",
-        submit="Read it",
-        close="Cancel",
-        private_metadata=meta,
-        blocks=[
-            section(_HOW),
-            InputBlock(
-                block_id=FILE,
-                label="The edited draft",
-                element=element,
-                hint=f"A .md file of up to {MAX_BYTES // 1_000_000} MB.",
-            ),
-        ],
-    )
+    hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
+    file = forms.field(FILE, "The edited draft", element, hint=hint, required=True)
+    meta, blocks = {"c": channel, "g": sig_id}, [section(_HOW), file]
+    return forms.dialog(IMPORT, meta, blocks, title="Edited draft", submit="Read it")
 
 
 def read_added(view: Mapping[str, Any]) -> Added | None:
     """Read which file somebody added."""
-    for file in view["state"]["values"][FILE][_VALUE].get("files") or ():
+    for file in view["state"]["values"][FILE][forms.VALUE].get("files") or ():
         return Added(str(file["id"]), int(file.get("size") or 0))
     return None
 
@@ -133,11 +116,7 @@ def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> P
         lines.append("There is nothing to take.")
     if plan.conflicts:
         lines.append("_Of conflicts both texts are kept; you choose after the import._")
-    text = cut("\n".join(lines), _LONGEST)
-    blocks: list[Block] = [section(text)]
-    if buttons := [*_steps(plan, asked)]:
-        blocks.append(ActionsBlock(elements=buttons))
-    return Post(text=text, blocks=blocks)
+    return paragraph(cut("\n".join(lines), _LONGEST), *_steps(plan, asked))
 
 
 def _steps(plan: Plan, asked: Asked) -> Iterator[ButtonElement]:
@@ -161,8 +140,8 @@ def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
         )
     blocks: list[Block] = [section(text)]
     if plan.generated:
-        button = _button(_AS_COMMENTS, REMARK, asked)
-        blocks += [section(_NOT_TAKEN), ActionsBlock(elements=[button])]
+        keep = _button(_AS_COMMENTS, REMARK, asked)
+        blocks += [section(_NOT_TAKEN), *row(keep)]
     return Post(text=text, blocks=[*blocks, *_choices(conflicts, asked.sig_id)])
 
 
@@ -226,7 +205,7 @@ def settle_form(
     about = About(channel=channel, record_id=conflict.id, version=choice.revision)
     form = forms.modal(SETTLE_FORM, about, blocks, title="Which text?", submit="Save")
     meta = json.loads(form.private_metadata or "{}") | {"g": sig_id}
-    form.private_metadata = json.dumps(meta, separators=(",", ":"))
+    form.private_metadata = forms.packed(meta)
     return form
 
 
@@ -256,10 +235,12 @@ def plain_text(name: str, plan: Plan) -> str:
     """Return the preview for a terminal."""
     lines = [f"{name}{_from(plan)}: {counted(plan)}"]
     lines += [f"  {each.title}: {each.fate}" for each in plan.bodies]
-    lines += [
-        f"  line {each.line}: not taken, it is assembled: {_excerpt(each.after)}"
-        for each in plan.generated
-    ]
+    for each in plan.generated:
+        where = f"line {each.line}: " if each.line else ""
+        head = (
+            f"{each.by} suggests" if each.by else f"{where}not taken, it is assembled"
+        )
+        lines.append(f"  {head}: {_excerpt(each.said or each.after)}")
     if plan.unplaced:
         lines.append(f"  kept as unplaced text: {_excerpt(plan.unplaced)}")
     return "\n".join(lines)
@@ -274,8 +255,12 @@ def counted(plan: Plan) -> str:
     if plan.unplaced:
         parts.append("1 new piece of text")
     if plan.generated:
-        found = _count(len(plan.generated), "edit", "edits")
-        parts.append(f"{found} in assembled parts, not taken")
+        said = [each for each in plan.generated if each.by]
+        if found := len(plan.generated) - len(said):
+            edits = _count(found, "edit", "edits")
+            parts.append(f"{edits} in assembled parts, not taken")
+        if said:
+            parts.append(_count(len(said), "suggestion", "suggestions"))
     is_without = plan.changes_nothing
     return ", ".join(["no section changes", *parts] if is_without else parts)
 
@@ -313,8 +298,15 @@ def _first_change(edit: BodyEdit) -> str:
 
 def _generated(edit: GeneratedEdit) -> str:
     what = f"“{_excerpt(edit.after)}”" if edit.after else "something was taken out"
+    if edit.by:
+        said = f"“{_excerpt(edit.said)}”" if edit.said else what
+        section = edit.section.replace("_", " ")
+        return (
+            f"{mrkdwn(cut(edit.by, _EXCERPT))} suggests in _{section}_: {mrkdwn(said)}"
+        )
+    where = f"line {edit.line}: " if edit.line else ""
     return (
-        f"line {edit.line}: {mrkdwn(what)} stands in an assembled part and is not "
+        f"{where}{mrkdwn(what)} stands in an assembled part and is not "
         f"taken. Edit instead: {_instead(edit.anchor)}"
     )
 
@@ -357,26 +349,20 @@ def _difference(current: str, edited: str) -> str:
 
 
 def _choice(*, fits: bool, is_there: bool, is_typed: bool) -> InputBlock:
-    stored = Option(value=Pick.STORED, text="What is in Slack (-)")
-    options = [stored]
+    words: dict[str, str] = {Pick.STORED: "What is in Slack (-)"}
     if is_there:
-        options.append(Option(value=Pick.FROM_FILE, text="What is in the file (+)"))
+        words[Pick.FROM_FILE] = "What is in the file (+)"
     if is_there and fits:
-        options.append(Option(value=Pick.MINE, text="My own text, below"))
-    element = RadioButtonsElement(
-        action_id=_VALUE,
-        options=options,
-        initial_option=options[-1] if is_typed else stored,
-    )
-    return InputBlock(block_id=CHOICE, label="The section shall say", element=element)
+        words[Pick.MINE] = "My own text, below"
+    chosen = [*words][-1] if is_typed else Pick.STORED
+    return forms.radios(CHOICE, "The section shall say", words, chosen, required=True)
 
 
 def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Block]:
     for conflict in conflicts[:_SHOWN]:
         text = f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}."
-        button = _button("Choose a text", SETTLE, Asked(conflict.id, sig_id))
         yield section(text)
-        yield ActionsBlock(elements=[button])
+        yield from row(_button("Choose a text", SETTLE, Asked(conflict.id, sig_id)))
     if len(conflicts) > _SHOWN:
         yield section(f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`")
 
@@ -384,8 +370,8 @@ def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Block]:
 def _button(
     text: str, action_id: str, asked: Asked, *, style: str | None = None
 ) -> ButtonElement:
-    value = json.dumps({"i": asked.id, "g": asked.sig_id}, separators=(",", ":"))
-    return ButtonElement(text=text, action_id=action_id, value=value, style=style)
+    value = forms.packed({"i": asked.id, "g": asked.sig_id})
+    return button(text, action_id, value, style=style)
 
 
 def _excerpt(text: str) -> str:

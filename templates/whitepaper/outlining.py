@@ -2,13 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    Block,
-    ButtonElement,
-    ConfirmObject,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Section, SectionMode, SectionState
@@ -18,7 +12,7 @@ from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, next_states
 from templates import forms, pages
 from templates.documents.words import long_date
 from templates.forms import About
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 FEATURE = "outline"
@@ -103,25 +97,19 @@ def listing(found: Outline, *, offset: int = 0) -> Post:
 def _for_chairs(found: Outline) -> list[Block]:
     if not found.may_change:
         return []
-    buttons = [ButtonElement(text="Add a section", action_id=ADD)]
-    buttons += [_start(template) for template in Template]
+    buttons = [button("Add a section", ADD)]
+    buttons += [
+        button(
+            _START[template],
+            START[template],
+            sure=Sure(f"{_START[template]}?", _STARTS, "Start", "Leave it"),
+        )
+        for template in Template
+    ]
     if found.removed:
         text = f"Taken out ({len(found.removed)})"
-        buttons.append(ButtonElement(text=text, action_id=REMOVED))
-    return [ActionsBlock(elements=buttons)]
-
-
-def _start(template: Template) -> ButtonElement:
-    return ButtonElement(
-        text=_START[template],
-        action_id=START[template],
-        confirm=ConfirmObject(
-            title=f"{_START[template]}?",
-            text=PlainTextObject(text=_STARTS),
-            confirm="Start",
-            deny="Leave it",
-        ),
-    )
+        buttons.append(button(text, REMOVED))
+    return row(*buttons)
 
 
 def _line(card: Card, place: int | None = None) -> str:
@@ -167,9 +155,8 @@ def card(found: Card, outline: Outline, *, said: str = "", waiting: int = 0) -> 
         head += "\nTaken out of the paper; its texts are kept."
     if waiting:
         head += f"\n:speech_balloon: Comments without an answer: {waiting}"
-    blocks: list[Block] = [section(head)]
-    rows = (_writing(found), _leading(found, outline, place))
-    blocks += [ActionsBlock(elements=buttons) for buttons in rows if buttons]
+    leading = row(*_leading(found, outline, place))
+    blocks = [section(head), *row(*_writing(found)), *leading]
     return Post(text=cut(head, _TEXT), blocks=blocks)
 
 
@@ -183,12 +170,10 @@ def _writing(found: Card) -> list[ButtonElement]:
     buttons: list[ButtonElement] = []
     is_open = kept.section.is_protected and not kept.section.is_removed
     if found.may_write and is_open and not kept.section.locked:
-        buttons.append(
-            ButtonElement(text="Write", action_id=WRITE, value=value, style="primary")
-        )
+        buttons.append(button("Write", WRITE, value, style="primary"))
     buttons += [
-        ButtonElement(text="Text and history", action_id=HISTORY, value=value),
-        ButtonElement(text="Comments", action_id=COMMENTS, value=value),
+        button("Text and history", HISTORY, value),
+        button("Comments", COMMENTS, value),
     ]
     return buttons
 
@@ -198,17 +183,17 @@ def _leading(found: Card, outline: Outline, place: int | None) -> list[ButtonEle
     if kept.section.is_removed:
         if not outline.may_change:
             return []
-        return [ButtonElement(text="Put it back", action_id=PUT_BACK, value=value)]
+        return [button("Put it back", PUT_BACK, value)]
     buttons = _steps(found, may_agree=outline.may_change)
     if not outline.may_change:
         return buttons
     lock = (UNLOCK, "Unlock") if kept.section.locked else (LOCK, "Lock")
     buttons += [
-        ButtonElement(text="Change", action_id=SETTINGS, value=value),
-        ButtonElement(text="Up", action_id=UP, value=f"{value}:{place}"),
-        ButtonElement(text="Down", action_id=DOWN, value=f"{value}:{place}"),
-        ButtonElement(text=lock[1], action_id=lock[0], value=value),
-        ButtonElement(text="Take out", action_id=REMOVE, value=value),
+        button("Change", SETTINGS, value),
+        button("Up", UP, f"{value}:{place}"),
+        button("Down", DOWN, f"{value}:{place}"),
+        button(lock[1], lock[0], value),
+        button("Take out", REMOVE, value),
     ]
     return buttons
 
@@ -218,7 +203,7 @@ def _steps(found: Card, *, may_agree: bool) -> list[ButtonElement]:
     states = next_states(kept) if found.may_write else ()
     value = f"{kept.id}:{kept.section.revision}"
     return [
-        ButtonElement(text=_step_word(kept, state), action_id=STEP[state], value=value)
+        button(_step_word(kept, state), STEP[state], value)
         for state in states
         if may_agree or state is not SectionState.AGREED
     ]
@@ -247,7 +232,7 @@ def removed(found: Outline) -> Post:
 
 def new(about: About, found: Additions, templates: Sequence[str]) -> View:
     """Return the form of a new section."""
-    known = {each.key: _known(each) for each in found.known}
+    known = {each.key: f"{each.title} ({_MODE[each.mode]})" for each in found.known}
     places = {str(each.id): each.section.title for each in found.sections}
     last = str(found.sections[-1].id) if found.sections else None
     blocks: list[Block] = [
@@ -292,10 +277,6 @@ def _template(templates: Sequence[str]) -> list[Block]:
     words = {name: name for name in templates}
     label = "Template of its generated part"
     return [forms.menu("template", label, words, None)]
-
-
-def _known(each: Section) -> str:
-    return f"{each.title} ({_MODE[each.mode]})"
 
 
 def settings(about: About, found: Settings) -> View:
@@ -349,6 +330,5 @@ def out(kept: Kept) -> Post:
         f"*{mrkdwn(kept.section.title)}* is out of the paper. Its texts and comments "
         "are kept."
     )
-    back = ButtonElement(text="Put it back", action_id=PUT_BACK, value=str(kept.id))
-    blocks: list[Block] = [section(text), ActionsBlock(elements=[back])]
-    return Post(text=text, blocks=blocks)
+    back = button("Put it back", PUT_BACK, str(kept.id))
+    return paragraph(text, back)

@@ -3,16 +3,16 @@
 from collections.abc import Sequence
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
-    ButtonElement,
     RichTextBlock,
     RichTextElementParts,
     RichTextSectionElement,
 )
 from slack_sdk.models.views import View
 
+from bot.domain.whitepaper.aligning import Change, Piece
 from bot.domain.whitepaper.desk import Difference, Editing, History, Saved
+from bot.domain.whitepaper.markers import protect
 from bot.domain.whitepaper.sections import (
     FORM_LIMIT,
     REASON_LIMIT,
@@ -21,12 +21,12 @@ from bot.domain.whitepaper.sections import (
     Revision,
     Unsaved,
 )
-from bot.domain.whitepaper.wording import Change, Piece
 from templates import forms, pages
 from templates.documents.sentences import missing_lines
 from templates.forms import About
-from templates.messages import Post, paragraph, section
-from templates.text import cut, mrkdwn, pieces_of
+from templates.messages import Post, button, paragraph, row, section
+from templates.reports import File, Upload
+from templates.text import cut, mrkdwn, pieces_of, size
 from templates.times import reader_time
 from templates.whitepaper.outlining import COMMENTS, STATES, WRITE, state_of
 
@@ -108,18 +108,13 @@ def _rich(parts: Sequence[RichTextElementParts.Text]) -> RichTextBlock:
 def fits(editing: Editing) -> bool:
     """Whether the text fits into a form of Slack."""
     body = editing.unsaved.body if editing.unsaved else editing.kept.body
-    return _length(body) <= FORM_LIMIT
-
-
-def _length(text: str) -> int:
-    # Slack counts as JavaScript does, in UTF-16 code units.
-    return len(text.encode("utf-16-le", "surrogatepass")) // 2
+    return size(body) <= FORM_LIMIT
 
 
 def too_long(kept: Kept) -> Post:
     """Say that a text is too long for a form, and how to change it."""
     text = (
-        f"*{mrkdwn(kept.section.title)}* has {_length(kept.body)} characters; a form "
+        f"*{mrkdwn(kept.section.title)}* has {size(kept.body)} characters; a form "
         f"of Slack takes {FORM_LIMIT}. I send you its text as a file, for you alone. "
         "Change it there, between the two marks, and bring it back with "
         "`/whitepaper import`."
@@ -138,17 +133,12 @@ def saved(result: Saved) -> Post:
             "the group is content with the new text."
         )
     lines += [f":warning: {mrkdwn(each)}" for each in missing_lines(result.remarks)]
-    text = "\n".join(lines)
-    blocks: list[Block] = [section(text), ActionsBlock(elements=_buttons(result.kept))]
-    return Post(text=text, blocks=blocks)
-
-
-def _buttons(kept: Kept) -> list[ButtonElement]:
-    value = f"{kept.id}:{kept.section.revision}"
-    return [
-        ButtonElement(text="Write", action_id=WRITE, value=str(kept.id)),
-        ButtonElement(text="What changed", action_id=DIFF, value=value),
-    ]
+    value = f"{result.kept.id}:{part.revision}"
+    return paragraph(
+        "\n".join(lines),
+        button("Write", WRITE, str(result.kept.id)),
+        button("What changed", DIFF, value),
+    )
 
 
 def history(found: History, *, offset: int = 0) -> Post:
@@ -156,10 +146,9 @@ def history(found: History, *, offset: int = 0) -> Post:
     part = found.kept.section
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(found.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
-    blocks: list[Block] = [section(head), *_body(found)]
-    blocks += [_acting(found)]
+    blocks: list[Block] = [section(head), *_body(found), *_acting(found)]
     for each in found.revisions[offset : offset + pages.PAGE]:
-        blocks += [section(_revision(found, each)), _revision_buttons(found, each)]
+        blocks += [section(_revision(found, each)), *_revision_buttons(found, each)]
     total = len(found.revisions)
     blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
     return Post(text=cut(head, 3500), blocks=blocks)
@@ -178,19 +167,19 @@ def _body(found: History) -> list[Block]:
     return blocks
 
 
-def _acting(found: History) -> ActionsBlock:
+def _acting(found: History) -> list[Block]:
     kept, value = found.kept, str(found.kept.id)
     buttons = []
     if found.may_write and kept.section.is_protected and not kept.section.locked:
-        buttons.append(ButtonElement(text="Write", action_id=WRITE, value=value))
+        buttons.append(button("Write", WRITE, value))
     if found.unsaved is not None:
         drop = "Drop my unsaved text"
-        buttons.append(ButtonElement(text=drop, action_id=DISCARD, value=value))
+        buttons.append(button(drop, DISCARD, value))
     buttons += [
-        ButtonElement(text="As a file", action_id=FILE, value=value),
-        ButtonElement(text="Comments", action_id=COMMENTS, value=value),
+        button("As a file", FILE, value),
+        button("Comments", COMMENTS, value),
     ]
-    return ActionsBlock(elements=buttons)
+    return row(*buttons)
 
 
 def _revision(found: History, each: Revision) -> str:
@@ -200,14 +189,14 @@ def _revision(found: History, each: Revision) -> str:
     return f"{line}\n{mrkdwn(each.reason)}" if each.reason else line
 
 
-def _revision_buttons(found: History, each: Revision) -> ActionsBlock:
+def _revision_buttons(found: History, each: Revision) -> list[Block]:
     kept = found.kept
     value = f"{kept.id}:{each.number}"
-    buttons = [ButtonElement(text="What changed", action_id=DIFF, value=value)]
+    buttons = [button("What changed", DIFF, value)]
     if found.may_write and each.number != kept.section.revision:
         carried = f"{value}:{kept.section.revision}"
-        buttons.append(ButtonElement(text="Restore", action_id=RESTORE, value=carried))
-    return ActionsBlock(elements=buttons)
+        buttons.append(button("Restore", RESTORE, carried))
+    return row(*buttons)
 
 
 def difference(found: Difference) -> Post:
@@ -270,3 +259,45 @@ def discarded(kept: Kept) -> Post:
     """Say that an unsaved text is gone."""
     text = f"Your unsaved text of *{mrkdwn(kept.section.title)}* is gone."
     return paragraph(text)
+
+
+def file_of(kept: Kept) -> File:
+    """Return the section's text between its marks, as the paper's file has it."""
+    part = kept.section
+    return File(
+        name=f"section-{part.key}-r{part.revision}.md",
+        title=part.title,
+        content=f"{protect(part)}\n".encode(),
+        description=f"The text of {part.title}, revision {part.revision}",
+    )
+
+
+def coming(kept: Kept) -> Post:
+    """Say that the file is on its way."""
+    return paragraph(f"The text of *{mrkdwn(kept.section.title)}* comes as a file…")
+
+
+def delivered(kept: Kept, upload: Upload) -> Post:
+    """Say how that went, and how the text comes back."""
+    title = mrkdwn(kept.section.title)
+    if upload is Upload.REFUSED:
+        return paragraph(
+            f"I may not send files here, so I cannot give you the text of *{title}*. "
+            "It is in the file of the newest draft: `/whitepaper draft`."
+        )
+    text = (
+        f"The text of *{title}*, revision {kept.section.revision}, for you alone. "
+        "Change what is between the two marks, leave the marks as they are, and bring "
+        "the file back with `/whitepaper import`."
+    )
+    if upload is Upload.UNCERTAIN:
+        text += "\nSlack did not confirm the file. If it is not here, ask again."
+    return paragraph(text)
+
+
+def no_direct_message() -> Post:
+    """Say that a file for one person has no place to go."""
+    return paragraph(
+        "I cannot write to you directly, and files are never private in a channel. "
+        "The text is in the file of the newest draft: `/whitepaper draft`."
+    )

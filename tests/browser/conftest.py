@@ -36,9 +36,6 @@ _ARGUMENTS = [
     "--disable-component-update",
     "--disable-sync",
 ]
-# CI measures coverage and runs two tests at once.
-_PATIENCE = 30_000  # milliseconds
-expect.set_options(timeout=_PATIENCE)
 _NO_BROWSER = f"no browser: none of {', '.join(_NAMES)} is installed"
 
 
@@ -51,6 +48,7 @@ def chromium() -> Iterator[Browser]:
     if found is None:
         pytest.skip(_NO_BROWSER)
     with sync_playwright() as playwright:
+        expect.set_options(timeout=Playground.patience * 1000)
         browser = playwright.chromium.launch(executable_path=found, args=_ARGUMENTS)
         yield browser
         browser.close()
@@ -93,7 +91,7 @@ class Pool:
 
     def _context(self, options: dict) -> BrowserContext:
         context = self._browser.new_context(**options)
-        context.set_default_timeout(_PATIENCE)
+        context.set_default_timeout(Playground.patience * 1000)
         context.on("weberror", lambda error: self._problems.append(str(error.error)))
         context.on("console", self._note)
         return context
@@ -119,7 +117,6 @@ def ports() -> list[int]:
 def _serving(port: int) -> Playground:
     running = Playground(
         port=port,
-        deliver_timeout=3.0,
         commands={
             c["command"] for c in sample_app.MANIFEST["features"]["slash_commands"]
         },

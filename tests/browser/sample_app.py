@@ -19,6 +19,10 @@ from slack_sdk import WebClient
 
 from bot.playground.server import Playground
 
+# A test may hold the answer to the short form back, to see what is shown meanwhile.
+may_answer = threading.Event()
+may_answer.set()
+
 DESKTOP = {"width": 1280, "height": 800}
 PHONE = {"width": 390, "height": 844}
 OTHER_TEAM = "T0ELSEWHERE"
@@ -109,7 +113,7 @@ def _forms(app: App) -> None:
 
     @app.view("short")
     def short_submitted(ack, view, client, body):
-        time.sleep(0.4)
+        may_answer.wait()
         ack()
         state = view["state"]["values"]["plain_text_input"]["plain_text_input"]
         client.chat_postMessage(channel="CSIG", text=f"Got {state['value']}")

@@ -4,11 +4,11 @@ import re
 
 import pytest
 from playwright.sync_api import expect
+from word_editor import WordEditor
 
 from processes import process
 
 TITLE = "Remote heart check in villages"
-SEEN = 20_000  # milliseconds
 
 
 @pytest.fixture(scope="module")
@@ -68,8 +68,14 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
 
     write(member, "/practice")
     form = member.get_by_role("dialog")
-    expect(form.get_by_text("Your data in this group")).to_be_visible(timeout=SEEN)
-    form.get_by_role("button", name="Go on").click()
+    expect(form.get_by_text("Your data in this group")).to_be_visible()
+    expect(form.get_by_label("Where?")).to_have_value("Estonia")
+    form.get_by_label("What do you do?").fill("A nurse checks hearts in villages")
+    form.get_by_role("button", name="Share").click()
+    expect(form).to_be_hidden()
+    expect(said(chair, "is a new idea")).to_be_visible()
+    mine = said(member, "is saved as an idea")
+    mine.get_by_role("button", name="More questions").click()
     fill_first_step(form)
     form.get_by_label("Start").fill("last year")
     form.get_by_role("button", name="Next").click()
@@ -84,17 +90,15 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
     form.get_by_label("I may share this text").check()
     form.get_by_label("It may be printed").check()
     form.get_by_label("No patient can be recognised").check()
-    form.get_by_role("button", name="Submit").click()
+    form.get_by_role("button", name="Save", exact=True).click()
     expect(form).to_be_hidden()
-    expect(said(member, "P-25 is with the")).to_be_visible(timeout=SEEN)
+    expect(said(member, "P-25 is with the")).to_be_visible()
     expect(said(chair, "P-25 is with the")).to_be_hidden()
 
     write(chair, "/practice accept P-25")
-    expect(said(chair, "Its author is told")).to_be_visible(timeout=SEEN)
+    expect(said(chair, "Its author is told")).to_be_visible()
     write(chair, "/whitepaper draft")
-    expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible(
-        timeout=SEEN
-    )
+    expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
     with chair.expect_download() as downloading:
         chair.get_by_role("link", name=re.compile(r"white-paper-0\.2\.md")).click()
     paper = downloading.value.path().read_text("utf-8")
@@ -111,10 +115,14 @@ def test_on_a_phone_a_draft_is_kept_and_found_again(become):
     form.get_by_label("Which cluster do you speak for?").select_option(
         label="Life-sciences cluster, Lithuania (test record)"
     )
-    form.get_by_role("button", name="Join").click()
+    form.get_by_label("What do you do?").fill("Our first idea")
+    form.get_by_role("button", name="Share").click()
+    expect(said(member, "Our first idea” is saved as an idea")).to_be_visible()
+    write(member, "/practice")
+    form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Half a thought")
     form.get_by_role("button", name="Save and finish later").click()
-    expect(form.get_by_text("is saved")).to_be_visible(timeout=SEEN)
+    expect(form.get_by_text("is saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
     write(member, "/practice mine")
@@ -127,38 +135,39 @@ def test_formatted_text_is_typed_shown_again_and_read_from_a_file(become, tmp_pa
     member = become("Cluster manager Denmark")
     write(member, "/practice")
     form = member.get_by_role("dialog")
+    form.get_by_label("What do you do?").fill("Come in with this")
+    form.get_by_role("button", name="Share").click()
+    expect(said(member, "is saved as an idea")).to_be_visible()
+    write(member, "/practice")
+    form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")
     text = "Two steps:\n1. a *nurse* comes\n  - with a tablet"
     form.get_by_label("What is done?").fill(text)
     form.get_by_role("button", name="Save and finish later").click()
-    expect(form.get_by_text("is saved")).to_be_visible(timeout=SEEN)
+    expect(form.get_by_text("is saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
     expect(form).to_be_hidden()
     write(member, "/practice")
-    expect(form.get_by_text("You have an unfinished draft")).to_be_visible(timeout=SEEN)
+    expect(form.get_by_text("You have an unfinished draft")).to_be_visible()
     form.get_by_role("combobox").first.select_option(label="Formatted in the demo")
-    expect(form.get_by_label("What is done?")).to_have_value(text, timeout=SEEN)
+    expect(form.get_by_label("What is done?")).to_have_value(text)
 
     form.get_by_role("button", name="Take the text from a file").click()
     forged = tmp_path / "forged.md"
     forged.write_bytes(b"%PDF-1.7")
     form.get_by_label("Text file").set_input_files(forged)
-    expect(form.get_by_text("forged.md")).to_be_visible(timeout=SEEN)
+    expect(form.get_by_text("forged.md")).to_be_visible()
     form.get_by_role("button", name="Take it").click()
-    expect(form.get_by_text("This is a PDF, whatever its name")).to_be_visible(
-        timeout=SEEN
-    )
+    expect(form.get_by_text("This is a PDF, whatever its name")).to_be_visible()
     form.get_by_role("button", name="Remove forged.md").click()
     expect(form.get_by_role("button", name="Remove forged.md")).to_be_hidden()
     story = tmp_path / "story.md"
     story.write_text("- **one**\n- two", "utf-8")
     form.get_by_label("Text file").set_input_files(story)
-    expect(form.get_by_text("story.md")).to_be_visible(timeout=SEEN)
+    expect(form.get_by_text("story.md")).to_be_visible()
     form.get_by_role("button", name="Take it").click()
-    expect(form.get_by_text("now has the text of story.md")).to_be_visible(timeout=SEEN)
-    expect(form.get_by_label("What is done?")).to_have_value(
-        "- *one*\n- two", timeout=SEEN
-    )
+    expect(form.get_by_text("now has the text of story.md")).to_be_visible()
+    expect(form.get_by_label("What is done?")).to_have_value("- *one*\n- two")
     expect(form.get_by_label("Title", exact=True)).to_have_value(
         "Formatted in the demo"
     )
@@ -168,9 +177,7 @@ def test_a_guest_and_a_stranger_get_a_polite_answer(become):
     guest = become("Hospital")
     write(guest, "/whitepaper draft")
     guest.get_by_role("dialog").get_by_role("button", name="Go on").click()
-    expect(said(guest, "The chair, the secretariat and editors")).to_be_visible(
-        timeout=SEEN
-    )
+    expect(said(guest, "The chair, the secretariat and editors")).to_be_visible()
 
     stranger = become("Somebody from another network")
     write(stranger, "/practice")
@@ -184,29 +191,26 @@ def test_the_group_is_of_today_and_the_home_tab_shows_what_waits(become):
     member.get_by_role("link", name="Home").click()
 
     home = member.locator("#main")
-    expect(home.get_by_text("M-13: Drafting call")).to_be_visible(timeout=SEEN)
-    expect(home.get_by_text("A-28 New wording of R-11")).to_be_visible()
+    expect(home.get_by_text("M-13: Drafting call")).to_be_visible()
     expect(home.get_by_text("Poll 1: Workshop")).to_be_visible()
     home.get_by_role("button", name="Yes").click()
-    expect(home.get_by_text("Going: 1 of 8 clusters").first).to_be_visible(timeout=SEEN)
+    home.get_by_role("button", name="More").click()
+    expect(home.get_by_text("A-28 New wording of R-11")).to_be_visible()
+    expect(home.get_by_text("Going: 3 of 8 clusters").first).to_be_visible()
 
 
 def test_the_paper_that_the_demo_writes_is_edited_and_given_back(become, kept):
     secretariat = become("Secretariat")
-    paper = kept / "white-paper-0.1.md"
-    body = "for one practice a year."
-    text = paper.read_text("utf-8").replace(body, f"{body} This one is mine.")
-    paper.write_text(text, "utf-8")
+    paper = kept / "white-paper-0.1.docx"
+    word = WordEditor(paper.read_bytes())
+    word.write("for one practice a year.", " This one is mine.")
+    paper.write_bytes(word.saved())
 
-    write(secretariat, "/whitepaper import")
-    form = secretariat.get_by_role("dialog")
-    form.locator("input[type=file]").set_input_files(paper)
-    expect(form.get_by_text(paper.name)).to_be_visible(timeout=SEEN)
-    form.get_by_role("button", name="Read it").click()
+    secretariat.get_by_label("Attach files").set_input_files(paper)
     preview = said(secretariat, "1 section changes")
-    preview.get_by_role("button", name="Import").click(timeout=SEEN)
+    preview.get_by_role("button", name="Import").click()
 
-    expect(said(secretariat, "Imported: 1 section")).to_be_visible(timeout=SEEN)
+    expect(said(secretariat, "Imported: 1 section")).to_be_visible()
 
 
 def test_a_day_passes_and_brings_what_is_due(become):
@@ -218,8 +222,8 @@ def test_a_day_passes_and_brings_what_is_due(become):
     for _ in range(3):
         before = today.inner_text()
         chair.get_by_role("button", name="Let a day pass").click()
-        expect(today).not_to_have_text(before, timeout=SEEN)
+        expect(today).not_to_have_text(before)
         if said(chair, "Reminder: M-13").count():
             break
 
-    expect(said(chair, "Reminder: M-13")).to_be_visible(timeout=SEEN)
+    expect(said(chair, "Reminder: M-13")).to_be_visible()

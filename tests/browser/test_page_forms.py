@@ -1,5 +1,8 @@
 """Forms on the demo's page, in a real browser, with an app that has all of them."""
 
+import threading
+
+from browser import sample_app
 from browser.hands import form, messages
 from playwright.sync_api import expect
 
@@ -111,7 +114,9 @@ def test_a_file_chosen_while_the_form_is_redrawn_arrives(visit, tmp_path):
     expect(dialog.get_by_role("button", name="Remove paper.txt")).to_be_visible()
 
 
-def test_two_clicks_send_once(visit, slack):
+def test_two_clicks_send_once(visit, slack, monkeypatch):
+    may_answer = threading.Event()
+    monkeypatch.setattr(sample_app, "may_answer", may_answer)
     tab = visit("UCHAIR", "CSIG")
     dialog = form(tab, "short")
     dialog.get_by_label("Name").fill("once")
@@ -120,6 +125,7 @@ def test_two_clicks_send_once(visit, slack):
     waiting = dialog.get_by_role("button", name="Sending…")
 
     expect(waiting).to_be_disabled()
+    may_answer.set()
     expect(dialog).to_be_hidden()
     expect(messages(tab).filter(has_text="Got once")).to_have_count(1)
     kinds = [d.payload.get("type") for d in slack.deliveries]

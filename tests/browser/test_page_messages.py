@@ -66,8 +66,9 @@ def test_a_small_menu_opens_and_closes_by_keyboard(visit):
     expect(messages(tab).last).to_contain_text("Menu: copy")
 
 
-def test_errors_of_slack_are_told(visit):
+def test_errors_of_slack_are_told(visit, slack):
     tab = visit("UCHAIR", "CSIG")
+    slack.courier.timeout = 0.05
 
     write(tab, "/nothing")
     expect(messages(tab).last).to_contain_text("/nothing is not a valid command.")
@@ -84,6 +85,7 @@ def test_a_button_that_nobody_answers_says_so(visit, slack):
     channel = slack.workspace.channels["CSIG"]
     slack.workspace.post(channel, user=slack.bot_user_id, blocks=blocks)
     tab = visit("UCHAIR", "CSIG")
+    slack.courier.timeout = 0.05
 
     tab.get_by_role("button", name="Press").click()
 

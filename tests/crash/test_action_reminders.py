@@ -4,12 +4,13 @@ import os
 import signal
 import time
 from collections import Counter
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
 import pytest
 from reminded import act, everything, join
 
+from bot.domain.clock import system_clock
 from bot.domain.outbox import MessageState
 from bot.domain.sigs import Sig
 from bot.playground.server import Playground
@@ -20,7 +21,7 @@ from processes import environment_of, nursery, wait_for
 
 PEOPLE = [f"U{number:04}" for number in range(12)]
 CHANNEL = "CSIG"
-LEASE_SECONDS = 2
+LEASE_SECONDS = 5
 
 
 @pytest.fixture
@@ -43,17 +44,17 @@ def slack():
 def test_everybody_is_reminded_once_whoever_dies(
     slack, database, database_url, tmp_path
 ):
-    now = datetime.now(UTC).replace(microsecond=0)
+    now = system_clock().replace(microsecond=0)
     plan(database, due=now + timedelta(seconds=2), now=now)
     environment = environment_of(slack, database_url)
     with nursery(environment, tmp_path, lease=LEASE_SECONDS) as bear:
         for enough in (1, 4, 7):
             bot = bear()
-            wait_for(lambda: sum(posts(slack).values()) >= enough, 60)  # noqa: B023 - used at once
+            wait_for(lambda: sum(posts(slack).values()) >= enough)  # noqa: B023 - used at once
             os.kill(bot, signal.SIGKILL)
         bear()
-        slack.wait_until(lambda: set(posts(slack)) == set(PEOPLE), 60)
-        wait_for(lambda: is_settled(database), 60)
+        slack.wait_until(lambda: set(posts(slack)) == set(PEOPLE))
+        wait_for(lambda: is_settled(database))
         time.sleep(LEASE_SECONDS)  # whatever is under way arrives by then
 
     assert posts(slack) == Counter(PEOPLE)

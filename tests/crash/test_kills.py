@@ -6,16 +6,18 @@ import re
 import signal
 import time
 from collections import Counter
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from factories_meetings import a_meeting
 from sqlmodel import select
 
+from bot.domain.clock import system_clock
 from bot.domain.outbox import MessageState
 from bot.domain.sigs import Sig
 from bot.playground.server import Playground
 from bot.services.meetings import reminding
+from bot.services.work import Work
 from storage import meeting_rows, reminders, sigs
 from storage.tables import OutboxRow
 
@@ -23,7 +25,7 @@ from groups import TEAM
 from processes import environment_of, nursery, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]
-LEASE_SECONDS = 2
+LEASE_SECONDS = 5  # of which a post may take a third, on a busy machine
 REMINDERS_PER_KILL = 10
 BEFORE = timedelta(minutes=15)
 
@@ -47,8 +49,8 @@ def test_every_reminder_arrives_once(slack, database, database_url, tmp_path, ki
     with nursery(environment, tmp_path, lease=LEASE_SECONDS) as bear:
         kill_at_random(slack, bear, kills)
         between = sum(posts(slack).values())
-        slack.wait_until(lambda: set(posts(slack)) >= expected, 60 + total / 4)
-        wait_for(lambda: is_settled(database), 60)
+        slack.wait_until(lambda: set(posts(slack)) >= expected)
+        wait_for(lambda: is_settled(database))
         time.sleep(LEASE_SECONDS)  # whatever is under way arrives by then
 
     found = posts(slack)
@@ -65,16 +67,16 @@ def plan(database, total, *, seconds):
     They are planned the usual way: a quarter of an hour before meetings of as many
     groups as there are channels.
     """
-    now = datetime.now(UTC).replace(microsecond=0)
+    now = system_clock().replace(microsecond=0)
     began = now + timedelta(seconds=3)
     for number, channel in enumerate(CHANNELS):
         with database.begin() as session:
             sig = sigs.add(session, Sig(name=f"Group {number}"))
-            sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
+            sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=channel)
             for each in range(number, total, len(CHANNELS)):
                 due = began + timedelta(seconds=each / total * seconds)
                 meeting_rows.add(session, sig.id, meeting(due + BEFORE, each))
-            reminding.replan(session, sig.id, now=now)
+            reminding.replan(Work(session=session, sig=sig, now=now))
     with database.read() as session:
         keys = {
             row.key
@@ -100,7 +102,7 @@ def kill_at_random(slack, bear, kills):
     bots = [bear(), bear()]
     for _ in range(kills):
         enough = sum(posts(slack).values()) + chance.randint(2, 5)
-        wait_for(lambda: sum(posts(slack).values()) >= enough, 60)  # noqa: B023 - used at once
+        wait_for(lambda: sum(posts(slack).values()) >= enough)  # noqa: B023 - used at once
         time.sleep(chance.uniform(0, 0.05))
         os.kill(bots.pop(chance.randrange(2)), signal.SIGKILL)
         bots.append(bear())

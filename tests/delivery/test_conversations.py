@@ -11,9 +11,8 @@ from bot.domain.outbox import MessageState
 from bot.domain.permissions import Role
 from bot.services import matching
 from storage import matching as rows
-from storage import members
 
-from groups import a_caller
+from groups import a_caller, remove_membership
 
 PEOPLE = ("UNEED", "UHAS")
 
@@ -160,7 +159,7 @@ def test_a_deactivated_account_is_said(slack, database, worker, agreed):
 def test_who_left_before_it_was_sent_is_not_named(slack, database, worker, agreed):
     sig_id, _, people = agreed
     with database.begin() as session:
-        members.remove_membership(session, sig_id, people["UHAS"])
+        remove_membership(session, sig_id, people["UHAS"])
 
     worker.deliver_due()
 

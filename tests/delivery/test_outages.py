@@ -1,11 +1,12 @@
 """Channels that are gone, clocks that are wrong, waits, and other ways than Slack."""
 
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from delivering import CHANNEL, a_worker, posted
 
 from bot.delivery import Delivery, NotSentError, RefusedError
+from bot.domain.clock import system_clock
 from bot.domain.outbox import MessageState
 from bot.domain.sigs import ChannelStatus, Sighting, SigState
 from bot.services import sigs
@@ -155,7 +156,7 @@ def test_another_process_is_not_told_to_wait_and_asks_itself(
 def test_a_message_is_found_though_the_clock_was_ahead(
     slack, database, worker, practice, clock
 ):
-    clock.moment = datetime.now(UTC) + timedelta(hours=2)
+    clock.moment = system_clock() + timedelta(hours=2)
     enqueue(database, practice, recipient=CHANNEL, due_at=clock.moment)
     slack.faults.lose_answer(method="chat.postMessage")
 
@@ -187,7 +188,7 @@ def test_a_clock_that_goes_back_an_hour_repeats_nothing_and_loses_nothing(
 def test_what_was_found_late_was_not_sent_late(
     slack, database, worker, practice, clock
 ):
-    clock.moment = datetime.now(UTC)
+    clock.moment = system_clock()
     enqueue(database, practice, recipient=CHANNEL, due_at=clock.moment)
     slack.faults.lose_answer(method="chat.postMessage")
     worker.deliver_due()

@@ -142,7 +142,7 @@ def test_a_notice_that_fails_itself_is_given_up_in_silence(
     slack, database, worker, practice
 ):
     enqueue(database, practice, recipient=CHANNEL)
-    slack.faults.refuse("account_inactive", times=9, method="chat.postMessage")
+    slack.faults.refuse("messages_tab_disabled", times=9, method="chat.postMessage")
 
     assert worker.deliver_due() == 2
     assert worker.deliver_due() == 0

@@ -1,7 +1,7 @@
 """Who is to do what, read out of a line as Slack sends it."""
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.actions import lines
@@ -117,7 +117,6 @@ def test_every_account_of_a_line_is_named_once():
     assert lines.accounts("<@U1> and <@U2|b> ask <@U1>") == ("U1", "U2")
 
 
-@settings(deadline=None)
 @given(st.text(st.characters(blacklist_characters="<>&:@", codec="utf-8"), max_size=80))
 def test_any_title_survives(title):
     """Slack encodes what has a meaning; the rest arrives as it was typed."""

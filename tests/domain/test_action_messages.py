@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.actions.messages import Asked, dated, said_in
-from bot.domain.actions.phrases import Ambiguous, Past, Understood
+from bot.domain.actions.messages import dated, said_in
+from bot.domain.dates import Ambiguous, Now, Past, Understood
 from bot.domain.errors import InvalidInputError
 
 WRITTEN = date(2026, 11, 19)  # a Thursday
@@ -18,8 +18,8 @@ def read(title, *, later=0, next_meeting=None, then=None):
     """Read a line so many days after it was written."""
     return dated(
         title,
-        written=Asked(day=WRITTEN, next_meeting=then),
-        today=Asked(day=WRITTEN + timedelta(days=later), next_meeting=next_meeting),
+        written=Now(day=WRITTEN, next_meeting=then),
+        today=Now(day=WRITTEN + timedelta(days=later), next_meeting=next_meeting),
     )
 
 
@@ -59,8 +59,8 @@ def test_a_date_that_is_over_never_becomes_that_of_another_year(words, later):
 def test_of_two_days_those_that_are_over_are_not_asked_about():
     until = dated(
         "Send it by 01/12",
-        written=Asked(day=date(2026, 1, 2)),
-        today=Asked(day=date(2026, 2, 1)),
+        written=Now(day=date(2026, 1, 2)),
+        today=Now(day=date(2026, 2, 1)),
     )
 
     assert isinstance(until.found.reading, Ambiguous)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.domain.actions import ActionStatus, digests, reminders
+from bot.domain.actions import ActionStatus, reminders
 from bot.domain.actions.reminders import ACTIVE, Step, Task
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState, Sig, SigState
@@ -250,24 +250,24 @@ def test_the_first_ten_are_shown_late_ones_first_and_the_others_counted():
         for each in range(200)
     ]
 
-    shown, more = digests.to_do(tasks, DUE)
+    shown, more = reminders.to_do(tasks, DUE)
 
     assert more == 190
     assert [each.number for each in shown] == list(range(0, 200, 20))
 
 
 def test_what_sleeps_is_blocked_or_far_off_is_not_shown():
-    far = a_task(number=1, due_on=DUE + digests.COMING + timedelta(days=1))
+    far = a_task(number=1, due_on=DUE + reminders.COMING + timedelta(days=1))
     blocked = a_task(number=2, status=ActionStatus.BLOCKED)
     asleep = a_task(number=3, snoozed_until=DUE + timedelta(days=1))
     dateless = a_task(number=4, due_on=None)
     late = a_task(number=5, due_on=DUE - timedelta(days=100))
 
-    shown, more = digests.to_do([far, blocked, asleep, dateless, late], DUE)
+    shown, more = reminders.to_do([far, blocked, asleep, dateless, late], DUE)
 
     assert [each.number for each in shown] == [5, 4]
     assert more == 1
-    assert digests.to_do([far], DUE) == ((), 1)
+    assert reminders.to_do([far], DUE) == ((), 1)
 
 
 def test_sections_that_nobody_wrote_are_named_when_their_day_is_near():
@@ -283,7 +283,7 @@ def test_sections_that_nobody_wrote_are_named_when_their_day_is_near():
         section("generated", DUE, mode=SectionMode.GENERATED),
     ]
 
-    found = digests.unwritten([dateless, *others, soon], DUE)
+    found = reminders.unwritten([dateless, *others, soon], DUE)
 
     assert found == (soon, dateless)
 

@@ -1,7 +1,5 @@
 """What looks like contact details, and knowing again what was confirmed."""
 
-import time
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
@@ -45,12 +43,9 @@ def test_contact_details_are_noticed_and_figures_are_not(text, found):
 
 
 @pytest.mark.parametrize("sign", ["a", "1", "1 ", "a@", "(", "+1-", "1a ", ". "])
-def test_no_text_takes_long(sign):
-    began = time.perf_counter()
-
-    contact_details(sign * (12_000 // len(sign)) + "x")
-
-    assert time.perf_counter() - began < 1
+def test_no_text_takes_longer_than_its_length_explains(sign):
+    """Where it did, this would run into the time-out."""
+    assert contact_details(sign * (120_000 // len(sign)) + "x") is not None
 
 
 @given(st.text())

@@ -1,6 +1,6 @@
 """How a decision comes about: one voice per cluster, and what never happens."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from hypothesis import given
@@ -158,12 +158,6 @@ def test_a_proposal_that_makes_no_sense_is_refused(changes, field, said):
         rules.check(proposal, now=NOW, zone="Europe/Brussels")
 
     assert set(refused.value.fields) == {field}
-
-
-def test_the_last_day_of_a_written_procedure_is_a_whole_day_in_the_groups_zone():
-    assert rules.end_of(date(2026, 12, 4), "Europe/Brussels") == datetime(
-        2026, 12, 4, 23, tzinfo=UTC
-    )
 
 
 def test_a_cluster_has_one_place_in_the_form_of_votes():

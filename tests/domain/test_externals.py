@@ -155,4 +155,4 @@ def test_quiet_hours_move_the_warning():
 
 
 def test_a_last_day_ends_at_midnight_in_the_home_zone():
-    assert rules.end_of(date(2027, 3, 8), SIG) == datetime(2027, 3, 8, 23, tzinfo=UTC)
+    assert SIG.end_of(date(2027, 3, 8)) == datetime(2027, 3, 8, 23, tzinfo=UTC)

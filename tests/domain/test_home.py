@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from meeting_group import a_meeting
 
-from bot.domain.home import SIZES, Holes, Next, Page, Part, start_of
+from bot.domain.home import SIZES, Holes, Next, Page, start_of
 from bot.domain.quorum import Forecast
 
 from factories import NOW
@@ -17,7 +17,7 @@ LOST = Forecast(coming=frozenset("a"), declined=frozenset("bcd"), needed=3)
 MET = Forecast(coming=frozenset("abc"), silent=frozenset("d"), needed=3)
 
 
-@given(st.sampled_from(Part), st.integers(), st.integers(0, 10_000))
+@given(st.sampled_from(list(SIZES)), st.integers(), st.integers(0, 10_000))
 def test_a_page_begins_at_an_entry_that_is_there(part, offset, total):
     start = start_of(part, offset, total)
 
@@ -25,7 +25,7 @@ def test_a_page_begins_at_an_entry_that_is_there(part, offset, total):
     assert 0 <= start < max(total, 1)
 
 
-@given(st.sampled_from(Part), st.integers(0, 500))
+@given(st.sampled_from(list(SIZES)), st.integers(0, 500))
 def test_turning_pages_shows_every_entry_once(part, total):
     seen, offset = [], 0
     while offset is not None:

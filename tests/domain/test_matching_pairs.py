@@ -5,7 +5,7 @@ from datetime import timedelta
 
 import pytest
 from factories_matching import TODAY, an_offer
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.clusters import OrganisationStatus
@@ -195,7 +195,6 @@ _known = st.builds(
 )
 
 
-@settings(deadline=None)
 @given(_lists, _known)
 def test_nothing_ever_fits_within_one_cluster(offers, known):
     for pair in pairs(offers, day=TODAY, known=known):
@@ -207,7 +206,6 @@ def test_nothing_ever_fits_within_one_cluster(offers, known):
         assert not known[need.cluster_id] & known[offer.cluster_id]
 
 
-@settings(deadline=None)
 @given(_offers, _offers, _known)
 def test_what_fits_does_so_from_both_sides(one, other, known):
     assert fit(one, other, day=TODAY, known=known) == fit(
@@ -215,7 +213,6 @@ def test_what_fits_does_so_from_both_sides(one, other, known):
     )
 
 
-@settings(deadline=None)
 @given(_lists, _known, st.randoms())
 def test_the_order_does_not_depend_on_that_of_the_rows(offers, known, chance):
     mixed = list(offers)

@@ -19,7 +19,6 @@ from bot.domain.practices import (
     check_as_of,
     check_details,
     contacts_in,
-    read_amount,
     with_region,
     without_other_region,
 )
@@ -28,20 +27,6 @@ from bot.domain.practices.prefill import beginning, laid_over
 from factories import a_content
 
 DAY = date(2026, 11, 21)
-AMOUNTS = st.integers(min_value=0, max_value=10**13)
-
-
-@given(AMOUNTS, st.sampled_from([" ", ".", ",", "'", "\u00a0", "\u202f", ""]))
-def test_amounts_are_read_as_people_write_them(amount, sign):
-    assert read_amount(f" {amount:,} ".replace(",", sign)) == amount
-
-
-@pytest.mark.parametrize(
-    "typed",
-    ["", "much", "-5", "12.50", "1,2", "1 20", "1.200,000", "1e6", "１２", "9" * 15],
-)
-def test_what_is_no_whole_amount_is_none(typed):
-    assert read_amount(typed) is None
 
 
 @pytest.mark.parametrize(

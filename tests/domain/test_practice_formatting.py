@@ -20,7 +20,7 @@ from bot.domain.practices import (
     tidy,
     with_document,
 )
-from bot.domain.practices.text_files import MAX_BYTES, read_text_file
+from bot.domain.practices.messages import MAX_BYTES, read_text_file
 from bot.domain.rich_text import (
     Block,
     BlockKind,

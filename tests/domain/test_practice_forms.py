@@ -37,7 +37,7 @@ from bot.domain.practices import (
     tidy,
 )
 from bot.domain.practices.outside import MAX_BYTES, read
-from bot.domain.themes import DEFAULT_THEMES
+from bot.domain.registers.themes import DEFAULT_THEMES
 from templates.practices import forms_outside
 
 ADVERSARIAL = json.loads(
@@ -99,7 +99,7 @@ CONTENTS = st.builds(
 )
 
 
-@settings(max_examples=75, deadline=None)
+@settings(max_examples=75)
 @given(CONTENTS)
 def test_a_form_filled_with_any_text_reads_back_the_same(content):
     content = tidy(content)
@@ -116,7 +116,7 @@ def test_a_form_filled_with_any_text_reads_back_the_same(content):
         assert practice.content == content
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(st.text() | any_text(4000), st.sampled_from(["a.md", "b.csv", "c.txt"]))
 def test_whatever_comes_back_is_read_or_refused_in_words(text, name):
     try:
@@ -126,7 +126,7 @@ def test_whatever_comes_back_is_read_or_refused_in_words(text, name):
     assert found.is_fine or found.problems
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(st.binary(), st.sampled_from(["a.md", "b.csv"]))
 def test_any_bytes_are_read_or_refused_in_words(data, name):
     try:
@@ -236,11 +236,11 @@ def line_of(text, words):
             "How far is it?: I do not know “soon”. There are: Pilot; R",
         ),
         ({"themes": "Quanta\nSkills and workforce"}, "Themes: I do not know “Quanta”."),
-        ({"start": "March 2020"}, "Start: Write a date like 2021, 2021-03 or"),
+        ({"start": "last year"}, "Start: I do not know the date “last year”. Write"),
         ({"start": "2022", "end": "2021"}, "End: The end lies before the start."),
-        ({"links": "www.example.org"}, "Links: Not a web address: www.example.org."),
+        ({"links": "example.org"}, "Links: Not a web address: example.org."),
         ({"trl": "10"}, "Technology readiness level: I do not know “10”."),
-        ({"funding_total": "1.5 million"}, "Write a whole amount in figures"),
+        ({"funding_total": "a million"}, "Write a whole amount in figures"),
         ({"funding_total": "100"}, "Money in total: Please choose the currency"),
         ({"funding_eu": "100"}, "from the EU: Please choose the currency"),
         (
@@ -327,16 +327,19 @@ def test_headings_of_other_levels_belong_to_the_answer():
     [
         ("", "No question of this form is answered yet."),
         (EMPTY, "No question of this form is answered yet."),
-        ("Title;Help\nx;y", "Line 1: The first row must be the one of the form"),
+        ("Title;Help\nx;y", "Cell A2: I do not know the question “x”"),
         (
             'Question;Help;Answer\nTitle;;"open',
-            "Line 2: From this row on I cannot read",
+            "Cell A2: From this row on I cannot read",
         ),
         (
             "Question;Help;Answer\nTitel;;x",
-            "Line 2: I do not know the question “Titel”",
+            "Cell A2: I do not know the question “Titel”",
         ),
-        ("Question;Help;Answer\nTitle;;x\nTITLE;;y", "Line 3, Title: This question is"),
+        (
+            "Question;Help;Answer\nTitle;;x\nTITLE;;y",
+            "Cell A3, Title: This question is",
+        ),
     ],
 )
 def test_what_is_no_filled_form_is_refused_by_line(text, words):
@@ -361,7 +364,6 @@ def test_an_empty_table_says_so_too():
         ("form.md", b"%PDF-1.7", "This is a PDF"),
         ("form.md", b"\x89PNG\r\n\x1a\n", "This is a picture"),
         ("form.md", bytes(range(32)) * 9, "This is not a text file"),
-        ("form.md", "## Title\nx".encode("utf-16-le"), "This is not a text file"),
         ("form.md", b"## Title\n\x81\x8d\xff", "I cannot read the letters"),
         ("form.md", b"\xff\xfex", "This file is cut off or damaged"),
         ("form.md", b"x" * (MAX_BYTES + 1), "This file has 200 kB; I read up to 200"),

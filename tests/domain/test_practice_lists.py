@@ -10,9 +10,8 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import PracticeStatus
-from bot.domain.practices.listing import Filters, Known, parse
-from bot.domain.practices.presenting import suggest, waiting
-from bot.domain.themes import DEFAULT_THEMES
+from bot.domain.practices.listing import Filters, Known, parse, suggest, waiting
+from bot.domain.registers.themes import DEFAULT_THEMES
 
 from factories import NOW, a_content, a_practice
 
@@ -80,7 +79,7 @@ def test_filters_are_read_as_people_type_them(typed, canonical):
         ("cluster:e", "“e” fits more than one cluster: Connected Health Eesti, Pôle"),
         ("country:XX", "I do not know the country “XX”"),
         ("cluster:none", "There are: Connected Health Eesti, Pôle Santé."),
-        ("status:done", "There are: draft, submitted, under_review"),
+        ("status:done", "There are: draft, idea, submitted"),
         ("theme:" + "a" * 3000, "too long for a filter"),
         ("theme:ai " * 21, "Up to 20 filters"),
     ],

@@ -126,7 +126,7 @@ def test_a_permalink_that_is_no_address_is_left_out():
     assert content_of(message(words(text("x"))), permalink="slack://x").links == ()
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(st.text(), st.text(max_size=300))
 def test_any_message_fits_into_a_draft(first, rest):
     try:

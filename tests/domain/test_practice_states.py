@@ -22,7 +22,9 @@ from factories import NOW, a_content, a_practice
 
 # Event, where it may happen, what follows: written out once more, by hand.
 EXPECTED = {
-    "submit": ("draft", "submitted"),
+    "share": ("draft", "idea"),
+    "complete": ("idea", "idea"),
+    "submit": ("draft idea", "submitted"),
     "take_up": ("submitted", "under_review"),
     "ask": ("under_review", "changes_requested"),
     "resubmit": ("changes_requested", "submitted"),
@@ -33,8 +35,8 @@ EXPECTED = {
     "edit": ("submitted under_review accepted published", "submitted"),
     "withdraw": (
         (
-            "submitted under_review changes_requested accepted published rejected "
-            "superseded"
+            "idea submitted under_review changes_requested accepted published "
+            "rejected superseded"
         ),
         "withdrawn",
     ),
@@ -70,6 +72,7 @@ def test_every_event_is_done_by_somebody_and_leaves_a_trace():
 
 
 STEPS = {
+    "submit": lambda it: it.submit(7, NOW),
     "take_up": lambda it: it.take_up(),
     "ask": lambda it: it.ask_for_changes(),
     "accept": lambda it: it.accept(NOW, label=Label.GOOD, is_ruling=False),
@@ -82,9 +85,10 @@ STEPS = {
 }
 
 
-@given(st.lists(st.sampled_from(sorted(STEPS)), max_size=12))
-def test_any_sequence_of_steps_stays_on_the_table(steps):
-    practice = a_practice(number=None, status=PracticeStatus.DRAFT).submit(7, NOW)
+@given(st.booleans(), st.lists(st.sampled_from(sorted(STEPS)), max_size=12))
+def test_any_sequence_of_steps_stays_on_the_table(is_idea, steps):
+    draft = a_practice(number=None, status=PracticeStatus.DRAFT)
+    practice = draft.share(7, NOW) if is_idea else draft.submit(7, NOW)
 
     for name in steps:
         event = PracticeEvent(name)

@@ -1,8 +1,6 @@
 from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidTransitionError
 from bot.domain.practices import (
@@ -14,7 +12,6 @@ from bot.domain.practices import (
     changed_fields,
     check_limits,
     check_submission,
-    is_partial_date,
     is_web_link,
     tidy,
 )
@@ -58,24 +55,6 @@ def test_characters_are_counted_after_composing_them():
 
     assert content.title == "é" * 100
     assert check_limits(content) == {}
-
-
-@pytest.mark.parametrize("text", ["2021", "2021-03", "2021-03-15", "2024-02-29"])
-def test_dates_may_be_as_exact_as_they_are_known(text):
-    assert is_partial_date(text)
-
-
-@pytest.mark.parametrize(
-    "text",
-    ["", "21", "2021-13", "2021-3", "2021-02-30", "2021-03-15x", "now", "２０２１"],
-)
-def test_other_dates_are_refused(text):
-    assert not is_partial_date(text)
-
-
-@given(st.dates(min_value=date(1000, 1, 1)))
-def test_every_full_date_is_a_date(day):
-    assert is_partial_date(day.isoformat())
 
 
 def test_the_end_may_be_as_exact_as_the_start_or_less():
@@ -134,8 +113,10 @@ def test_a_life_from_draft_to_accepted():
     assert accepted.status is PracticeStatus.ACCEPTED
 
 
-@pytest.mark.parametrize("status", sorted(set(PracticeStatus) - {PracticeStatus.DRAFT}))
-def test_only_drafts_are_submitted(status):
+@pytest.mark.parametrize(
+    "status", sorted(set(PracticeStatus) - {PracticeStatus.DRAFT, PracticeStatus.IDEA})
+)
+def test_only_drafts_and_ideas_are_submitted(status):
     with pytest.raises(InvalidTransitionError, match="P-7 is"):
         a_practice(status=status).submit(8, NOW)
 

@@ -8,7 +8,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 from exchange_files import CORPUS
-from hypothesis import assume, given, settings
+from hypothesis import assume, given
 from hypothesis import strategies as st
 
 from bot.domain import public_holidays
@@ -42,8 +42,6 @@ COUNTRIES = ("BE", "DE", "EE", "FI", "PL", "PT")
 BEGIN = datetime(2021, 1, 1, tzinfo=UTC)
 YEARS = 20
 SATURDAY = 5
-# The holidays of twenty years are worked out once, in whichever example comes first.
-PATIENT = settings(deadline=None)
 
 
 def a_series(**changes):
@@ -97,7 +95,6 @@ def of_twenty_years(series):
     return found
 
 
-@PATIENT
 @given(rules())
 def test_meetings_keep_their_wall_time_and_their_order(series):
     found = of_twenty_years(series)
@@ -116,7 +113,6 @@ def test_meetings_keep_their_wall_time_and_their_order(series):
     )
 
 
-@PATIENT
 @given(rules())
 def test_nobody_meets_on_a_holiday_or_in_a_month_that_is_left_out(series):
     assume(series.on_holiday is not OnHoliday.ASK)
@@ -129,7 +125,6 @@ def test_nobody_meets_on_a_holiday_or_in_a_month_that_is_left_out(series):
             assert day.weekday() < SATURDAY
 
 
-@PATIENT
 @given(rules())
 def test_every_turn_is_on_a_day_of_the_rule(series):
     for turn in islice(turns(series), 100):
@@ -145,7 +140,6 @@ def test_every_turn_is_on_a_day_of_the_rule(series):
             assert (day + timedelta(days=7)).month != day.month
 
 
-@PATIENT
 @given(rules(), st.integers(0, 5000))
 def test_what_comes_does_not_depend_on_when_one_asks(series, days):
     later = BEGIN + timedelta(days=days)

@@ -254,7 +254,6 @@ def test_only_the_words_that_changed_are_marked():
     ]
 
 
-@pytest.mark.timeout(10)
 @pytest.mark.parametrize(
     ("before", "later"),
     [

@@ -6,13 +6,14 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.domain.text import decode_slack, normalise, normalise_line
+from bot.domain.text import clean, decode_slack, normalise, normalise_line
 
 # Lone surrogates can arrive through JSON's \u escapes, so they belong to "any text".
 anything = st.text(st.characters(exclude_categories=()))
 awkward = st.text(
     st.sampled_from(
-        "aA1 \t\n\r.;`\x00\x1b\x7f\x85\u00a0\u00ad\u0301\u034f\u037e\u1fef\u2000\u200b"
+        "aA1 \t\n\r.;`\x00\x0b\x0c\x1b\x1e\u200c\u0628\ufffc"
+        "\x7f\x85\u00a0\u00ad\u0301\u034f\u037e\u1fef\u2000\u200b"
         "\u200d\u2028\u202e\u2066\u212a\u3164\ufe0f\ufeff\ufffe\ud83d\ude00\U0001f469"
     )
 )
@@ -27,6 +28,11 @@ def test_normalising_twice_changes_nothing_more(text):
     once = normalise(text)
 
     assert normalise(once) == once
+
+
+@given(anything | awkward | st.text(st.characters(max_codepoint=0x2100)))
+def test_what_needs_no_cleaning_is_what_cleaning_leaves(text):
+    assert normalise(text) == clean(text).strip()
 
 
 @given(anything | awkward)
@@ -77,6 +83,27 @@ def test_visible_ascii_is_kept_as_it_was_typed(text):
 )
 def test_what_people_really_write_stays(text):
     assert normalise(text) == text
+
+
+@pytest.mark.parametrize(
+    ("text", "stored"),
+    [
+        pytest.param("saves\x0btravel", "saves\ntravel", id="PowerPoint's line break"),
+        pytest.param("end.\x0cNext", "end.\n\nNext", id="page break"),
+        pytest.param("COVID\x1e19", "COVID-19", id="Word's hyphen that stays"),
+        pytest.param("Zusammen\x1farbeit", "Zusammenarbeit", id="Word's soft hyphen"),
+        pytest.param("Tartu\x1dRiga", "Tartu Riga", id="end of a field"),
+        pytest.param("before\ufffcafter", "before after", id="place of a picture"),
+        pytest.param("a note\x02, and", "a note, and", id="place of a note"),
+        pytest.param("don\x92t \x96 wait\x85", "don’t – wait…", id="Windows' signs"),
+        pytest.param("\uf0b7 nurses", "• nurses", id="bullet of the font Symbol"),
+        pytest.param("m\x00e\x00", "me", id="halves of UTF-16"),
+        pytest.param("می\u200cخواهم", "می\u200cخواهم", id="Persian"),
+        pytest.param("Auf\u200clage", "Auflage", id="no ligature"),
+    ],
+)
+def test_no_sign_of_a_program_loses_or_glues_words(text, stored):
+    assert normalise(text) == stored
 
 
 def test_invisible_characters_no_longer_make_two_titles_look_alike():

@@ -21,7 +21,7 @@ from bot.domain.meetings import Attendance, MeetingStatus
 from bot.domain.practices import Attribution, PracticeStatus
 from bot.domain.successions import Part, Succession, SuccessionKind
 from bot.domain.whitepaper import GapKind, Paper, assemble
-from bot.domain.whitepaper.gaps import FEWEST_COUNTRIES, FEWEST_PRACTICES
+from bot.domain.whitepaper.coverage import FEWEST_COUNTRIES, FEWEST_PRACTICES
 
 ONE = Cluster(id=1, key="cl-1", name="Cluster one", country="EE", acronym="C1")
 TWO = Cluster(id=2, key="cl-2", name="Cluster two", country="DK")

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.whitepaper.exports import Format, Request, read_request
+from bot.domain.whitepaper.editions import Format, Request, read_request
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.whitepaper.merging import merge
+from bot.domain.whitepaper.aligning import merge
 
 lines = st.lists(st.sampled_from(["a", "b", "c", "", "d e"]), max_size=8)
 texts = lines.map("\n".join)

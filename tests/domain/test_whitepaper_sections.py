@@ -8,6 +8,7 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.whitepaper import Section, SectionMode, SectionState
+from bot.domain.whitepaper.aligning import Change, compared
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,
     TEMPLATES,
@@ -16,7 +17,6 @@ from bot.domain.whitepaper.outline import (
     moved,
 )
 from bot.domain.whitepaper.sections import Kept, named, state_after
-from bot.domain.whitepaper.wording import Change, compared
 
 KEPT = tuple(Kept(section=each) for each in DEFAULT_SECTIONS)
 

@@ -117,7 +117,10 @@ def test_a_section_key_must_fit_into_its_marker(key, good):
 def remarks(body):
     section = a_section("intro", body=body, owner="chair")
     snapshot = a_snapshot(paper=Paper(title="T", sections=(section,)))
-    kinds = {GapKind.HEADING_TOO_HIGH, GapKind.OPEN_FENCE, GapKind.CONTRADICTION}
+    kinds = {
+        *(GapKind.HEADING_TOO_HIGH, GapKind.OPEN_FENCE, GapKind.CONTRADICTION),
+        GapKind.PICTURE_LINKED,
+    }
     document = assemble(snapshot, as_of=AS_OF)
     return [gap for gap in document.missing if gap.kind in kinds]
 
@@ -131,6 +134,7 @@ def remarks(body):
         "Text\n\n---\n\nText",
         "``` inline ``` only",
         "One practice a year, two clusters merged.",
+        "![Where practices come from](coverage.png)",
     ],
 )
 def test_ordinary_text_draws_no_remark(body):
@@ -155,6 +159,14 @@ def test_a_heading_as_high_as_the_section_is_remarked(body):
 def test_an_open_code_block_is_found(body, fence):
     assert open_fence(body) == fence
     assert bool(remarks(body)) is bool(fence)
+
+
+def test_a_picture_that_only_becomes_a_link_is_remarked():
+    body = "![Our map](https://example.org/a.png)\n![](media/b.png) ![Logo][logo]"
+    (gap,) = remarks(body)
+
+    assert gap.kind is GapKind.PICTURE_LINKED
+    assert gap.names == ("Our map", "media/b.png", "Logo")
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,8 @@ from meetings_told import Clock, in_days
 from postbox import FROM, calendar_of, rows
 
 from bot.domain.outbox import MessageState
-from storage import members
+
+from groups import remove_membership
 
 
 def test_a_guest_without_slack_gets_words_and_a_part_for_calendars(
@@ -104,7 +105,7 @@ def test_who_left_the_group_hears_nothing(group, worker, postbox):
     person = group.guest()
     group.schedule()
     with group.database.begin() as session:
-        members.remove_membership(session, group.sig.id, person.id)
+        remove_membership(session, group.sig.id, person.id)
 
     worker.deliver_due()
 

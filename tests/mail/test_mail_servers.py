@@ -3,15 +3,20 @@
 import socket
 import ssl
 from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+from meetings_told import in_days
 from postbox import NOWHERE, free_port, hang_up, rows
+from sqlmodel import select
 
 from bot.domain.mail_server import MailServer, read_server
-from bot.domain.outbox import MessageState
+from bot.domain.outbox import MessageKind, MessageState
+from storage.tables import OutboxRow
 
 # A certificate for localhost, made for these tests; nothing else trusts it.
 PEM = Path(__file__).parent.parent / "data/mail_server.pem"
@@ -62,8 +67,72 @@ def test_a_busy_server_is_tried_again(group, worker, postbox, clock, where):
     assert len(postbox.mails) == 1
 
 
-@pytest.mark.parametrize("where", ["answers", "at_recipient"])
-def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, where):
+def test_a_server_may_take_its_time(group, worker, postbox):
+    group.guest()
+    group.schedule()
+    postbox.seconds = 6
+
+    worker.deliver_due()
+
+    assert rows(group.database) == [(MessageState.SENT, None)]
+
+
+def wait_for_next_try(group, clock):
+    """Put the clock forward to when the e-mail is tried again, if it is."""
+    with group.database.read() as session:
+        query = select(OutboxRow.retry_at).where(
+            OutboxRow.kind == MessageKind.MEETING_MAIL.value,
+            OutboxRow.state == MessageState.PENDING,
+        )
+        clock.moment = session.exec(query).first() or clock.moment
+
+
+def test_a_server_that_is_never_ready_is_asked_for_days_and_told_of_once(
+    group, worker, postbox, slack, clock
+):
+    group.guest()
+    group.schedule()
+    postbox.at_recipient += ["450 come back later"] * 1000
+    tried = []
+    before = len(slack.person("UCHAIR").direct_messages())
+    while rows(group.database)[0][0] is MessageState.PENDING:
+        tried.append(clock())
+        worker.deliver_due()
+        wait_for_next_try(group, clock)
+    worker.deliver_due()
+    assert len(tried) == 1000 - len(postbox.at_recipient)
+
+    pauses = [(b - a).total_seconds() // 60 for a, b in pairwise(tried)]
+    assert pauses[:5] == [5, 15, 45, 135, 135]
+    assert timedelta(days=4) < tried[-1] - tried[0] < timedelta(days=5)
+    assert rows(group.database)[0][0] is MessageState.FAILED
+    (told,) = slack.person("UCHAIR").direct_messages()[before:]
+    assert "did not take it, however often I tried" in told.text
+
+
+def test_an_invitation_is_given_up_before_its_meeting_begins(
+    group, worker, postbox, clock
+):
+    group.guest()
+    meeting = group.schedule(in_days(1))
+    postbox.answers += ["451 come back later"] * 1000
+    while rows(group.database)[0][0] is MessageState.PENDING:
+        worker.deliver_due()
+        wait_for_next_try(group, clock)
+
+    assert rows(group.database)[0][0] is MessageState.FAILED
+    assert timedelta() < meeting.starts_at - clock() <= timedelta(minutes=5)
+
+
+@pytest.mark.parametrize(
+    "refusal",
+    [
+        ("answers", "the mail server refuses this e-mail (550)"),
+        ("at_recipient", "the mail server takes nothing for this address (550)"),
+    ],
+)
+def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, refusal):
+    where, why = refusal
     group.guest()
     group.schedule()
     getattr(postbox, where).append("550 no such mailbox")
@@ -72,9 +141,9 @@ def test_a_server_that_says_never_is_believed(group, worker, postbox, slack, whe
     worker.deliver_due()
 
     assert postbox.mails == []
-    assert rows(group.database) == [(MessageState.FAILED, "the mail server said 550")]
+    assert rows(group.database) == [(MessageState.FAILED, why)]
     told = slack.person("UCHAIR").direct_messages()[-1].text
-    assert "to a guest by e-mail could not be delivered: the mail server said" in told
+    assert f"to a guest by e-mail could not be delivered: {why}." in told
     assert "/meeting guests" in told
 
 

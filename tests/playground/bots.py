@@ -22,7 +22,7 @@ def connected(slack: Playground, app: App) -> Iterator[None]:
     # The SDK's threads notice an end only when something comes in: its reader a
     # message or the end of the socket, which is brought about here.
     handler.client.auto_reconnect_enabled = False
-    slack.faults.drop_sockets()
+    slack.sockets.drop()
     slack.wait_until(lambda: not handler.client.is_connected())
     handler.client.closed = True
     handler.client.message_queue.put("{}")

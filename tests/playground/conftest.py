@@ -7,7 +7,7 @@ from contextlib import ExitStack
 
 import pytest
 from playground.bots import connected
-from playground.kit import bolt_app, client_of, settle
+from playground.kit import MORE_SCOPES, bolt_app, client_of, settle
 from playground.paging import MANIFEST
 from slack_bolt import App, BoltRequest
 from slack_bolt.adapter.socket_mode import SocketModeHandler
@@ -19,6 +19,7 @@ from bot.playground.server import Playground
 @pytest.fixture
 def slack() -> Iterator[Playground]:
     with Playground() as running:
+        running.installation.scopes |= MORE_SCOPES
         yield settle(running)
 
 
@@ -56,7 +57,7 @@ def connect(slack, app) -> Iterator[Callable[..., SocketModeHandler]]:
     yield connecting
     for handler in handlers:
         handler.client.auto_reconnect_enabled = False
-    slack.faults.drop_sockets()
+    slack.sockets.drop()
     slack.wait_until(lambda: not any(h.client.is_connected() for h in handlers))
     for handler in handlers:
         hang_up(handler)

@@ -13,6 +13,11 @@ from slack_sdk.errors import SlackApiError
 from bot.playground.server import Playground
 
 OTHER_TEAM = "T0ELSEWHERE"
+# For what the stand-in can do and the bot does not ask for.
+MORE_SCOPES = {
+    *("chat:write.public", "im:read", "mpim:read", "canvases:read"),
+    *("reactions:read", "reactions:write", "team:read"),
+}
 
 
 def settle(slack: Playground) -> Playground:
@@ -44,7 +49,7 @@ def client_of(slack: Playground, token: str | None = None) -> WebClient:
         token=slack.bot_token if token is None else token,
         base_url=slack.api_url,
         retry_handlers=[],
-        timeout=5,
+        timeout=Playground.patience,
     )
 
 
@@ -69,7 +74,7 @@ def fetch(
 ) -> tuple[int, str, bytes]:
     """Return status, content type and body of a plain HTTP request."""
     parts = urlsplit(url)
-    connection = http.client.HTTPConnection(parts.hostname, parts.port, timeout=5)
+    connection = http.client.HTTPConnection(parts.netloc, timeout=Playground.patience)
     method = "GET" if body is None else "POST"
     connection.request(method, parts.path, body, headers or {})
     with connection.getresponse() as response:

@@ -48,7 +48,7 @@ def ask(
     if body is not None:
         data = body if isinstance(body, bytes) else json.dumps(body).encode()
         sent = {"Origin": slack.url, "Content-Type": "application/json"} | sent
-    connection = http.client.HTTPConnection(parts.netloc, timeout=30)
+    connection = http.client.HTTPConnection(parts.netloc, timeout=Playground.patience)
     target = f"{path}?{urlencode(query)}" if query else path
     given = {name: value for name, value in sent.items() if value is not None}
     connection.request("GET" if data is None else "POST", target, data, given)

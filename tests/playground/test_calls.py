@@ -73,28 +73,20 @@ def test_successful_answers_tell_the_granted_scopes(client):
     [
         ("chat.postMessage", {"channel": "CSIG", "text": "x"}, "chat:write"),
         ("chat.update", {"channel": "CSIG", "ts": "1", "text": "x"}, "chat:write"),
-        ("users.list", {}, "users:read"),
         ("conversations.info", {"channel": "CSIG"}, "channels:read"),
         ("conversations.info", {"channel": "CBOARD"}, "groups:read"),
-        ("conversations.members", {"channel": "CBOARD"}, "groups:read"),
-        ("conversations.list", {}, "channels:read"),
-        ("conversations.list", {"types": "private_channel"}, "groups:read"),
         ("conversations.history", {"channel": "CSIG"}, "channels:history"),
         ("conversations.history", {"channel": "CBOARD"}, "groups:history"),
         ("conversations.replies", {"channel": "CSIG"}, "channels:history"),
-        ("conversations.join", {"channel": "COPEN"}, "channels:join"),
         ("conversations.open", {"users": "UCHAIR"}, "im:write"),
         ("files.getUploadURLExternal", {}, "files:write"),
         ("files.completeUploadExternal", {}, "files:write"),
         ("files.info", {"file": "F1"}, "files:read"),
+        ("users.info", {}, "users:read"),
         ("canvases.create", {}, "canvases:write"),
         ("canvases.edit", {}, "canvases:write"),
         ("canvases.access.set", {}, "canvases:write"),
         ("conversations.canvases.create", {}, "canvases:write"),
-        ("reactions.add", {}, "reactions:write"),
-        ("reactions.get", {}, "reactions:read"),
-        ("team.info", {}, "team:read"),
-        ("bots.info", {}, "users:read"),
     ],
 )
 def test_each_method_needs_its_scope(method, args, needed):
@@ -110,6 +102,14 @@ def test_each_method_needs_its_scope(method, args, needed):
 @pytest.mark.parametrize("method", ["chat.scheduleMessage", "no.such", "pins.add"])
 def test_methods_it_does_not_know_are_unknown(client, method):
     assert refused(client.api_call, api_method=method) == "unknown_method"
+
+
+def test_what_a_method_needs_is_named(client):
+    with pytest.raises(SlackApiError) as caught:
+        client.api_call("chat.getPermalink", params={"channel": "CSIG"})
+
+    assert caught.value.response["error"] == "invalid_arguments"
+    assert caught.value.response["errors"] == ["missing required field: message_ts"]
 
 
 def test_any_method_can_be_switched_off(slack, client):

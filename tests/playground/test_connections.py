@@ -1,7 +1,6 @@
 """WebSocket connections: tickets, refreshes, breaks and deafness."""
 
 import logging
-import time
 
 import pytest
 
@@ -25,9 +24,9 @@ def test_a_ticket_works_once(slack, connect):
     handler = connect()
     used = handler.client.wss_uri
     handler.client.auto_reconnect_enabled = False
-    slack.faults.drop_sockets()
+    slack.sockets.drop()
     slack.wait_until(lambda: not slack.sockets.lines)
-    time.sleep(0.01)
+    slack.wait_until(lambda: not handler.client.is_connected())
     handler.client.wss_uri = used
     handler.client.connect()
 
@@ -39,7 +38,7 @@ def test_a_refused_ticket_is_followed_by_a_new_one(slack, app, connect, chair):
     app.command("/practice")(lambda ack: ack())
     connect(ping_interval=0.05)
     slack.faults.refuse_tickets(2)
-    slack.faults.drop_sockets()
+    slack.sockets.drop()
 
     slack.wait_until(lambda: len(opened(slack)) >= 4)
     slack.wait_until(lambda: slack.sockets.lines)
@@ -52,7 +51,7 @@ def test_the_bot_comes_back_after_a_broken_connection(
 ):
     app.command("/practice")(lambda ack: ack())
     connect(ping_interval=0.05)
-    slack.faults.drop_sockets(reset=reset)
+    slack.sockets.drop(reset=reset)
 
     slack.wait_until(lambda: len(opened(slack)) == 2 and slack.sockets.lines)
     assert chair.command("/practice").ok
@@ -61,7 +60,7 @@ def test_the_bot_comes_back_after_a_broken_connection(
 def test_the_bot_comes_back_when_slack_asks_it_to(slack, app, connect, chair):
     app.command("/practice")(lambda ack: ack())
     connect()
-    slack.faults.refresh_sockets()
+    slack.sockets.refresh()
 
     slack.wait_until(lambda: slack.sockets.lines)
     assert chair.command("/practice").ok
@@ -75,15 +74,17 @@ def test_a_deaf_connection_stays_open_but_nothing_comes_through(
     handler = connect(ping_interval=0.05)
     session = handler.client.current_session
     slack.wait_until(lambda: session.last_ping_pong_time)
-    slack.faults.deafen_sockets()
-    time.sleep(0.05)  # a pong may still be under way
+    session.ping_interval = 3600  # or it is given up after a second of silence
+    slack.sockets.deafen()
+    now = slack.workspace.now
+    slack.wait_until(lambda: now() - session.last_ping_pong_time > 0.5)
     last = session.last_ping_pong_time
 
     assert chair.command("/practice").error == "operation_timeout"
     assert handler.client.is_connected()
     assert session.last_ping_pong_time == last
-    slack.courier.timeout = 3
-    slack.faults.mend_sockets()
+    slack.courier.timeout = slack.patience
+    slack.sockets.mend()
     assert chair.command("/practice").ok
 
 

@@ -1,11 +1,13 @@
 """The editor for formatted text: signs that are typed, and the text they stand for."""
 
+from typing import ClassVar
+
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.playground import checks
-from bot.playground.people.editor import shown, written
+from bot.playground.people.typing import shown, written
 
 WORDS = st.text("ab *_~`-1.>•", min_size=1, max_size=12).map(str.strip).filter(bool)
 TYPED = """\
@@ -61,6 +63,8 @@ def test_slack_takes_whatever_was_typed(lines):
 
 class _Nobody:
     """A workspace in which no name is known."""
+
+    users: ClassVar = {}
 
     def user_named(self, _):
         return None

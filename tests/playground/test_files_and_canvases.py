@@ -136,14 +136,14 @@ def test_a_thread_needs_its_one_channel(client):
             files=files,
             channels=["CSIG"] * 101,
         )
-        == "invalid_arguments"
+        == "channels_limit_exceeded"
     )
 
 
 def test_the_length_must_be_given(client):
     assert (
         refused(client.files_getUploadURLExternal, filename="a.txt", length=0)
-        == "invalid_arguments"
+        == "missing_argument"
     )
 
 
@@ -166,6 +166,23 @@ def test_a_canvas_is_seen_after_access_is_given(slack, client):
         canvas_id=canvas["canvas_id"], access_level="read", channel_ids=["CSIG"]
     )
     assert [seen["title"] for seen in chair.canvases()] == ["Notes"]
+
+
+def test_a_free_workspace_has_one_canvas_a_channel(slack, client):
+    slack.workspace.is_free = True
+    try:
+        alone = refused(client.canvases_create, title="Notes")
+        made = client.conversations_canvases_create(
+            channel_id="CSIG", document_content=document("# A")
+        )["canvas_id"]
+        again = refused(client.canvases_create, channel_id="CSIG")
+    finally:
+        slack.workspace.is_free = False
+
+    assert alone == "free_teams_cannot_create_standalone_canvases"
+    assert again == "free_team_canvas_tab_already_exists"
+    properties = client.conversations_info(channel="CSIG")["channel"]["properties"]
+    assert properties["canvas"]["file_id"] == made
 
 
 def test_a_canvas_is_edited_by_one_operation_a_call(slack, client):

@@ -217,6 +217,17 @@ def test_an_unfinished_form_is_not_even_sent(slack, show, given, entered, compla
     assert slack.deliveries == []
 
 
+def test_a_complaint_stays_until_its_field_is_changed(slack, show, chair):
+    show(field("A", text_input(min_length=3), block_id="a"), field("B", text_input()))
+    chair.fill({"A": "ab", "B": "x"})
+    chair.submit()
+
+    chair.fill({"A": "ab", "B": "y"})
+    assert chair.view_errors == {"a": "Please enter at least 3 characters."}
+    chair.fill({"A": "abc"})
+    assert chair.view_errors == {}
+
+
 def test_an_optional_field_may_stay_empty(slack, show, chair):
     show(field("Field", text_input(), optional=True))
 

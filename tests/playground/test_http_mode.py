@@ -11,9 +11,12 @@ from bot.playground.server import Playground
 
 
 @pytest.fixture
-def port() -> int:
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        return free.getsockname()[1]
+def port():
+    """A port that nobody else is given before the app listens there."""
+    with socket.socket() as kept:
+        kept.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        kept.bind(("127.0.0.1", 0))
+        yield kept.getsockname()[1]
 
 
 @pytest.fixture
@@ -53,7 +56,7 @@ def test_from_the_command_to_the_submission(slack, app, serve, port, chair):
         return ack()
 
     serve(app, port)
-    slack.wait_for_bot(5)
+    slack.wait_for_bot()
     assert chair.command("/practice", "new", channel="CSIG").ok
     chair.fill({"Title": "bad"})
     assert chair.submit().errors == {"b": "No."}
@@ -86,7 +89,7 @@ def test_a_late_answer_is_a_timeout_and_is_recorded(slack, app, serve, port, cha
 
     @app.command("/slow")
     def slow(ack):
-        go.wait(2)
+        go.wait()
         ack("Too late")
 
     serve(app, port)

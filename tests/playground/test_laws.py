@@ -5,10 +5,10 @@ import html
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.playground.api.args import Args
-from bot.playground.api.pages import page
-from bot.playground.blocks import completed
+from bot.playground.api.chat import Args
+from bot.playground.api.conversations import page
 from bot.playground.people.typing import encoded, escaped
+from bot.playground.schema import completed
 from bot.playground.server import Playground
 
 

@@ -95,6 +95,7 @@ def test_a_message_shortcut_reaches_the_app(paged, connect_paged):
 
 
 def test_a_global_shortcut_without_a_listener_fails_visibly(paged, connect_paged):
+    paged.courier.timeout = 0.05
     connect_paged(lambda _app: None)
 
     outcome = act(paged, "UCHAIR", "CSIG", "shortcut", callback_id="ask")

@@ -8,12 +8,12 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.playground.blocks import SLOTS, completed
 from bot.playground.page import blocks, fields
 from bot.playground.page.reader import Reader
 from bot.playground.page.surface import Surface
-from bot.playground.page.tree import Element, Tree, words
+from bot.playground.page.text import Element, Tree, words
 from bot.playground.people import CannotError
+from bot.playground.schema import SLOTS, completed
 
 BRUSSELS = ZoneInfo("Europe/Brussels")
 NIGHT = 1_780_263_000  # 31 May 2026 at 21:30 UTC

@@ -3,7 +3,6 @@
 import http.client
 import json
 import threading
-import time
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
@@ -12,7 +11,10 @@ from playground.kit import settle
 from playground.paging import act, ask, messages, shown, state
 
 from bot.playground import page
+from bot.playground.page import endpoints
 from bot.playground.server import Playground
+
+from processes import wait_for
 
 
 def test_messages_are_shown_by_day_with_the_readers_time(paged):
@@ -82,44 +84,52 @@ def test_files_are_downloaded_by_those_who_see_them(paged):
     assert ask(paged, "/play/file/F0", me="UCHAIR").status == 404
 
 
-def test_news_come_at_once_to_who_waits(paged):
+@pytest.fixture
+def no_nap(monkeypatch):
+    """Who waits looks again only when something changes, or the test times out."""
+    monkeypatch.setattr(endpoints, "_NAP_SECONDS", 3600)
+
+
+def somebody_waits(slack):
+    return slack.workspace._changed._waiters
+
+
+def test_news_come_at_once_to_who_waits(paged, no_nap):
     known = state(paged, "UMEMBER", "CSIG")["digest"]
     got = []
 
-    def wait() -> None:
-        got.append(state(paged, "UMEMBER", "CSIG", since=known))
-        got.append(time.monotonic())
-
-    waiting = threading.Thread(target=wait)
+    waiting = threading.Thread(
+        target=lambda: got.append(state(paged, "UMEMBER", "CSIG", since=known))
+    )
     waiting.start()
-    time.sleep(0.2)
+    wait_for(lambda: somebody_waits(paged))
     assert got == []
-    start = time.monotonic()
     paged.person("UCHAIR").say("CSIG", "news")
-    waiting.join(5)
+    waiting.join()
 
     assert "news" in json.dumps(got[0]["items"])
-    assert got[1] - start < 0.4  # no nap is waited for
 
 
-def test_what_does_not_concern_somebody_is_no_news(paged):
+def test_what_does_not_concern_somebody_is_no_news(paged, no_nap):
     known = state(paged, "UGUEST", "CSIG")["digest"]
     got = []
     waiting = threading.Thread(
         target=lambda: got.append(state(paged, "UGUEST", "CSIG", since=known))
     )
     waiting.start()
+    wait_for(lambda: somebody_waits(paged))
 
     paged.person("UCHAIR").say("CBOARD", "not for guests")
-    waiting.join(0.3)
+    wait_for(lambda: somebody_waits(paged))
 
     assert got == []
     paged.person("UCHAIR").say("CSIG", "for all")
-    waiting.join(5)
+    waiting.join()
     assert got
 
 
-def test_who_waits_does_not_keep_the_server_from_ending():
+def test_who_waits_does_not_keep_the_server_from_ending(monkeypatch):
+    monkeypatch.setattr(endpoints, "WAIT_SECONDS", 3600)
     running = Playground()
     running.extra_routes += page.routes(running)
     running.start()
@@ -135,12 +145,10 @@ def test_who_waits_does_not_keep_the_server_from_ending():
 
     waiting = threading.Thread(target=wait)
     waiting.start()
-    time.sleep(0.1)
-    start = time.monotonic()
+    wait_for(lambda: somebody_waits(running))
     running.close()
 
-    assert time.monotonic() - start < 2
-    waiting.join(5)
+    waiting.join()
     assert ended
 
 

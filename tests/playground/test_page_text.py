@@ -12,10 +12,18 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 import templates
-from bot.playground.page.emoji import EMOJI
 from bot.playground.page.reader import Reader, zone_named
-from bot.playground.page.text import mrkdwn, plain, rich_text, with_emoji
-from bot.playground.page.tree import Element, Tree, el, words
+from bot.playground.page.text import (
+    EMOJI,
+    Element,
+    Tree,
+    el,
+    mrkdwn,
+    plain,
+    rich_text,
+    with_emoji,
+    words,
+)
 from bot.playground.people.typing import escaped
 
 NOON = datetime(2026, 5, 31, 12, tzinfo=UTC).timestamp()

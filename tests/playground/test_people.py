@@ -134,7 +134,7 @@ def test_what_is_gone_cannot_be_pressed(slack, client, chair):
         channel="CSIG", text="x", blocks=[actions(button("Go", "go"))]
     )["ts"]
     (message,) = chair.messages("CSIG")
-    client.chat_delete(channel="CSIG", ts=ts)
+    slack.workspace.remove(slack.workspace.find_message("CSIG", ts))
 
     with pytest.raises(CannotError):
         chair.press(message, "Go")
@@ -151,6 +151,14 @@ def test_a_home_tab_has_buttons_too(slack, app, connect, client, chair):
     slack.wait_until(lambda: seen)
     assert seen[0]["container"] == {"type": "view", "view_id": chair.home["id"]}
     assert seen[0]["view"]["type"] == "home"
+
+
+def test_people_are_mentioned_by_the_name_that_others_see(slack):
+    space = slack.workspace
+    space.add_user(id="UHEAD", name="head", real_name="Head of office")
+
+    assert encoded(space, "@Head of office, look") == "<@UHEAD>, look"
+    assert encoded(space, f"@{space.bot.real_name}") == f"<@{space.bot.id}>"
 
 
 def test_typed_text_is_stored_with_references_and_entities(slack):
@@ -192,14 +200,6 @@ def test_files_are_for_those_they_are_shared_with(slack, chair):
     assert chair.download(file) == b"secret"
     with pytest.raises(CannotError):
         slack.person("UMEMBER").download(file)
-
-
-def test_reactions_show_in_the_message(slack, client, chair):
-    ts = client.chat_postMessage(channel="CSIG", text="x")["ts"]
-    chair.react("CSIG", ts, "eyes")
-
-    message = client.reactions_get(channel="CSIG", timestamp=ts)["message"]
-    assert message["reactions"] == [{"name": "eyes", "users": ["UCHAIR"], "count": 1}]
 
 
 def test_leaving_a_channel_hides_it(slack, client):

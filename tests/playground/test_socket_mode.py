@@ -128,7 +128,7 @@ def test_a_late_ack_is_a_timeout_and_is_recorded(slack, app, connect, chair):
 
     @app.command("/slow")
     def slow(ack):
-        go.wait(2)
+        go.wait()
         ack("Too late")
 
     connect()

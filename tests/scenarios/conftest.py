@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import datetime
 
 import pytest
@@ -12,13 +13,12 @@ from bot.app import Convenor
 from bot.domain.clock import Clock, system_clock
 from bot.playground.server import Playground
 from bot.settings import Settings, load
+from storage import sigs
+from storage.database import Database
 from templates import help as helps
 
-from groups import onboard
+from groups import TEAM, onboard
 
-# Slack waits three seconds. A machine that runs many tests at once may take longer;
-# how soon the bot answers is measured by `make bench`.
-PATIENCE = 20.0
 CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
 # These are in the group and have seen the privacy notice; UNEW has not.
@@ -41,8 +41,7 @@ _clock_of_now = _ClockOfNow()
 @pytest.fixture
 def slack() -> Iterator[Playground]:
     commands = list(helps.COMMANDS)
-    with Playground(commands=commands, deliver_timeout=PATIENCE) as playground:
-        playground.site.triggers.lifetime = PATIENCE
+    with Playground(commands=commands) as playground:
         space = playground.workspace
         space.add_user(id=CHAIR, name="chair", real_name="Chair", tz="Europe/Brussels")
         space.add_user(id="UMEMBER", name="member", tz="Europe/Tallinn")
@@ -111,9 +110,18 @@ def start(
             convenor.start()
             slack.wait_for_bot()
             onboard(convenor.deps.db, CHANNEL, *known)
+            if clock is system_clock:
+                _stay_awake(convenor.deps.db)
             return convenor
 
         yield run
+
+
+def _stay_awake(database: Database) -> None:
+    """Let private messages come at any hour, where the test takes place at any."""
+    with database.begin() as session:
+        if sig := sigs.by_channel(session, TEAM, CHANNEL):
+            sigs.save(session, replace(sig, quiet_from=sig.quiet_until))
 
 
 @pytest.fixture

@@ -6,9 +6,11 @@ from sqlmodel import select
 
 from storage.tables import ActionItemRow
 
-from scenarios_forms import seen, typed_in
+from scenarios_forms import fill, seen, typed_in
 
 ASKED = "Is that right?"
+# Everybody writes years here that are to come.
+pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 
 
 @pytest.fixture
@@ -87,9 +89,9 @@ def test_an_owner_who_is_not_in_the_group_is_told(slack, convenor, people):
     assert typed_in(in_form(slack, member), "title") == "send the list"
     refused = member.submit()
     assert "is not in the group" in refused.errors["owner"]
-    member.fill({"owner": "UOTHER", "cluster": "ee"})
+    fill(slack, member, {"owner": "UOTHER", "cluster": "ee"})
     assert "one owner" in member.submit().errors["cluster"]
-    member.fill({"owner": None})
+    fill(slack, member, {"owner": None})
     assert member.submit().errors == {}
     slack.wait_until(lambda: in_channel(member, "Tallinn Health Cluster"))
 
@@ -103,18 +105,20 @@ def test_a_line_without_text_opens_the_form(slack, convenor, people):
     assert member.command("/action", "@other", channel=CHANNEL).ok
     form = in_form(slack, member)
     assert "I do not know yet what is to be done" in str(form["blocks"][0])
-    member.fill(
+    fill(
+        slack,
+        member,
         {
             "title": "Book a room",
             "due_on": "2021-11-15",
             "co_owners": ["UCHAIR"],
             "detail": "With a screen.",
             "meeting": "none",
-        }
+        },
     )
     assert "is over" in member.submit().errors["due_on"]
     assert typed_in(member.view, "title") == "Book a room"
-    member.fill({"due_on": "2099-11-15"})
+    fill(slack, member, {"due_on": "2099-11-15"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: in_channel(member, "Book a room"))
     assert "<@UOTHER>" in in_channel(member, "Book a room")[-1].text

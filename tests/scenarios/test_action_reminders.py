@@ -6,8 +6,10 @@ import pytest
 from clocks import Clock
 from factories_meetings import a_meeting
 from reminded import act
+from ticking import tick
 
 from bot.services.meetings import changing
+from bot.services.work import Work
 from storage import members, sigs
 from storage.directory import directory
 
@@ -47,7 +49,7 @@ def give(convenor, user_id, title, due_on=DUE):
 def at(convenor, clock, moment):
     """Let the time be this, and do what is due."""
     clock.moment = moment
-    convenor.tick()
+    tick(convenor)
 
 
 def live(convenor, clock, until):
@@ -67,7 +69,7 @@ def blocks(person, words):
 
 def test_done_is_said_in_the_reminder_itself(slack, convenor, clock, member):
     give(convenor, "UMEMBER", FIRST)
-    convenor.tick()
+    tick(convenor)
 
     at(convenor, clock, START + timedelta(days=3))
     (reminder,) = told(member, "*You do this for")
@@ -86,7 +88,7 @@ def test_whoever_presses_done_again_hears_that_it_is_done(
     slack, convenor, clock, member
 ):
     give(convenor, "UMEMBER", FIRST)
-    convenor.tick()
+    tick(convenor)
     at(convenor, clock, START + timedelta(days=3))
     (reminder,) = told(member, "*You do this for")
     member.press(reminder, "Done")
@@ -101,7 +103,7 @@ def test_whoever_presses_done_again_hears_that_it_is_done(
 def test_the_summary_stays_and_loses_what_is_done(slack, convenor, clock, member):
     give(convenor, "UMEMBER", FIRST)
     give(convenor, "UMEMBER", SECOND)
-    convenor.tick()
+    tick(convenor)
     live(convenor, clock, START + timedelta(days=5))
     (summary,) = told(member, "This week")
     block = next(
@@ -119,7 +121,7 @@ def test_the_summary_stays_and_loses_what_is_done(slack, convenor, clock, member
 
 def test_the_summary_is_stopped_and_wanted_again(slack, convenor, clock, member):
     give(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
-    convenor.tick()
+    tick(convenor)
     live(convenor, clock, START + timedelta(days=5))
     (summary,) = told(member, "This week")
 
@@ -146,7 +148,7 @@ def test_the_channel_reads_what_is_open_the_day_before_the_meeting(
     with convenor.deps.db.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         meeting = a_meeting(meeting_day)
-        changing.create(session, sig, meeting, actor_id=None, now=clock())
+        changing.create(Work(session=session, sig=sig, now=clock()), meeting)
 
     live(convenor, clock, START + timedelta(days=8))
 

@@ -1,7 +1,6 @@
 """A message becomes an action item: once, with its address, whoever saves it."""
 
-from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import date
 
 import pytest
 from scenarios_meetings import CHANNEL, say, seated
@@ -13,7 +12,7 @@ from storage import sigs
 from storage.tables import ActionItemRow
 
 from groups import TEAM, seat
-from scenarios_forms import typed_in
+from scenarios_forms import fill, typed_in
 
 TEXT = "@other send the figures to Riga\nThe ministry waits for them."
 
@@ -56,26 +55,39 @@ def test_a_message_is_one_action_item_whoever_saves_it(slack, convenor, people):
     assert slack.complaints == []
 
 
+@pytest.mark.time_machine("2026-11-25T12:00+00:00")  # a Wednesday
 def test_what_a_message_says_of_a_due_date_stands_in_the_form(slack, convenor, people):
     member, other, *_ = people
     message = other.say(CHANNEL, "Please send the figures by Friday")
-    today = datetime.fromtimestamp(float(message.ts), ZoneInfo("Europe/Tallinn")).date()
-    friday = today + timedelta(days=(4 - today.weekday()) % 7)
 
-    if friday == today:  # that day's own name may mean either: it is asked
-        choose(slack, member, message, "Choose the day you mean below")
-        member.fill({"due_on": friday.isoformat(), "title": "Please send the figures"})
-    else:
-        view = choose(slack, member, message, "was read as the due date")
-        assert typed_in(view, "title") == "Please send the figures"
-        assert friday.isoformat() in str(view["blocks"])
-        assert typed_in(view, "detail") == "Please send the figures by Friday"
+    view = choose(slack, member, message, "was read as the due date")
+    assert typed_in(view, "title") == "Please send the figures"
+    assert "2026-11-27" in str(view["blocks"])
+    assert typed_in(view, "detail") == "Please send the figures by Friday"
     assert member.submit().errors == {}
     slack.wait_until(lambda: stored(convenor))
 
     (row,) = stored(convenor)
-    assert (row.title, row.due_on) == ("Please send the figures", friday)
+    assert (row.title, row.due_on) == ("Please send the figures", date(2026, 11, 27))
     assert row.detail == "Please send the figures by Friday"
+    assert slack.complaints == []
+
+
+@pytest.mark.time_machine("2026-12-18T20:00+00:00")  # a Friday
+def test_todays_own_name_may_mean_either_day_and_is_asked_about(
+    slack, convenor, people
+):
+    member, other, *_ = people
+    message = other.say(CHANNEL, "Please send the figures by Friday")
+
+    view = choose(slack, member, message, "choose it below")
+    assert typed_in(view, "title") == "Please send the figures by Friday"
+    fill(slack, member, {"due_on": "2026-12-25", "title": "Please send the figures"})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: stored(convenor))
+
+    (row,) = stored(convenor)
+    assert (row.title, row.due_on) == ("Please send the figures", date(2026, 12, 25))
     assert slack.complaints == []
 
 
@@ -85,7 +97,7 @@ def test_a_date_that_reads_two_ways_is_asked_about_and_not_guessed(
     member, other, *_ = people
     message = other.say(CHANNEL, "Ask @member for the list by 03/04")
 
-    view = choose(slack, member, message, "Choose the day you mean below")
+    view = choose(slack, member, message, "choose it below")
     assert typed_in(view, "title") == "Ask @member for the list by 03/04"
     assert "initial_date" not in str(view["blocks"])
     assert member.submit().errors == {}
@@ -131,7 +143,7 @@ def test_a_message_that_only_names_somebody_asks_what_is_to_be_done(
     view = choose(slack, member, message, "This message only names somebody")
 
     assert not typed_in(view, "title")
-    member.fill({"title": "Book the room"})
+    fill(slack, member, {"title": "Book the room"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: stored(convenor))
 
@@ -146,7 +158,7 @@ def test_whoever_is_in_two_groups_says_which_one(slack, convenor, people):
     message = member.say("CTHIRD", "Find a room by 19 February 2031")
 
     choose(slack, member, message, "Which group is it for?")
-    member.fill({"group": "Second group"})
+    fill(slack, member, {"group": "Second group"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: "What is to be done" in str(member.view))
     assert typed_in(member.view, "detail") == "Find a room by 19 February 2031"

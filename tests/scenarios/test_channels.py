@@ -64,6 +64,26 @@ def test_other_people_who_join_are_not_greeted(slack, convenor, admin):
     assert in_all(convenor, MessageKind.BOT_GREETING) == 0
 
 
+def test_who_joins_the_channel_of_a_group_is_greeted_once_and_alone(
+    slack, convenor, admin
+):
+    newcomer = slack.person("UNEW")
+    for name in ("UGUEST", "USTRANGER", "UNEW", "UADMIN"):
+        slack.person(name).leave(HOME)
+    for name in ("UGUEST", "USTRANGER", "UADMIN", "UNEW"):
+        slack.person(name).join(HOME)
+    slack.redeliver_last()
+
+    slack.wait_until(newcomer.direct_messages)
+    (greeting,) = newcomer.direct_messages()
+
+    assert "Welcome to" in greeting.text
+    newcomer.press(greeting, "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    assert newcomer.view["callback_id"] == "members_welcome"
+    assert in_all(convenor, MessageKind.MEMBER_GREETING) == 1
+
+
 def test_archived_told_once_and_moved_to_another_channel(slack, convenor, admin):
     slack.admin.invite_bot(NEW)
     slack.wait_until(lambda: seen(admin, NEW, "I am Convenor"))

@@ -2,6 +2,7 @@
 
 import json
 import re
+import sys
 from pathlib import Path
 
 import pytest
@@ -9,6 +10,7 @@ from typer.testing import CliRunner
 
 from bot.cli import app, main
 from bot.cli.demo_group import SAMPLE
+from storage import engines
 
 from processes import environment_of
 
@@ -84,6 +86,28 @@ def test_the_doctor_says_what_to_do(environment, name, value, found, advice):
     assert result.exit_code == 1
 
 
+@pytest.mark.parametrize(
+    ("error", "advice"),
+    [
+        ("account_inactive", "Install the app again"),
+        ("token_revoked", "Install the app again"),
+        ("token_expired", "Install the app again"),
+        ("invalid_auth", "Copy the Bot User OAuth Token (xoxb-) again"),
+        ("accesslimited", "An admin of the workspace can tell more"),
+        ("an_unknown_reason", "An admin of the workspace can tell more"),
+        ("internal_error", "Try again in a minute"),
+    ],
+)
+def test_the_doctor_knows_what_is_wrong_with_a_token(environment, slack, error, advice):
+    slack.faults.refuse(error, method="auth.test")
+
+    ((found, said),) = crosses(run("doctor").output)
+
+    assert found == "Bot token"
+    assert said.startswith(f"Slack says {error}. ")
+    assert advice in said
+
+
 def test_the_doctor_says_how_to_set_up_a_group_in_slack(environment):
     environment.delenv("CONVENOR_CHANNEL")
     environment.delenv("CONVENOR_CHAIRS")
@@ -95,14 +119,15 @@ def test_the_doctor_says_how_to_set_up_a_group_in_slack(environment):
 
 
 def test_the_doctor_names_each_missing_permission(environment, slack):
-    slack.installation.scopes -= {"files:write", "files:read"}
+    slack.installation.scopes -= {"files:write", "files:read", "im:write"}
 
     result = run("doctor")
 
-    ((found, advice),) = crosses(result.output)
-    assert found == "Permission files:write"
-    assert "putting the white paper and calendar files into the channel" in advice
-    assert "Permission files:read is off (optional" in result.output
+    (read, write) = sorted(crosses(result.output))
+    assert (read[0], write[0]) == ("Permission files:read", "Permission files:write")
+    assert "the file fields of forms" in read[1]
+    assert "putting the white paper and calendar files into the channel" in write[1]
+    assert "Permission im:write is off (optional" in result.output
 
 
 def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path):
@@ -129,7 +154,7 @@ def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path
 def test_without_a_group_the_command_line_says_what_to_do(environment):
     result = run("whitepaper", "draft")
 
-    assert "convenor import FILE.json" in str(result.exception)
+    assert "convenor import FILE.json" in result.output
 
 
 def test_a_folder_that_cannot_be_written_is_named(environment, tmp_path):
@@ -138,7 +163,7 @@ def test_a_folder_that_cannot_be_written_is_named(environment, tmp_path):
 
     result = run("whitepaper", "draft", "--output", "file")
 
-    assert "file cannot be written" in str(result.exception)
+    assert "file cannot be written" in result.output
 
 
 def test_a_missing_setting_is_one_line(environment, capsys):
@@ -150,3 +175,21 @@ def test_a_missing_setting_is_one_line(environment, capsys):
 
     line = "convenor: SLACK_BOT_TOKEN is not set; see .env.example\n"
     assert (ended.value.code, capsys.readouterr().err) == (1, line)
+
+
+def test_the_version_is_said():
+    assert re.fullmatch(r"convenor \d+\.\d+\.\d+\n", run("--version").output)
+
+
+def test_what_is_not_installed_comes_with_a_command_that_works_here(
+    environment, capsys
+):
+    environment.setattr(engines, "find_spec", lambda _: None)
+    environment.setattr(sys, "argv", ["convenor", "migrate"])
+    environment.setenv("DATABASE_URL", "postgresql://localhost/x")
+
+    with pytest.raises(SystemExit):
+        main()
+
+    command = f"{sys.executable} -m pip install 'convenor[postgres]'"
+    assert command in capsys.readouterr().err

@@ -5,7 +5,7 @@ from datetime import date
 from scenarios_papers import CHANNEL, draft, files
 
 from bot.cli import papers
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from storage import editions
 
 from scenarios_forms import seen, share
@@ -68,7 +68,7 @@ def test_the_command_line_writes_the_same_pictures_and_the_edition_keeps_them(
         settings.database_url,
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
-        formats=[Format.MARKDOWN, Format.HTML],
+        formats=[Format.MARKDOWN, Format.HTML, Format.DOCX],
     )
     with convenor.deps.db.read() as session:
         edition = editions.find(session, 1, "")

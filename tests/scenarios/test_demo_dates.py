@@ -8,8 +8,7 @@ from itertools import pairwise
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from bot.cli.demo_dates import AS_OF, moved, weeks_until
-from bot.cli.demo_group import SAMPLE
+from bot.cli.demo_group import AS_OF, SAMPLE, moved, weeks_until
 from bot.domain.zones import zone_of
 
 GROUP = json.loads(SAMPLE.read_text("utf-8"))

@@ -43,12 +43,15 @@ _POLITE = (
     ":warning: You are not in this group any more.",
     "`/",
     "I do not know `/",
+    # What happens with people's data is no secret either.
+    "*Who is responsible:*",
 )
 # The zones of the world are no secret of a group; the welcome offers newcomers to go
 # on without a cluster.
 OPEN_MENUS = {"sig_zone", "members_cluster_search"}
 # Going back in a form shows what the form itself carried, and nothing of the group.
-OWN_FORM = {"sig_setup_back"}
+# Everybody may read what happens with their data.
+OWN_FORM = {"sig_setup_back", "privacy_read"}
 # They are answered with files, and have no buttons.
 SLOW = (
     *("/sig report", "/practice export", "/action export"),
@@ -116,6 +119,7 @@ def _typed(scene):
         "/sig clusters show other",
         "/sig clusters edit other",
         "/sig networks show spare",
+        "/sig funding show spare",
         "/sig themes show spare",
         "/sig themes show second",
         "/sig members show @member",
@@ -159,7 +163,7 @@ def _typed(scene):
 
 _OF_HOME = (
     *buttons.COMMANDS,
-    *(buttons.START, buttons.HELP),
+    *(buttons.START, buttons.HELP, buttons.MORE),
     *(f"{answers.IN_GROUP}_{number}" for number in range(20)),
 )
 
@@ -179,20 +183,39 @@ def _forged(sig_id):
         "succession_page_before": f"{sig_id}:0",
         "succession_page_after": f"{sig_id}:5",
         "offer_page_before": "all:0",
+        "offer_reopen": "1:ours:0",
         "calendar_renew": f"{sig_id}:0123456789abcdef",
         "calendar_switch_off": f"{sig_id}:0123456789abcdef",
+        "calls_page_before": "0",
+        "calls_page_after": "10",
+        **dict.fromkeys(
+            ("call_show", "call_end", "call_extend", "call_withdraw", "call_share"),
+            f"1:{sig_id}",
+        ),
         "polls_page_before": "0",
         "polls_page_after": "10",
         "home_group": str(sig_id),
         "action_page_before": f'{{"g": {sig_id}, "f": "all", "o": 0}}',
         "action_page_after": f'{{"g": {sig_id}, "f": "all", "o": 10}}',
+        **dict.fromkeys(buttons.WISHES, f'{{"g": {sig_id}, "a": "/meeting next"}}'),
+        "help_all": "/sig",
+        "privacy_read": str(sig_id),
         "home_before": "actions:0",
         "home_after": "actions:10",
         **dict.fromkeys(_OF_HOME, f'{{"g": {sig_id}, "a": "M-1"}}'),
         "practice_search_before": '{"q": "health", "o": 0}',
         "practice_search_after": '{"q": "health", "o": 5}',
-        "practice_import_take": f'{{"f": "F1", "g": {sig_id}}}',
+        **dict.fromkeys(
+            (
+                "practice_import_take",
+                "table_take",
+                "practice_import_read_as_0",
+                "practice_import_read_as_1",
+            ),
+            f'{{"f": "F1", "g": {sig_id}}}',
+        ),
         "minutes_restore": "1:1",
+        "practice_confirm": f"1:1:{sig_id}",
         **{
             f"whitepaper_{name}": f'{{"i": 1, "g": {sig_id}}}'
             for name in ("import_take", "import_discard", "import_remark", "settle")
@@ -209,7 +232,8 @@ def _forged(sig_id):
         *("sig_setup_new", "sig_setup_take_over", "members_page_before"),
         *("members_remove", "members_put_back", "members_change_one"),
         *("members_invitation", "clusters_page_before", "networks_page_before"),
-        *("themes_page_before", "offer_reopen", "match_page_before"),
+        *("schemes_page_before", "schemes_page_after"),
+        *("themes_page_before", "match_page_before"),
         *("practice_page_before", "decision_page_before", "decision_page_after"),
         *("editions_page_before", "editions_page_after", "recommendation_show"),
         *("recommendation_page_before", "recommendation_page_after"),
@@ -235,6 +259,8 @@ def _forged(sig_id):
     }
     in_forms = (
         *("sig_settings_back", "cluster_back", "succession_back", "practice_discard"),
+        *("form_more", "form_again", "value", "value_again"),
+        *("poll_more", "poll_suggest"),
         *("practice_back", "practice_more", "practice_to_first"),
         *("practice_compare_before", "practice_compare_after"),
     )
@@ -307,7 +333,9 @@ def test_every_button_of_every_message(floor, who):
 def test_every_button_that_only_members_are_shown(floor, who):
     person, seen = floor.slack.person(who), floor.buttons()
     for action_id in floor.bound.actions.keys() - OWN_FORM:
-        known = seen.get(action_id) or _forged(floor.scene.sig.id).get(action_id)
+        known = seen.get(action_id) or _forged(floor.scene.sig.id).get(
+            action_id.partition(":")[0]
+        )
         assert known, f"write in _forged what the button {action_id} carries"
         for pressed in known:
             press = partial(floor.forge_press, person, action_id, pressed)

@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from clocks import Clock
+from ticking import tick
 
 from bot.domain.clusters import Cluster
 from bot.domain.permissions import Role
@@ -12,7 +13,7 @@ from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import sigs as sig_rows
 
-from scenarios_forms import STEP_1, STEP_2, seen, share
+from scenarios_forms import STEP_1, STEP_2, ask_more, fill, seen, share
 
 CHANNEL = "CSIG"
 INVITATION = {
@@ -62,7 +63,7 @@ def settle(slack, convenor):
 def invite(slack, person, user, **changes):
     person.command("/sig", "members invite", channel=CHANNEL)
     slack.wait_until(lambda: person.view is not None)
-    person.fill({"person": user} | INVITATION | changes)
+    fill(slack, person, {"person": user} | INVITATION | changes)
     return person.submit()
 
 
@@ -88,9 +89,10 @@ def test_an_external_of_another_workspace_is_invited_and_shares_a_practice(
 
     come_in(slack, external, "Share a practice")
     slack.wait_until(lambda: external.view is not None)
+    ask_more(slack, external)
     external.fill(STEP_1)
     assert external.submit().errors == {}
-    external.fill(STEP_2)
+    fill(slack, external, STEP_2)
     assert external.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
 
@@ -137,8 +139,6 @@ def test_who_may_not_share_is_not_offered_to(slack, convenor):
     assert "Share" not in str(told.blocks)
 
     external.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: external.view is not None)
-    assert external.submit().errors == {}
     slack.wait_until(lambda: seen(external, CHANNEL, "invited externals can"))
 
     assert external.view is None
@@ -152,10 +152,10 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     )
     assert set(outcome.errors) == {"person", "expires_on", "meetings"}
     assert "in the group already" in outcome.errors["person"]
-    member.fill({"expires_on": "2027-03-08", "meetings": "M-2"})
+    fill(slack, member, {"expires_on": "2027-03-08", "meetings": "M-2"})
     typed = member.view["state"]["values"]["purpose"]["value"]["value"]
     assert typed == INVITATION["purpose"]
-    member.fill({"person": "UGUEST"})
+    fill(slack, member, {"person": "UGUEST"})
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
 
@@ -166,7 +166,7 @@ def test_errors_stand_beside_their_field_and_keep_everything(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "In the group since"))
     member.press(seen(member, CHANNEL, "In the group since")[0], "Change")
     slack.wait_until(lambda: member.view is not None)
-    member.fill({"meetings": ""})
+    fill(slack, member, {"meetings": ""})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Meetings: all of them"))
 
@@ -178,16 +178,16 @@ def test_the_sponsor_is_warned_once_also_after_a_restart(slack, start, clock):
     slack.wait_until(external.direct_messages)
     come_in(slack, external, "My practices")
     slack.wait_until(lambda: seen(external, CHANNEL, "no practices yet"))
-    convenor.tick()
+    tick(convenor)
     assert member.direct_messages() == []
     convenor.close()
 
     clock.moment = datetime(2027, 3, 1, 8, 30, tzinfo=UTC)
     convenor = start()
-    convenor.tick()
+    tick(convenor)
     convenor.close()
     convenor = start()
-    convenor.tick()
+    tick(convenor)
 
     (warning,) = member.direct_messages()
     assert "(University hospital) to *" in warning.text
@@ -211,7 +211,7 @@ def test_letting_it_end_needs_nothing_more(slack, start, clock):
     assert invite(slack, member, "UGUEST").errors == {}
     slack.wait_until(slack.person("UGUEST").direct_messages)
     clock.moment = datetime(2027, 3, 1, 8, tzinfo=UTC)
-    convenor.tick()
+    tick(convenor)
     slack.wait_until(member.direct_messages)
 
     member.press(member.direct_messages()[0], "Let it end")

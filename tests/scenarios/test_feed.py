@@ -9,6 +9,7 @@ from calendar_client import Client, instants
 from meetings_told import Clock, Group, in_days
 
 from bot.domain.clock import system_clock
+from bot.playground.server import Playground
 from storage import sigs
 from storage.database import open_database
 
@@ -33,7 +34,7 @@ def environment(slack, sqlite_url):
 @pytest.fixture
 def bot(slack, environment, tmp_path):
     with process(["-m", "bot", "run"], environment, tmp_path) as running:
-        slack.wait_for_bot(20)
+        slack.wait_for_bot()
         wait_for(lambda: get(f"{environment['CONVENOR_URL']}readyz")[0] == 200)
         yield running
 
@@ -53,7 +54,7 @@ def ask(url, **headers):
     """Return status, headers and body, as a calendar program asks for them."""
     request = urllib.request.Request(url, headers=headers)  # noqa: S310 - loopback
     try:
-        with urllib.request.urlopen(request, timeout=5) as answer:  # noqa: S310
+        with urllib.request.urlopen(request, timeout=Playground.patience) as answer:  # noqa: S310
             return answer.status, answer.headers, answer.read()
     except urllib.error.HTTPError as error:
         return error.code, error.headers, error.read()
@@ -107,7 +108,7 @@ def test_a_calendar_program_follows_the_meetings(slack, bot, group):
     assert client.shown == [second.starts_at]
 
     bot.terminate()
-    printed = bot.communicate(timeout=15)[0]
+    printed = bot.communicate()[0]
     assert "Convenor is running." in printed
     assert secret not in printed
 

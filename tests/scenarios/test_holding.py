@@ -19,7 +19,7 @@ from storage import members, sigs
 from storage.tables import DecisionRow, OutboxRow
 
 from groups import TEAM
-from scenarios_forms import seen
+from scenarios_forms import fill, seen
 
 START = "Its thread is in the channel"
 IN_FAVOUR, AGAINST = "In favour", "Against"
@@ -43,7 +43,7 @@ def decide(slack, person, text, **values):
     """Fill in the form of a decision and return how it was taken."""
     assert person.command("/decision", text, channel=CHANNEL).ok
     in_form(slack, person)
-    person.fill(values)
+    fill(slack, person, values)
     return person.submit()
 
 
@@ -58,6 +58,7 @@ def minutes(slack, person, name=""):
     return say(slack, person, "/meeting", f"minutes {name}".strip(), "Minutes of M-")
 
 
+@pytest.mark.time_machine("2026-11-24T09:00+00:00")  # before the day that is typed
 def test_from_the_start_to_approved_minutes(slack, convenor, people):
     member, _, chair, meeting = people
     head = begin(slack, chair)
@@ -83,7 +84,7 @@ def notes_go_into_the_thread(slack, people, head):
     assert posted(slack, member, "Estonia shows the figures.").thread_ts == head.ts
     other.press(head, "Note")
     in_form(slack, other)
-    other.fill({"text": "The licence was discussed.", "item": "1. Licence"})
+    fill(slack, other, {"text": "The licence was discussed.", "item": "1. Licence"})
     assert other.submit().errors == {}
     assert "_Licence_" in str(posted(slack, other, "licence was discussed").blocks)
 
@@ -101,6 +102,7 @@ def decisions_are_made(slack, people, head):
     member.press(vote, IN_FAVOUR)
     other.press(vote, AGAINST)
     slack.wait_until(lambda: seen(other, CHANNEL, "has voted on D-2"))
+    assert seen(other, CHANNEL, "has voted on D-2")[0].thread_ts == head.ts
     other.press(vote, IN_FAVOUR)
     slack.wait_until(lambda: seen(other, CHANNEL, "had said *against*"))
     slack.wait_until(lambda: in_channel(chair, "In favour (2)"))
@@ -134,7 +136,7 @@ def corrections_come_in(slack, people):
     slack.wait_until(lambda: in_channel(chair, "1 person says they look right"))
     other.press(circulated, "Propose a correction")
     in_form(slack, other)
-    other.fill({"text": "It was Latvia that showed the figures."})
+    fill(slack, other, {"text": "It was Latvia that showed the figures."})
     assert other.submit().errors == {}
     slack.wait_until(lambda: "It was Latvia" in str(chair.direct_messages()))
 
@@ -157,7 +159,7 @@ def change(slack, person, card, words, text):
     """Write another text in the place of the part that has these words."""
     person.press(card, "Edit")
     in_form(slack, person)
-    person.fill({part_with(person, words): text, "reason": "Corrected"})
+    fill(slack, person, {part_with(person, words): text, "reason": "Corrected"})
     assert person.submit().errors == {}
 
 
@@ -175,7 +177,11 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
     for person, card in zip((chair, other), cards, strict=True):
         person.press(card, "Edit")
         in_form(slack, person)
-        person.fill({part_with(person, "## Notes"): f"## Notes\n\nBy {person.id}."})
+        fill(
+            slack,
+            person,
+            {part_with(person, "## Notes"): f"## Notes\n\nBy {person.id}."},
+        )
     chair.submit()
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved as version 1"))
 
@@ -229,7 +235,7 @@ def test_a_text_comes_back_as_a_file(slack, people):
     in_form(slack, chair)
 
     text = b"# Minutes\n\nWritten at home."
-    chair.fill({"file": [chair.new_file("minutes.md", text)]})
+    fill(slack, chair, {"file": [chair.new_file("minutes.md", text)]})
     assert chair.submit().errors == {}
 
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved as version 1"))

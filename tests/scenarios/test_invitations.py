@@ -1,6 +1,8 @@
 """Meetings in calendars, as people see it: the file, the button, guests by e-mail."""
 
+import asyncio
 import socket
+import threading
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -20,11 +22,20 @@ CHANNEL = "CSIG"
 
 
 class Postbox(Handler):
-    """Keeps the e-mails that a mail server gets."""
+    """Keeps the e-mails that a mail server gets, and takes its time if asked to."""
 
     def __init__(self):
         super().__init__()
         self.mails = []
+        self.is_ready = threading.Event()
+        self.is_ready.set()
+        self.callers = 0
+
+    async def handle_RCPT(self, _server, _session, envelope, address, _options):  # noqa: N802 - its name
+        self.callers += 1
+        await asyncio.to_thread(self.is_ready.wait)
+        envelope.rcpt_tos.append(address)
+        return "250 OK"
 
     def handle_message(self, message):
         self.mails.append(message)
@@ -145,6 +156,28 @@ def test_a_guest_without_slack_is_invited_in_a_form(slack, start, settings, post
     slack.wait_until(lambda: seen(member, CHANNEL, "is cancelled"))
     assert len(postbox.handler.mails) == 1
     assert slack.complaints == []
+
+
+def test_nothing_in_slack_waits_for_a_slow_mail_server(slack, start, settings, postbox):
+    mail = {
+        "convenor_smtp_url": SecretStr(f"smtp://127.0.0.1:{postbox.port}"),
+        "convenor_mail_from": "group@example.eu",
+    }
+    convenor = start(settings.model_copy(update=mail))
+    member = slack.person("UMEMBER")
+    group = group_of(convenor)
+    group.guest()
+    postbox.handler.is_ready.clear()
+    group.schedule(days(group, 10), title="First")
+    slack.wait_until(lambda: postbox.handler.callers)
+
+    group.schedule(days(group, 11), title="Second")
+    convenor.deps.wake()
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "Second"))
+    assert postbox.handler.mails == []
+    postbox.handler.is_ready.set()
+    slack.wait_until(lambda: len(postbox.handler.mails) == 2)
 
 
 def test_without_a_mail_server_the_form_says_who_can_help(slack, convenor):

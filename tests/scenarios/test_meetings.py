@@ -1,15 +1,16 @@
 """`/meeting` as the chair meets it: schedule, preview, list, move, cancel, re-open."""
 
 from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, datetime, timedelta
 
 import pytest
 
+from bot.domain.clock import system_clock
 from bot.domain.permissions import Role
 from storage import meetings, members, series, sigs
 
 from groups import TEAM, seat
-from scenarios_forms import seen
+from scenarios_forms import seen, unfold
 
 CHANNEL = "CSIG"
 
@@ -27,7 +28,7 @@ def second(slack, convenor):
 
 def second_tuesday(months_ahead=1):
     """Return a second Tuesday far enough from now."""
-    today = datetime.now(UTC).date().replace(day=1)
+    today = system_clock().date().replace(day=1)
     index = today.month - 1 + months_ahead
     first = date(today.year + index // 12, index % 12 + 1, 1)
     return first + timedelta(days=(1 - first.weekday()) % 7 + 7)
@@ -81,6 +82,7 @@ def test_a_series_from_the_form_to_the_channel(slack, convenor, chair):
     left_out = (day.month + 1) % 12 + 1
     live_in(convenor, UMEMBER="Europe/Tallinn", UOTHER="Europe/Lisbon")
     open_form(slack, chair)
+    unfold(slack, chair)
     fill_in(
         chair,
         skip_months=[str(left_out)],
@@ -116,6 +118,7 @@ def test_a_series_from_the_form_to_the_channel(slack, convenor, chair):
 
 def test_mistakes_stand_beside_their_fields(slack, chair):
     open_form(slack, chair)
+    unfold(slack, chair)
     fill_in(
         chair,
         day="2021-01-12",
@@ -135,6 +138,7 @@ def test_mistakes_stand_beside_their_fields(slack, chair):
 
 def test_one_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     open_form(slack, chair)
+    unfold(slack, chair)
     fill_in(chair, repeats="once", join_url="https://example.org/room")
     preview_of(slack, chair)
     chair.fill({"reason": "Bring your questions."})
@@ -254,7 +258,7 @@ def test_the_list_shows_what_is_asked_for(slack, convenor, chair):
 
 def next_christmas():
     """Return Christmas Day of next year, so that it is surely to come."""
-    return date(datetime.now(UTC).year + 1, 12, 25)
+    return date(system_clock().year + 1, 12, 25)
 
 
 def never_quiet(convenor):
@@ -267,6 +271,7 @@ def never_quiet(convenor):
 def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair):
     never_quiet(convenor)
     open_form(slack, chair)
+    unfold(slack, chair)
     fill_in(
         chair,
         day=next_christmas().isoformat(),
@@ -294,7 +299,7 @@ def test_the_chair_decides_about_a_holiday_with_a_button(slack, convenor, chair)
 
 
 def test_an_hour_that_the_clocks_leave_out_is_said_before_saving(slack, chair):
-    year = datetime.now(UTC).year + 1
+    year = system_clock().year + 1
     march = date(year, 3, 31)
     last_sunday = march - timedelta(days=(march.weekday() + 1) % 7)
     open_form(slack, chair)

@@ -64,16 +64,18 @@ def test_a_newcomer_reads_the_notice_chooses_a_cluster_and_is_in_the_form(
 ):
     newcomer = slack.person("UNEW")
 
-    view = type_first(slack, newcomer)
-    said = str(view["blocks"])
-    for words in ("Which cluster", "Who is responsible", "<@UCHAIR>", "Your rights"):
-        assert words in said
+    view = type_first(slack, newcomer, command="/action")
+    assert "Which cluster" in str(view["blocks"])
+    newcomer.press(view, "Read more")
+    slack.wait_until(lambda: "Who is responsible" in str(newcomer.view))
+    for words in ("<@UCHAIR>", "Your rights"):
+        assert words in str(newcomer.view["blocks"])
+    newcomer.close_view()
     newcomer.fill({"cluster": "Estonia"})
     assert newcomer.submit().errors == {}
     slack.wait_until(lambda: newcomer.view is not None)
 
-    assert newcomer.view["callback_id"] == "practice_step_1"
-    assert "cluster" not in [block["block_id"] for block in newcomer.view["blocks"]]
+    assert newcomer.view["callback_id"] == "action_new"
     (said,) = seen(newcomer, CHANNEL, "You speak for *Estonia*")
     assert said.ephemeral
     assert seen(slack.person("UMEMBER"), CHANNEL, "Welcome") == []
@@ -85,13 +87,22 @@ def test_a_newcomer_reads_the_notice_chooses_a_cluster_and_is_in_the_form(
     assert slack.complaints == []
 
 
+def test_everybody_can_read_what_happens_with_their_data(slack, convenor):
+    newcomer = slack.person("UNEW")
+
+    newcomer.command("/sig", "privacy", channel=CHANNEL)
+
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Your rights"))
+    assert place_of(slack, convenor, "UNEW") is None
+
+
 def test_who_closes_the_welcome_is_as_before(slack, convenor, estonia):
     newcomer = slack.person("UNEW")
-    type_first(slack, newcomer)
+    type_first(slack, newcomer, command="/action")
     newcomer.close_view()
 
     assert place_of(slack, convenor, "UNEW") is None
-    type_first(slack, newcomer)
+    type_first(slack, newcomer, command="/action")
 
 
 def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, estonia):
@@ -131,7 +142,7 @@ def test_a_button_that_a_newcomer_presses_goes_on_too(slack, convenor, estonia):
 
 def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
-    type_first(slack, newcomer)
+    type_first(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     assert newcomer.submit().errors == {}
     newcomer.fill({"name": "ESTONIA", "country": "LT", "website": "example.org"})
@@ -139,7 +150,7 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     newcomer.fill({"name": "Health <Lithuania>"})
     assert newcomer.submit().errors == {}
     slack.wait_until(lambda: newcomer.view is not None)
-    assert newcomer.view["callback_id"] == "practice_step_1"
+    assert newcomer.view["callback_id"] == "action_new"
     newcomer.close_view()
     assert seen(newcomer, CHANNEL, "with the secretariat")
 
@@ -158,7 +169,7 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
 
 def test_a_declined_proposal_leads_to_another_choice(slack, convenor, estonia):
     newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
-    type_first(slack, newcomer)
+    type_first(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     newcomer.submit()
     newcomer.fill({"name": "Eesti", "country": "EE"})

@@ -1,15 +1,16 @@
 """`/sig offer`: the form, the list, two who edit at once, the practice's card."""
 
 from dataclasses import replace
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from scenarios_matching import CHANNEL, FITTING, TEXT, open_offer, seated, state
 
+from bot.domain.clock import system_clock
 from storage import members, sigs
 
 from groups import TEAM
-from scenarios_forms import seen, share
+from scenarios_forms import fill, seen, share, unfold
 
 
 @pytest.fixture
@@ -18,7 +19,7 @@ def people(slack, convenor):
 
 
 def in_days(number):
-    return (datetime.now(UTC) + timedelta(days=number)).date().isoformat()
+    return (system_clock() + timedelta(days=number)).date().isoformat()
 
 
 def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
@@ -26,7 +27,7 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
     open_offer(slack, member)
     text = "?!"
     values = {"kind": "need", "theme": "ai", "text": text, "until": in_days(-2)}
-    member.fill(values | {"print": ["print"]})
+    fill(slack, member, values | {"print": ["print"]})
 
     outcome = member.submit()
 
@@ -34,7 +35,7 @@ def test_mistakes_stand_beside_their_fields_and_nothing_is_lost(slack, people):
     assert "what it is" in outcome.errors["text"]
     typed = member.view["state"]["values"]
     assert typed["text"]["value"]["value"] == text
-    member.fill({"until": in_days(20), "text": TEXT})
+    fill(slack, member, {"until": in_days(20), "text": TEXT})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved until"))
     (saved,) = seen(member, CHANNEL, "Saved until")
@@ -45,7 +46,7 @@ def test_contact_details_are_asked_about_before_they_are_saved(slack, people):
     member, *_ = people
     open_offer(slack, member)
     text = "Write to info@example.org"
-    member.fill({"kind": "offer", "theme": "ai", "text": text})
+    fill(slack, member, {"kind": "offer", "theme": "ai", "text": text})
 
     assert member.submit().errors == {}
     slack.wait_until(lambda: "looks like contact details" in str(member.view))
@@ -95,9 +96,9 @@ def test_two_who_change_it_at_once_lose_no_text(slack, convenor, people):
     colleague.press(seen(colleague, CHANNEL, "of you and your cluster")[0], "Edit")
     slack.wait_until(lambda: member.view and colleague.view)
 
-    colleague.fill({"text": "Saved first"})
+    fill(slack, colleague, {"text": "Saved first"})
     assert colleague.submit().errors == {}
-    member.fill({"text": "Saved second"})
+    fill(slack, member, {"text": "Saved second"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: "Somebody saved another text" in str(member.view))
 
@@ -123,13 +124,14 @@ def test_an_offer_belongs_to_a_practice_and_stands_on_its_card(slack, people):
     share(slack, other, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
     open_offer(slack, member)
+    unfold(slack, member)
     assert member.options("practice", "p-1") == []
     chair.command("/practice", "accept P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted"))
 
     assert [each["value"] for each in member.options("practice", "p-1")] == ["1"]
-    member.fill({"kind": "offer", "theme": "ai", "text": FITTING})
-    member.fill({"practice": "1"})
+    fill(slack, member, {"kind": "offer", "theme": "ai", "text": FITTING})
+    fill(slack, member, {"practice": "1"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved until"))
 

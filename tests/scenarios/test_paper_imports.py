@@ -1,11 +1,16 @@
 """An edited draft comes back through Slack: previewed, imported, texts chosen."""
 
+from io import BytesIO
+
+import docx
 import pytest
 from paper_group import INTRODUCTION
-from scenarios_papers import draft
+from scenarios_papers import draft, files
+from word_editor import WordEditor
 
 from bot.services.whitepaper.common import ensure
-from storage import sections, sigs
+from storage import sections, sigs, whitepaper
+from templates import documents
 
 from groups import TEAM
 from scenarios_forms import seen
@@ -66,6 +71,20 @@ def test_an_edited_draft_is_previewed_imported_and_in_the_next_draft(
 
     assert "Our *own* way." in draft(slack, chair)["md"]
     assert slack.complaints == []
+
+
+def test_a_draft_that_the_command_line_wrote_is_previewed_too(slack, convenor):
+    chair = slack.person("UCHAIR")
+    write(convenor, INTRODUCTION)
+    with convenor.deps.db.read() as session:
+        sig = sigs.by_channel(session, TEAM, CHANNEL)
+        material = whitepaper.snapshot(session, sig.id)
+    as_of = convenor.deps.clock().date()
+    markdown = documents.draft(material, as_of=as_of).markdown
+
+    add(slack, chair, markdown.replace("Our method.", "Our way."))
+
+    slack.wait_until(lambda: seen(chair, CHANNEL, "1 section changes"))
 
 
 def test_two_texts_of_one_sentence_are_shown_and_one_is_chosen(slack, convenor, paper):
@@ -131,6 +150,66 @@ def test_a_draft_sent_to_the_bot_alone_is_previewed_there(slack, convenor, paper
     chair.press(seen(chair, place, "1 section changes")[0], "Discard")
     slack.wait_until(lambda: seen(chair, place, "was discarded"))
     assert introduction(convenor).body == INTRODUCTION
+
+
+def test_the_word_file_comes_back_with_edits_suggestions_and_comments(
+    slack, convenor, paper
+):
+    chair = slack.person("UCHAIR")
+    place = slack.workspace.direct_channel(chair.id).id
+    (file,) = [each for each in files(chair) if each.name.endswith(".docx")]
+    word = WordEditor(chair.download(file))
+    word.replace("Our thanks.", "Thanks to all.")
+    word.track("Our method.", " In short.", author="A reviewer")
+    word.comment("Our mandate.", "Since when?", author="An editor")
+
+    chair.upload(place, "with my edits.docx", word.saved())
+    slack.wait_until(lambda: seen(chair, place, "1 section changes, 2 suggestions"))
+    preview = seen(chair, place, "1 section changes")[0]
+    chair.press(preview, "Keep as comments")
+    slack.wait_until(lambda: seen(chair, place, "Kept as comments on: Introduction"))
+    chair.press(preview, "Import")
+    slack.wait_until(lambda: seen(chair, place, "*Imported:*"))
+
+    assert introduction(convenor).body == INTRODUCTION.replace(
+        "Our thanks.", "Thanks to all."
+    )
+    chair.command("/whitepaper", "comments introduction", channel=CHANNEL)
+    slack.wait_until(lambda: seen(chair, CHANNEL, "*Comments on Introduction"))
+    said = str(seen(chair, CHANNEL, "*Comments on Introduction")[0].blocks)
+    assert "A reviewer suggests in “with my edits.docx”." in said
+    assert "Our method. In short." in said
+    assert "An editor wrote in “with my edits.docx”:\\nSince when?" in said
+
+
+def test_a_draft_in_the_channel_is_previewed_for_whoever_may_take_it(slack, paper):
+    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    edited = paper.replace("Our thanks.", "Thanks.").encode()
+
+    member.upload(CHANNEL, "white-paper-0.1.md", edited)
+    member.upload(CHANNEL, "holiday.md", edited)
+    chair.upload(CHANNEL, "white-paper-0.1 (0).md", paper.encode())
+    chair.upload(CHANNEL, "white-paper-0.1 (1).md", edited)
+
+    slack.wait_until(lambda: seen(chair, CHANNEL, "1 section changes"))
+    (preview,) = seen(chair, CHANNEL, "1 section changes")
+    assert preview.ephemeral
+    assert "(1)" in preview.text
+    assert seen(member, CHANNEL, "1 section changes") == []
+    assert seen(chair, CHANNEL, "There is nothing to take") == []
+
+
+def test_a_word_file_of_something_else_is_refused_with_what_to_do(slack, convenor):
+    chair = slack.person("UCHAIR")
+    made = BytesIO()
+    docx.Document().save(made)
+
+    chair.command("/whitepaper", "import", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({"file": [chair.new_file("notes.docx", made.getvalue())]})
+    chair.submit()
+
+    slack.wait_until(lambda: seen(chair, CHANNEL, "/whitepaper export docx"))
 
 
 def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):

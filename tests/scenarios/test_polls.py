@@ -13,7 +13,7 @@ from storage.tables import SigRow
 
 from factories import NOW
 from groups import TEAM
-from scenarios_forms import seen
+from scenarios_forms import fill, seen, unfold
 
 CHANNEL = "CSIG"
 DEADLINE = datetime.fromisoformat("2026-11-30T16:00:00+00:00")
@@ -93,8 +93,11 @@ def command(slack, person, text, words):
 
 
 def open_form(slack, person):
+    """Open the whole form, without the times that the bot proposes."""
     assert person.command("/meeting", "poll", channel=CHANNEL).ok
     slack.wait_until(lambda: person.view is not None)
+    person.fill({"times": []})
+    unfold(slack, person)
 
 
 def posted(person):
@@ -105,7 +108,7 @@ def posted(person):
 
 def ask(slack, chair, **changes):
     open_form(slack, chair)
-    chair.fill(FORM | changes)
+    fill(slack, chair, FORM | changes)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: posted(chair))
     return posted(chair)
@@ -115,7 +118,7 @@ def answer(slack, person, *choices):
     """Press the button in the channel, fill in the form, save."""
     person.press(posted(person), "Answer")
     slack.wait_until(lambda: person.view is not None)
-    person.fill(dict(zip(times(person.view), choices, strict=False)))
+    fill(slack, person, dict(zip(times(person.view), choices, strict=False)))
     done = person.submit()
     assert done.errors == {}
     return done
@@ -143,7 +146,6 @@ def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
     chair, one, other = people
     question = ask(slack, chair)
     assert "<!channel>" not in question.text
-    assert "Tuesday 8 December 2026, 14:00 Brussels time" in str(question.blocks)
     assert "<!date^" in str(question.blocks)
     assert "0 of 2 clusters have answered" in str(question.blocks)
 
@@ -155,7 +157,7 @@ def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
     assert told(one, "has not answered") == []
     other.press(told(other, "has not answered")[0], "Answer")
     slack.wait_until(lambda: other.view is not None)
-    other.fill(dict(zip(times(other.view), ("No", "If need be"), strict=True)))
+    fill(slack, other, dict(zip(times(other.view), ("No", "If need be"), strict=True)))
     assert other.submit().errors == {}
     shows(slack, one, "2 of 2 clusters have answered")
     assert "1 yes (Cluster ee)" in str(posted(one).blocks)
@@ -169,7 +171,7 @@ def test_from_the_question_to_the_meeting(slack, convenor, clock, people):
     result = told(chair, "is closed")[0]
     winner = result.blocks[1]
     assert "Most clusters can come" in winner["text"]["text"]
-    assert "Tuesday 8 December" in winner["text"]["text"]
+    assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
     assert "if two are equal" in str(result.blocks)
     assert told(one, "is closed") == []
 
@@ -206,21 +208,21 @@ def test_wrong_input_comes_back_beside_its_field(slack, chair):
         "day_2": "2027-03-28",
         "time_2": "02:30",
     }
-    chair.fill(FORM | wrong)
+    fill(slack, chair, FORM | wrong)
 
     errors = chair.submit().errors
 
     assert errors.keys() == {"join_url", "day_1", "time_2"}
     assert chair.view is not None
     assert posted(chair) is None
-    chair.fill({"join_url": "https://example.org/room"} | FORM)
+    fill(slack, chair, {"join_url": "https://example.org/room"} | FORM)
     assert chair.submit().errors == {}
     slack.wait_until(lambda: posted(chair))
 
 
 def test_suggested_times_fill_the_form_and_keep_what_was_typed(slack, chair):
     open_form(slack, chair)
-    chair.fill({"title": "Kick-off", "day_2": "2026-12-08", "time_2": "08:15"})
+    fill(slack, chair, {"title": "Kick-off", "day_2": "2026-12-08", "time_2": "08:15"})
 
     chair.press(chair.view, "Suggest times")
     slack.wait_until(
@@ -228,7 +230,7 @@ def test_suggested_times_fill_the_form_and_keep_what_was_typed(slack, chair):
     )
 
     state = chair.view["state"]["values"]
-    days = [state[f"day_{n}"]["value_1"]["selected_date"] for n in range(1, 5)]
+    days = [state[f"day_{n}"]["value_2"]["selected_date"] for n in range(1, 5)]
     assert all(days)
     assert days[1] == "2026-12-08"
     assert state["title"]["value"]["value"] == "Kick-off"
@@ -242,7 +244,7 @@ def test_a_late_answer_is_refused_in_the_form(slack, convenor, clock, chair, one
     one.press(posted(one), "Answer")
     slack.wait_until(lambda: one.view is not None)
     slots = times(one.view)
-    one.fill({slots[0]: "Yes"})
+    fill(slack, one, {slots[0]: "Yes"})
 
     clock.moment = DEADLINE
     errors = one.submit().errors
@@ -278,10 +280,10 @@ def test_the_chair_corrects_the_zone_and_who_answered_is_told(
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Correct the time zone")
     slack.wait_until(lambda: chair.view is not None)
 
-    chair.fill({"zone": "Europe/Lisbon"})
+    fill(slack, chair, {"zone": "Europe/Lisbon"})
     assert chair.submit().errors == {}
 
-    shows(slack, one, "14:00 Lisbon time")
+    shows(slack, one, "8 December 2026, 14:00 UTC")
     slack.wait_until(lambda: told(one, "was corrected"))
     assert "Your answers are kept" in told(one, "was corrected")[0].text
     assert "1 yes (Cluster ee)" in str(posted(one).blocks)
@@ -291,10 +293,10 @@ def test_an_answer_to_times_that_moved_is_looked_at_again(slack, chair, one):
     ask(slack, chair)
     one.press(posted(one), "Answer")
     slack.wait_until(lambda: one.view is not None)
-    one.fill({times(one.view)[0]: "Yes"})
+    fill(slack, one, {times(one.view)[0]: "Yes"})
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Correct the time zone")
     slack.wait_until(lambda: chair.view is not None)
-    chair.fill({"zone": "Europe/Lisbon"})
+    fill(slack, chair, {"zone": "Europe/Lisbon"})
     chair.submit()
 
     one.submit()
@@ -309,11 +311,11 @@ def test_more_time_and_the_end(slack, convenor, chair, one):
     card = command(slack, chair, "poll 1", "Poll 1: ")
     chair.press(card, "Change the deadline")
     slack.wait_until(lambda: chair.view is not None)
-    chair.fill({"deadline_day": "2026-12-09"})
+    fill(slack, chair, {"deadline_day": "2026-12-09"})
     assert "before the first of the times" in chair.submit().errors["deadline_day"]
-    chair.fill({"deadline_day": "2026-12-02"})
+    fill(slack, chair, {"deadline_day": "2026-12-02"})
     assert chair.submit().errors == {}
-    shows(slack, one, "Wednesday 2 December 2026, 17:00 Brussels time")
+    shows(slack, one, "2 December 2026, 16:00 UTC")
 
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel the poll")
     shows(slack, one, "This poll was cancelled")

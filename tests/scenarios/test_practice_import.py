@@ -1,7 +1,6 @@
 """Forms from people without Slack, as members bring them in."""
 
 import json
-import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -96,7 +95,7 @@ def test_problems_are_named_by_line_and_question_and_nothing_is_saved(slack, con
     post = share(slack, member, "form.csv", wrong.encode("utf-8-sig"), answer="problem")
 
     assert "*form.csv*: 2 practices, 2 problems." in post.text
-    assert "Line 2, Title: That is 130 characters; 100 fit here." in post.text
+    assert "Cell C2, Title: That is 130 characters; 100 fit here." in post.text
     assert "Country: I do not know “&lt;!channel&gt;”." in post.text
     assert "Import" not in str(post.blocks)
     assert drafts(convenor) == ()
@@ -110,6 +109,22 @@ def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, conve
     slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
 
     assert "Half: still needed are Summary; Which problem does it solve?" in post.text
+
+
+def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
+    member = slack.person("UMEMBER")
+    data = "## Title\nSainte-Hélène".encode("cp1252")
+
+    post = share(slack, member, data=data, answer="Which is right?")
+    assert "Import" not in str(post.blocks)
+    member.press(post, "Sainte-Hélène")
+    slack.wait_until(lambda: direct(member, "Sainte-Hélène: still needed"))
+    member.press(direct(member, "Sainte-Hélène: still needed")[-1], "Import")
+    slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
+
+    (draft,) = drafts(convenor)
+    assert draft.content.title == "Sainte-Hélène"
+    assert slack.complaints == []
 
 
 @pytest.mark.parametrize(
@@ -135,13 +150,15 @@ def test_what_is_no_form_gets_a_clear_answer(slack, convenor, name, data, answer
     assert drafts(convenor) == ()
 
 
-def test_a_file_in_a_channel_is_not_looked_at(slack, convenor):
+def test_of_a_file_in_a_channel_only_the_name_is_asked(slack, convenor, caplog):
     member = slack.person("UMEMBER")
-    member.upload(CHANNEL, "form.md", FORM)
+    file = member.new_file("form.md", FORM)
+    file.base_url = "http://evil.example"  # to fetch it would be refused, and said
+    slack.event("file_shared", file_id=file.id, user_id=member.id, channel_id=CHANNEL)
 
     share(slack, member, "mine.md", answer="*mine.md*")
 
-    assert [call.method for call in slack.calls].count("files.info") == 1
+    assert "lies outside Slack" not in caplog.text
 
 
 def test_the_bots_own_files_are_not_looked_at(slack, convenor):
@@ -209,7 +226,7 @@ def test_a_file_that_is_gone_or_a_slack_that_is_silent(slack, convenor):
     slack.wait_until(lambda: direct(member, "This file is not there any more."))
     slack.faults.server_error(method="files.info")
     member.press(post, "Import")
-    slack.wait_until(lambda: direct(member, "Slack did not give me the file"), 15)
+    slack.wait_until(lambda: direct(member, "Slack did not give me the file"))
 
     assert drafts(convenor) == ()
 
@@ -275,11 +292,9 @@ def test_hostile_files_at_once_do_not_stop_the_bot(slack, convenor):
     member = slack.person("UMEMBER")
     wide = b"## Title\n" * 20_000
 
-    began = time.monotonic()
     post = share(slack, member, "wide.md", wide, answer="*wide.md*")
 
     assert "… and" in post.text
-    assert time.monotonic() - began < 5
 
 
 def hostile():

@@ -3,13 +3,13 @@
 import pytest
 
 from bot.domain.permissions import Role
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from storage import members, sigs, themes
 from storage import practices as rows
 
 from groups import TEAM, onboard, seat
-from scenarios_forms import STEP_1, STEP_2, come_in, seen
+from scenarios_forms import STEP_1, STEP_2, ask_more, come_in, seen
 
 CHANNEL, ELSEWHERE = "CSIG", "CELSE"
 TEXT = "A nurse with a tablet\nShe records an ECG. Thanks @other"
@@ -208,12 +208,10 @@ def test_proposing_opens_the_form_of_the_only_group(slack, convenor):
     assert member.shortcut("propose_practice").ok
     slack.wait_until(lambda: member.view is not None)
 
-    assert member.view["callback_id"] == "practice_step_1"
-    member.fill(STEP_1)
+    assert member.view["callback_id"] == "practice_idea"
+    member.fill({"what": "We call every patient"})
     assert member.submit().errors == {}
-    member.fill(STEP_2)
-    assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "is saved as an idea"))
 
 
 def test_who_is_in_no_group_is_shown_the_way(slack, convenor):
@@ -245,8 +243,9 @@ def test_who_is_in_two_groups_is_asked_which(slack, convenor, two_groups):
     member.fill({"group": "Second group"})
     assert member.submit().errors == {}
     slack.wait_until(
-        lambda: member.view and member.view["callback_id"] == "practice_step_1"
+        lambda: member.view and member.view["callback_id"] == "practice_idea"
     )
+    ask_more(slack, member)
     member.fill({"title": "For the second"})
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "is saved" in str(member.view))
@@ -255,7 +254,7 @@ def test_who_is_in_two_groups_is_asked_which(slack, convenor, two_groups):
     assert draft.content.title == "For the second"
     other.shortcut("propose_practice")
     slack.wait_until(lambda: other.view is not None)
-    assert other.view["callback_id"] == "practice_step_1"
+    assert other.view["callback_id"] == "practice_idea"
 
 
 def test_a_message_from_elsewhere_asks_which_group_and_keeps_the_text(

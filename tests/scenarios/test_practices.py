@@ -47,10 +47,13 @@ def test_an_error_stands_beside_its_field_and_keeps_what_was_typed(slack, conven
 
     outcome = member.submit()
 
-    assert outcome.errors == {"start": "Write a date like 2021, 2021-03 or 2021-03-15."}
+    assert outcome.errors == {
+        "start": "“2024-13” is no date: there is no month 13. Write a date like 2021, "
+        "2021-03 or 2021-03-15."
+    }
     assert typed_in(member.view, "description") == STEP_1["description"]
 
-    member.fill({"start": "2024"})
+    member.fill({"start": "Jan-24"})
     assert member.submit().errors == {}
     assert "2 of 2" in str(member.view["blocks"][0])
 
@@ -259,7 +262,7 @@ def test_twenty_submissions_at_once_get_twenty_numbers_without_gaps(slack, conve
         list(crowd.map(submit_until_saved, people))
 
     chair = slack.person("UCHAIR")
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "was submitted")) == 20, 30)
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "was submitted")) == 20)
     numbers = sorted(
         int(message.text.split("*")[1].removeprefix("P-"))
         for message in seen(chair, CHANNEL, "was submitted")

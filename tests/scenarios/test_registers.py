@@ -10,7 +10,7 @@ from bot.domain.sigs import Membership
 from storage import clusters, members, networks, sigs, themes
 
 from groups import TEAM
-from scenarios_forms import seen
+from scenarios_forms import ask_more, fill, seen
 
 CHANNEL = "CSIG"
 
@@ -81,7 +81,9 @@ def typed(person, name):
 def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
-    chair.fill(
+    fill(
+        slack,
+        chair,
         {
             "name": "Medtech cluster",
             "country": "GR",
@@ -90,7 +92,7 @@ def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
             "website": "http://example.org",
             "city": "Athens",
             "language": "el",
-        }
+        },
     )
 
     errors = chair.submit().errors
@@ -101,12 +103,16 @@ def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
     assert typed(chair, "city") == "Athens"
     assert typed(chair, "nuts") == "GR30 Attica"
 
-    chair.fill({"nuts": "EL30 Attica", "zone": "athens", "website": "example.org"})
+    fill(
+        slack,
+        chair,
+        {"nuts": "EL30 Attica", "zone": "athens", "website": "example.org"},
+    )
     assert chair.submit().errors == {}
     assert "2 of 2" in str(chair.view["blocks"][0])
-    chair.fill({"members_total": "many", "hubs": "Patras, EL63\nVolos, XX9"})
+    fill(slack, chair, {"members_total": "many", "hubs": "Patras, EL63\nVolos, XX9"})
     assert set(chair.submit().errors) == {"members_total", "hubs"}
-    chair.fill({"members_total": "82", "hubs": "Patras, EL63\nVolos"})
+    fill(slack, chair, {"members_total": "82", "hubs": "Patras, EL63\nVolos"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Medtech cluster*"))
 
@@ -121,7 +127,7 @@ def test_a_chair_adds_a_cluster_and_nothing_typed_is_lost(slack, convenor):
 def test_a_submission_that_comes_twice_adds_one_cluster(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
-    chair.fill({"name": "Medtech cluster", "country": "DK"})
+    fill(slack, chair, {"name": "Medtech cluster", "country": "DK"})
 
     slack.faults.duplicate_next()
     assert chair.submit().errors == {}
@@ -136,7 +142,7 @@ def test_a_name_that_reads_the_same_is_answered_with_the_one_that_is_there(
 ):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "clusters add")
-    chair.fill({"name": "HEALTH-CLUSTER  est\u043enia", "country": "EE"})
+    fill(slack, chair, {"name": "HEALTH-CLUSTER  est\u043enia", "country": "EE"})
 
     outcome = chair.submit()
 
@@ -150,9 +156,9 @@ def test_a_name_that_reads_the_same_is_answered_with_the_one_that_is_there(
 def test_a_member_edits_their_own_cluster_and_no_other(slack, group):
     member = slack.person("UMEMBER")
     open_form(slack, member, "clusters edit")
-    member.fill({"city": "Tartu"})
+    fill(slack, member, {"city": "Tartu"})
     assert member.submit().errors == {}
-    member.fill({"staff_fte": "0,3", "networks": ["sb"]})
+    fill(slack, member, {"staff_fte": "0,3", "networks": ["sb"]})
 
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *Health cluster Estonia*"))
@@ -171,15 +177,15 @@ def test_going_back_keeps_what_the_second_step_says(slack, group):
     member = slack.person("UMEMBER")
     open_form(slack, member, "clusters edit cl-ee")
     member.submit()
-    member.fill({"members_total": "12"})
+    fill(slack, member, {"members_total": "12"})
 
     member.press(member.view, "Back")
     slack.wait_until(lambda: "1 of 2" in str(member.view["blocks"][0]))
-    member.fill({"acronym": "HCE"})
+    fill(slack, member, {"acronym": "HCE"})
     assert member.submit().errors == {}
     assert typed(member, "members_total") == "12"
 
-    member.fill({"members_total": "twelve"})
+    fill(slack, member, {"members_total": "twelve"})
     member.press(member.view, "Back")
     slack.wait_until(lambda: "Write a whole number" in str(member.view["blocks"][0]))
     assert typed(member, "members_total") == "twelve"
@@ -189,9 +195,9 @@ def test_of_two_editors_the_second_sees_both_texts(slack, group):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     open_form(slack, chair, "clusters edit cl-ee")
     open_form(slack, member, "clusters edit cl-ee")
-    member.fill({"city": "Tartu"})
+    fill(slack, member, {"city": "Tartu"})
     assert member.submit().errors == {}
-    chair.fill({"city": "Tallinn"})
+    fill(slack, chair, {"city": "Tallinn"})
 
     assert chair.submit().errors == {}
 
@@ -238,6 +244,7 @@ def test_clusters_of_the_past_are_listed_last_and_offered_nowhere(slack, group):
     )
     other.command("/practice", "new", channel=CHANNEL)
     slack.wait_until(lambda: other.view is not None)
+    ask_more(slack, other)
 
     assert "Health cluster Estonia" in str(other.view["blocks"])
     assert "Life science Denmark" not in str(other.view["blocks"])
@@ -248,9 +255,13 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
 ):
     chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
     open_form(slack, chair, "networks add")
-    chair.fill({"name": "ECHAlliance", "liaison": "UGUEST", "relation": "member_of"})
+    fill(
+        slack,
+        chair,
+        {"name": "ECHAlliance", "liaison": "UGUEST", "relation": "member_of"},
+    )
     assert "not in the group yet" in chair.submit().errors["liaison"]
-    chair.fill({"liaison": "UMEMBER"})
+    fill(slack, chair, {"liaison": "UMEMBER"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
@@ -260,9 +271,9 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     card = answer(slack, member, listed, "Show", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
     open_by(slack, member, card, "Note a contact")
-    member.fill({"day": "2100-01-01"})
+    fill(slack, member, {"day": "2100-01-01"})
     assert "still to come" in member.submit().errors["day"]
-    member.fill({"day": "2020-01-01", "next_step": "Invite them in May"})
+    fill(slack, member, {"day": "2020-01-01", "next_step": "Invite them in May"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(member, CHANNEL, "Saved. *ECHAlliance*"))
 
@@ -270,7 +281,7 @@ def test_a_network_is_added_with_who_keeps_contact_and_a_contact_is_noted(
     assert "days ago (2020-01-01)" in listed.text
     assert ":hourglass:" in listed.text
     open_form(slack, chair, "networks edit echalliance")
-    chair.fill({"kind": "project", "ended_on": "2021-01-01"})
+    fill(slack, chair, {"kind": "project", "ended_on": "2021-01-01"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "ended on 2021-01-01"))
     listed = ask(slack, chair, "networks list", "*1 network*")
@@ -281,7 +292,7 @@ def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
     chair = slack.person("UCHAIR")
     card = ask(slack, chair, "themes show artificial", "*Artificial intelligence*")
     open_by(slack, chair, card, "Merge")
-    chair.fill({"into": "data_sharing"})
+    fill(slack, chair, {"into": "data_sharing"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "is now part of"))
 
@@ -297,16 +308,20 @@ def test_a_theme_goes_up_in_another_and_comes_back(slack, convenor):
 def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     chair = slack.person("UCHAIR")
     open_form(slack, chair, "themes add")
-    chair.fill({"label": "TELEHEALTH & remote care"})
+    fill(slack, chair, {"label": "TELEHEALTH & remote care"})
     assert "reads the same as Telehealth" in chair.submit().errors["label"]
-    chair.fill({"label": "Ethics", "description": "Who decides?", "after": "first"})
+    fill(
+        slack,
+        chair,
+        {"label": "Ethics", "description": "Who decides?", "after": "first"},
+    )
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics*"))
 
     listed = ask(slack, chair, "themes", "*15 themes*")
     assert listed.text.split("\n")[1].startswith("*Ethics* — 0 practices")
     open_form(slack, chair, "themes edit ethics")
-    chair.fill({"label": "Ethics and trust"})
+    fill(slack, chair, {"label": "Ethics and trust"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Ethics and trust*"))
     card = ask(slack, chair, "themes show ethics", "*Ethics and trust*\nWho")
@@ -314,6 +329,56 @@ def test_a_theme_is_added_renamed_moved_and_removed(slack, convenor):
     answer(slack, chair, card, "Remove", "*Ethics and trust* is removed")
 
     ask(slack, chair, "themes show ethics", "I do not know a theme called")
+
+
+def test_a_funding_scheme_is_added_changed_by_two_and_taken_out(slack, convenor):
+    chair, editor = slack.person("UCHAIR"), slack.person("UOTHER")
+    with_role(convenor.deps.db, "UOTHER", Role.EDITOR)
+    ask(slack, chair, "funding", "No schemes yet.")
+    open_form(slack, chair, "funding add")
+    fill(
+        slack,
+        chair,
+        {
+            "name": "EIC *Accelerator*",
+            "country": "EE",
+            "starts_on": "2026-03-01",
+            "ends_on": "2026-02-01",
+            "website": "http://example.org",
+        },
+    )
+    assert chair.submit().errors == {
+        "ends_on": "It cannot end before it begins.",
+        "website": "Write an address that starts with https://, for example "
+        "https://example.org.",
+    }
+    assert typed(chair, "name") == "EIC *Accelerator*"
+    fill(
+        slack,
+        chair,
+        {"ends_on": "2026-04-01", "website": "example.org", "eligible": "SMEs"},
+    )
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *EIC"))
+
+    listed = ask(slack, editor, "funding", "*1 scheme*")
+    assert "Estonia, from 2026-03-01, until 2026-04-01" in listed.text
+    card = answer(slack, editor, listed, "Show", "*Who may apply:* SMEs")
+    assert "<https://example.org>" in card.text
+    open_by(slack, editor, card, "Edit")
+    open_form(slack, chair, "schemes edit eic")
+    fill(slack, chair, {"eligible": "Start-ups", "country": None})
+    assert chair.submit().errors == {}
+    fill(slack, editor, {"eligible": "Universities"})
+    assert editor.submit().errors == {}
+    assert "*Who may apply:* Start-ups" in str(editor.view["blocks"][0])
+    assert typed(editor, "eligible") == "Universities"
+    assert editor.submit().errors == {}
+    slack.wait_until(lambda: seen(editor, CHANNEL, "Who may apply:* Universities"))
+
+    answer(slack, editor, card, "Remove", "is removed.")
+    ask(slack, chair, "funding", "No schemes yet.")
+    assert slack.complaints == []
 
 
 def test_more_than_a_hundred_themes_fit_into_every_menu(slack, convenor):
@@ -325,16 +390,17 @@ def test_more_than_a_hundred_themes_fit_into_every_menu(slack, convenor):
             themes.add_theme(session, sig.id, new)
 
     open_form(slack, chair, "themes edit t119")
-    chair.fill({"after": "t3"})
+    fill(slack, chair, {"after": "t3"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: seen(chair, CHANNEL, "Saved. *Theme 119*"))
     card = ask(slack, chair, "themes show t119", "*Theme 119*")
     open_by(slack, chair, card, "Merge")
-    chair.fill({"into": "t118"})
+    fill(slack, chair, {"into": "t118"})
     assert chair.submit().errors == {}
     chair.command("/practice", "new", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
-    chair.fill({"themes": ["t117", "skills"]})
+    ask_more(slack, chair)
+    fill(slack, chair, {"themes": ["t117", "skills"]})
 
     assert slack.complaints == []
 
@@ -349,6 +415,7 @@ def test_who_may_not_change_hears_who_can(slack, group, role):
     ask(slack, other, "clusters edit cl-ee", "can add and change clusters")
     ask(slack, other, "networks add", "can add and change networks")
     ask(slack, other, "themes add", "can add, merge and rename themes")
+    ask(slack, other, "funding add", "can add, change and remove funding schemes")
     ask(slack, other, "themes merge ai", "can add, merge and rename themes")
     if role is Role.OBSERVER:
         ask(slack, other, "networks contact sb", "can note a contact")

@@ -5,10 +5,12 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from clocks import Clock
 from factories_meetings import a_meeting
+from ticking import tick
 
 from bot.domain.meetings import MeetingStatus
 from bot.domain.permissions import Role
 from bot.services.meetings import changing
+from bot.services.work import Work
 from storage import action_reminders, members, sigs
 
 from groups import TEAM, seat
@@ -30,18 +32,18 @@ def schedule(convenor, starts_at, **changes):
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         meeting = a_meeting(wall, **changes)
         now = convenor.deps.clock()
-        return changing.create(session, sig, meeting, actor_id=None, now=now)
+        return changing.create(Work(session=session, sig=sig, now=now), meeting)
 
 
 def at(convenor, clock, moment):
     """Let the time be this, and do what is due."""
     clock.moment = moment
-    convenor.tick()
+    tick(convenor)
 
 
 def live(convenor, clock, until):
     """Let the days pass, as they do where the bot runs."""
-    convenor.tick()
+    tick(convenor)
     while clock.moment < until:
         at(convenor, clock, clock.moment + timedelta(hours=6))
 
@@ -74,7 +76,7 @@ def test_the_channel_hears_four_times_and_each_time_once(slack, start, clock):
     (agenda,) = reminders(slack, "*Agenda of M-1")
     (day,) = reminders(slack, "*Reminder:*")
     (soon,) = reminders(slack, "*Beginning soon:*")
-    assert "Tuesday 8 December 2026, 14:00 Brussels time" in call
+    assert "8 December 2026, 13:00 UTC" in call
     assert "No points yet." in agenda
     assert "Join: <https://meet.example.org/sig>" in day
     assert "Join: <https://meet.example.org/sig>" in soon
@@ -94,7 +96,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     clock.moment = FIRST + timedelta(days=1, hours=6)
     convenor = start()
     slack.wait_until(lambda: len(channel(slack)) > len(before))
-    convenor.tick()
+    tick(convenor)
 
     # M-1 is over: its last two reminders are of no use any more. Whether people come
     # to M-2 can still be asked, a day late.

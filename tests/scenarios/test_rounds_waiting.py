@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from clocks import Clock
+from ticking import tick
 
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
@@ -66,7 +67,7 @@ def position(convenor):
 
 def test_the_cluster_speaks_from_home(slack, convenor, member):
     member.open_home()
-    slack.wait_until(lambda: "Waiting for the word of your" in str(member.home))
+    slack.wait_until(lambda: "This waits for you" in str(member.home))
     assert member.press(member.home, "Answer").ok
     slack.wait_until(lambda: member.view is not None)
     assert "Regions should let them." in str(member.view)
@@ -76,7 +77,7 @@ def test_the_cluster_speaks_from_home(slack, convenor, member):
     member.fill({"reason": "Who pays for it?"})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: "Waiting for the word of" not in str(member.home))
+    slack.wait_until(lambda: "Nothing waits for you" in str(member.home))
     assert position(convenor).reason == "Who pays for it?"
     assert slack.complaints == []
 
@@ -84,7 +85,7 @@ def test_the_cluster_speaks_from_home(slack, convenor, member):
 def test_the_cluster_speaks_from_the_summary_of_monday(slack, convenor, clock, member):
     while clock.moment < START + timedelta(days=5):
         clock.moment += timedelta(hours=24)
-        convenor.tick()
+        tick(convenor)
     (summary,) = [each for each in member.direct_messages() if "This week" in each.text]
     assert "1 recommendation." in summary.text
 

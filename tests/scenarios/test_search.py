@@ -6,7 +6,7 @@ from exchange_files import CORPUS
 from bot.services import exchange
 
 from factories import NOW
-from scenarios_forms import STEP_1, seen, share
+from scenarios_forms import STEP_1, ask_more, seen, share, typed_in
 
 CHANNEL = "CSIG"
 
@@ -83,7 +83,7 @@ def test_what_cannot_be_found_is_answered_with_what_to_try(slack, convenor, text
     assert said in ask(slack, slack.person("UMEMBER"), text).text
 
 
-def test_free_text_becomes_the_title_of_a_practice(slack, convenor):
+def test_free_text_becomes_the_beginning_of_a_practice(slack, convenor):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "Remote heart check & more")
 
@@ -91,8 +91,7 @@ def test_free_text_becomes_the_title_of_a_practice(slack, convenor):
     member.press(answer, "Share it as a practice")
     slack.wait_until(lambda: member.view is not None)
 
-    typed = member.view["state"]["values"]["title"]["value"]["value"]
-    assert typed == "Remote heart check & more"
+    assert typed_in(member.view, "what") == "Remote heart check & more"
     assert slack.complaints == []
 
 
@@ -111,6 +110,7 @@ def test_a_draft_is_found_by_its_author_alone_and_goes_on_from_there(slack, conv
     answer = ask(slack, member, "Beehives on hospital roofs")
     member.press(answer, "Share it as a practice")
     slack.wait_until(lambda: member.view is not None)
+    ask_more(slack, member)
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "is saved" in str(member.view))
     member.close_view()

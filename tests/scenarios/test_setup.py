@@ -257,6 +257,18 @@ def test_in_a_direct_message_it_says_where_to_type_it(slack, admin):
     slack.wait_until(lambda: seen(admin, direct, "Type this in the channel"))
 
 
+@pytest.mark.parametrize("is_in_it", [False, True])
+def test_in_a_group_message_it_says_where_to_type_it(slack, admin, is_in_it):
+    talk = slack.workspace.group_channel(["UADMIN", "UMEMBER"])
+    if not is_in_it:
+        talk.members.remove(slack.bot_user_id)
+
+    admin.command("/sig", "setup", channel=talk.id)
+
+    slack.wait_until(lambda: slack.said("Type this in the channel"))
+    assert admin.view is None
+
+
 @pytest.mark.parametrize("private", [False, True])
 def test_where_the_bot_is_not_it_asks_to_be_invited(slack, admin, private):
     slack.workspace.add_channel(

@@ -31,6 +31,12 @@ def ask(slack, person, text, *, answer, command="/sig"):
     return seen(person, CHANNEL, answer)[-1]
 
 
+def every_command(slack, person, *, answer):
+    person.press(ask(slack, person, "help", answer="`/sig status`"), "All commands")
+    slack.wait_until(lambda: seen(person, CHANNEL, answer))
+    return seen(person, CHANNEL, answer)[-1].text
+
+
 def test_a_member_sees_the_group_but_nothing_about_single_people(slack, convenor):
     member = slack.person("UMEMBER")
 
@@ -71,11 +77,13 @@ def test_help_shows_each_what_they_can_do(slack, convenor):
     an_external(convenor, "UGUEST")
     chair, member, guest = map(slack.person, ("UCHAIR", "UMEMBER", "UGUEST"))
 
-    for_chair = ask(slack, chair, "help", answer="`/sig merge`").text
-    for_member = ask(slack, member, "help", answer="`/sig status`").text
+    first = ask(slack, chair, "help", answer="`/sig setup`").text
+    for_chair = every_command(slack, chair, answer="`/sig merge`")
+    for_member = every_command(slack, member, answer="`/sig report 2026`")
     for_guest = ask(slack, guest, "help", answer="`/sig help`").text
 
     assert "`/sig report 2026`" in for_chair
+    assert len(first.splitlines()) == 5
     assert "`/sig merge` —" not in for_member
     assert "`/sig merge list` —" in for_member
     assert "`/sig status` —" not in for_guest

@@ -11,7 +11,7 @@ from bot.domain.permissions import Role
 from storage import members
 from storage.database import open_database
 
-from scenarios_forms import seen
+from scenarios_forms import fill, seen
 
 CHANNEL = "CSIG"
 SINCE = "(since 2021 part of Danish Life Science Cluster)"
@@ -36,14 +36,16 @@ def open_form(slack, person):
     slack.wait_until(lambda: person.view is not None)
 
 
-def fill_in(person):
-    person.fill(
+def fill_in(slack, person):
+    fill(
+        slack,
+        person,
         {
             "kind": "merger",
             "predecessors": NAMES,
             "new": SUCCESSOR,
             "effective_on": "2021-01-01",
-        }
+        },
     )
 
 
@@ -74,7 +76,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     member = slack.person("UMEMBER")
     before = paper(slack, chair)
     open_form(slack, chair)
-    fill_in(chair)
+    fill_in(slack, chair)
     assert chair.submit().errors == {}
 
     preview = said(chair.view)
@@ -89,7 +91,7 @@ def test_five_clusters_become_one_and_are_five_again(slack, chair):
     chair.press(chair.view, "Back")
     slack.wait_until(lambda: chair.view["callback_id"] == "succession_step_1")
     assert chair.submit().errors == {}
-    chair.fill({"actions_0": ["27"], "note": "As announced in 2020."})
+    fill(slack, chair, {"actions_0": ["27"], "note": "As announced in 2020."})
     assert chair.submit().errors == {}
 
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
@@ -119,12 +121,14 @@ def without_number(text):
 
 def test_errors_stand_beside_their_fields_and_keep_what_was_filled_in(slack, chair):
     open_form(slack, chair)
-    chair.fill(
+    fill(
+        slack,
+        chair,
         {
             "predecessors": [NAMES[0], NAMES[1]],
             "successors": [NAMES[1]],
             "effective_on": "2999-01-01",
-        }
+        },
     )
 
     errors = chair.submit().errors
@@ -140,7 +144,7 @@ def test_whoever_comes_second_is_told_why_it_is_too_late(slack, chair, convenor)
     make_vice_chair(convenor.deps.db, other.id)
     for person in (chair, other):
         open_form(slack, person)
-        fill_in(person)
+        fill_in(slack, person)
         assert person.submit().errors == {}
     assert chair.submit().errors == {}
 
@@ -163,9 +167,9 @@ def test_the_list_shows_what_became_of_clusters_with_the_way_back(slack, chair):
     assert chair.command("/sig", "merge list", channel=CHANNEL).ok
     slack.wait_until(lambda: seen(chair, CHANNEL, "Nothing has become of any"))
     open_form(slack, chair)
-    fill_in(chair)
+    fill_in(slack, chair)
     chair.submit()
-    chair.fill({"note": "As announced in 2020."})
+    fill(slack, chair, {"note": "As announced in 2020."})
     chair.submit()
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Done.*"))
 
@@ -188,7 +192,7 @@ def test_a_member_reads_the_list_and_changes_nothing(slack, chair):
     assert member.view is None
 
     open_form(slack, chair)
-    fill_in(chair)
+    fill_in(slack, chair)
     chair.submit()
     chair.submit()
     slack.wait_until(lambda: seen(member, CHANNEL, "became part of"))

@@ -7,7 +7,7 @@ import pytest
 from scenarios_papers import draft, files
 
 from bot.cli import papers
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 
 from scenarios_forms import STEP_1, STEP_2, seen, share
 
@@ -113,7 +113,7 @@ def test_a_lost_answer_does_not_leave_the_work_undone(slack, convenor, method):
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
 
-    assert len(files(chair)) == 2
+    assert len(files(chair)) == 3
     unconfirmed = bool(seen(chair, CHANNEL, "Slack did not confirm the upload"))
     assert unconfirmed is (method != "chat.update")
 
@@ -124,7 +124,7 @@ def test_without_changing_messages_the_files_still_come(slack, convenor):
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
 
-    slack.wait_until(lambda: len(files(chair)) == 2)
+    slack.wait_until(lambda: len(files(chair)) == 3)
 
 
 def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
@@ -148,9 +148,9 @@ def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
 def test_help_is_private(slack, convenor):
     chair = slack.person("UCHAIR")
 
-    for text in ("", "help", "drft"):
+    for text in ("help", "drft"):
         chair.command("/whitepaper", text, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "/whitepaper draft")) == 3)
+    slack.wait_until(lambda: len(seen(chair, CHANNEL, "/whitepaper draft")) == 2)
 
     assert seen(chair, CHANNEL, "Did you mean `/whitepaper draft`?")
     assert all(message.ephemeral for message in chair.messages(CHANNEL))

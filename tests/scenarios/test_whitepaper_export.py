@@ -8,7 +8,7 @@ import pytest
 from factories_paper import a_practice, a_snapshot
 
 from bot.cli import papers
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from storage import editions, sigs
 from templates import documents
 from templates.documents import pdf, word
@@ -136,6 +136,27 @@ def test_a_canvas_where_there_are_canvases(slack, convenor, edition):
     assert slack.complaints == []
 
 
+def test_a_free_workspace_has_the_canvas_of_the_channel(slack, convenor, edition):
+    slack.installation.scopes |= {"canvases:write"}
+    member = slack.person("UMEMBER")
+    slack.workspace.is_free = True
+    for _ in range(2):
+        before = len(direct(member, "the one of the group's channel"))
+        member.command("/whitepaper", "export canvas", channel=CHANNEL)
+        slack.wait_until(
+            lambda known=before: (
+                len(direct(member, "the one of the group's channel")) > known
+            )
+        )
+        (canvas,) = slack.workspace.canvases.values()
+        canvas["markdown"] += "\nWhat somebody wrote there."
+
+    assert canvas["markdown"].count("What somebody wrote there.") == 2
+    assert canvas["markdown"].startswith("# ")
+    assert [seen["id"] for seen in slack.person("UCHAIR").canvases()] == [canvas["id"]]
+    assert slack.complaints == []
+
+
 def test_without_canvases_the_page_comes_instead(slack, convenor, edition):
     slack.installation.scopes -= {"canvases:write"}
     member = slack.person("UMEMBER")
@@ -156,7 +177,7 @@ def test_without_the_extra_somebody_hears_how_to_add_it(
     member.command("/whitepaper", f"export {form}", channel=CHANNEL)
     slack.wait_until(lambda: direct(member, "did not come about"))
 
-    assert direct(member, f"pip install 'convenor[{form}]'")
+    assert direct(member, "convenor doctor says how")
     assert direct(member, "Edition 0.1 is kept as it was.")
     assert sent(member) == []
 

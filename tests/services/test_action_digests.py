@@ -23,7 +23,7 @@ from reminded import (
 from review_board import Board
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.actions.digests import Setting
+from bot.domain.actions.reminders import Setting
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
@@ -34,6 +34,8 @@ from bot.services.members import Caller
 from storage import actions, meeting_rows, members
 from storage import whitepaper as papers
 from templates.actions import reminders as views
+
+from groups import remove_membership
 
 LATE = date(2026, 11, 2)
 
@@ -276,7 +278,7 @@ def test_whoever_is_not_there_any_more_gets_none(database, sig, gone):
     with database.begin() as session:
         person = members.find_person(session, sig.team_id, "UOWNER")
         if gone == "left":
-            members.remove_membership(session, sig.id, person.id)
+            remove_membership(session, sig.id, person.id)
         elif gone == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
 

@@ -7,7 +7,7 @@ import pytest
 from held import a_hall
 
 from bot.domain.actions.drafts import Concern, Draft
-from bot.domain.actions.phrases import Ambiguous, Understood
+from bot.domain.dates import Ambiguous, Understood
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.sigs import PersonState
 from bot.services import actions
@@ -182,7 +182,7 @@ def test_a_line_that_is_only_a_day_still_asks_what_is_to_be_done(hall):
 
     proposal = understand(hall, "<@UMEMBER> by Friday", "member")
 
-    assert (proposal.draft.title, proposal.whole) == ("", "")
+    assert (proposal.draft.title, proposal.whole) == ("", "by Friday")
     assert proposal.draft.owner == "UMEMBER"
     assert proposal.draft.due_on == date(2027, 2, 12)
 

@@ -24,7 +24,10 @@ from bot.domain.outbox import MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
 from bot.services.actions import reminding
+from bot.services.work import Work
 from storage import actions, members, sigs
+
+from groups import remove_membership
 
 # Three days before it is Saturday: 8:00 UTC is nine o'clock in Brussels.
 DUE = date(2026, 11, 24)
@@ -55,8 +58,8 @@ def test_planning_again_changes_nothing(database, sig, owner):
     for _ in range(3):
         reminding.plan_all(database, lambda: START)
         with database.begin() as session:
-            reminding.replan(session, sig.id, now=START)
-            reminding.replan(session, sig.id, numbers=[1], now=START)
+            reminding.replan(Work(session=session, sig=sig, now=START))
+            reminding.replan(Work(session=session, sig=sig, now=START), [1])
 
     assert everything(database) == before
 
@@ -137,9 +140,10 @@ def test_each_hears_of_it_in_the_morning_of_where_they_are(database, sig, owner)
 def test_nobody_is_reminded_in_quiet_hours(database, sig, owner):
     with database.begin() as session:
         known = sigs.get(session, sig.id)
-        sigs.save(session, replace(known, quiet_from=time(17), quiet_until=time(10)))
+        quiet = replace(known, quiet_from=time(17), quiet_until=time(10))
+        changed = sigs.save(session, quiet)
 
-    act(database, sig, owner, DUE)
+    act(database, changed, owner, DUE)
 
     assert [day for _, day in planned(database)] == [
         "2026-11-21 09:00",
@@ -158,7 +162,7 @@ def test_whoever_is_not_there_any_more_hears_nothing(database, sig, gone):
         person = members.find_person(session, sig.team_id, "UOWNER")
         place = members.membership(session, sig.id, person.id)
         if gone == "left":
-            members.remove_membership(session, sig.id, person.id)
+            remove_membership(session, sig.id, person.id)
         elif gone == "deactivated":
             members.save_person(session, replace(person, state=PersonState.LEFT))
         else:
@@ -226,7 +230,7 @@ def test_a_bot_that_died_after_sending_does_not_send_it_again(database, sig, own
     (first,) = deliver(database, saturday, dies=True)
     reminding.plan_all(database, lambda: saturday)
     with database.begin() as session:
-        reminding.replan(session, sig.id, now=saturday)
+        reminding.replan(Work(session=session, sig=sig, now=saturday))
 
     assert first[0] == "UOWNER"
     assert deliver(database, saturday) == []

@@ -20,7 +20,7 @@ from bot.domain.errors import (
 from bot.domain.permissions import Role
 from bot.domain.references import Kind
 from bot.domain.sigs import Sig
-from bot.services.actions import assigning, linking, listing, showing, working
+from bot.services.actions import assigning, linking, showing, working
 from storage import actions, sigs
 from storage.directory import directory
 from templates.actions.words import line
@@ -95,7 +95,7 @@ def test_an_external_sees_and_does_their_own_only(office):
         office.do(working.done, "guest", number=1)
     with pytest.raises(NotAllowedError):
         office.do(showing.show, "guest", named="A-1")
-    found = office.do(listing.typed, "guest", text="all")
+    found = office.do(showing.typed, "guest", text="all")
     office.do(working.done, "guest", number=2)
 
     assert [each.action.ref for each in found.found] == ["A-2"]
@@ -161,7 +161,7 @@ def test_days_are_typed_as_people_say_them(office):
     assert office.read().due_on == days(14)
     office.do(working.snooze, "member", number=1, words="tomorrow")
     assert office.read().snoozed_until == days(1)
-    with pytest.raises(InvalidInputError, match="Write the one you mean"):
+    with pytest.raises(InvalidInputError, match="can be Thursday 4 March 2027 or"):
         office.do(working.move, "member", number=1, words="03/04/2027")
     with pytest.raises(InvalidInputError, match="cannot wait until"):
         office.do(working.snooze, "member", number=1, words="in three weeks")
@@ -178,9 +178,9 @@ def test_lists_put_what_waits_longest_first_and_count_what_is_missing(office):
     office.add("Of others", owner="other", due_on=days(1))
     office.add("Over", status=ActionStatus.DONE, done_on=days(-1))
 
-    every = office.do(listing.typed, "member", text="")
-    late = office.do(listing.typed, "member", text="overdue")
-    own = office.do(listing.mine, "member")
+    every = office.do(showing.typed, "member", text="")
+    late = office.do(showing.typed, "member", text="overdue")
+    own = office.do(showing.mine, "member")
 
     assert [each.action.title for each in every.found] == [
         "Late",
@@ -196,14 +196,14 @@ def test_lists_put_what_waits_longest_first_and_count_what_is_missing(office):
 
 def test_a_word_that_says_nothing_in_a_list_is_told(office):
     with pytest.raises(InvalidInputError, match="“lately”"):
-        office.do(listing.typed, "member", text="open lately")
+        office.do(showing.typed, "member", text="open lately")
 
 
 def test_a_list_of_a_meeting_that_is_not_there_says_so(office):
-    assert office.do(listing.typed, "chair", text="meeting M-1").found == ()
+    assert office.do(showing.typed, "chair", text="meeting M-1").found == ()
 
     with pytest.raises(NotFoundError, match="M-99"):
-        office.do(listing.typed, "chair", text="meeting M-99")
+        office.do(showing.typed, "chair", text="meeting M-99")
 
 
 def test_links_are_set_and_taken_away(office):
@@ -267,8 +267,8 @@ def test_the_sample_group_is_overdue_and_late_as_expected(database):
     sig = the_sample_group(database)
     caller = a_caller(database, sig, Role.CHAIR)
 
-    found = listing.typed(database, lambda: day, caller=caller, text="all").found
-    late = listing.typed(database, lambda: day, caller=caller, text="overdue").found
+    found = showing.typed(database, lambda: day, caller=caller, text="all").found
+    late = showing.typed(database, lambda: day, caller=caller, text="overdue").found
 
     def keys(chosen, shown=found):
         return sorted(each.action.key for each in shown if chosen(each))

@@ -15,6 +15,7 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from bot.services import agendas, practices
+from bot.services.work import Work
 from storage import meetings, sigs
 from storage import practices as practice_rows
 from storage.tables import OutboxRow
@@ -89,7 +90,7 @@ def end(database, sig, meeting, *, held=True):
     change(database, sig.id, meeting, status=status)
     with database.begin() as session:
         known = meetings.find(session, sig.id, meeting.number)
-        return agendas.carry_over(session, sig.id, known, NOW)
+        return agendas.carry_over(Work(session=session, sig=sig, now=NOW), known)
 
 
 def stored(database, sig, meeting):
@@ -126,8 +127,9 @@ def test_what_waits_for_a_meeting_goes_on_once_there_is_one(database, sig, meeti
     later = plan(database, sig.id, days=40)
 
     with database.begin() as session:
-        (added,) = agendas.pick_up(session, sig.id, now=NOW)
-        assert agendas.pick_up(session, sig.id, now=NOW) == ()
+        work = Work(session=session, sig=sig, now=NOW)
+        (added,) = agendas.pick_up(work)
+        assert agendas.pick_up(work) == ()
 
     assert added.title == "Left"
     assert titles(database, sig, later) == ["Left"]
@@ -138,7 +140,7 @@ def test_what_was_imported_long_ago_is_left_alone(database, sig, meeting):
     put(database, sig.id, old, "Of last year")
 
     with database.begin() as session:
-        assert agendas.pick_up(session, sig.id, now=NOW) == ()
+        assert agendas.pick_up(Work(session=session, sig=sig, now=NOW)) == ()
     assert titles(database, sig, meeting) == []
 
 
@@ -162,7 +164,7 @@ def test_two_who_end_a_meeting_at_once_carry_each_point_once(database, sig, meet
     def run(_):
         with database.begin() as session:
             known = meetings.find(session, sig.id, meeting.number)
-            agendas.carry_over(session, sig.id, known, NOW)
+            agendas.carry_over(Work(session=session, sig=sig, now=NOW), known)
 
     with ThreadPoolExecutor(4) as pool:
         list(pool.map(run, range(4)))

@@ -55,10 +55,9 @@ def a_cluster(database, sig, key="cl-ee"):
 
 
 def add(database, caller, nonce="n", **typed):
-    added = clusters.add(
+    return clusters.add(
         database, clock, caller=caller, nonce=nonce, typed=BASICS | typed
     )
-    return added.stored
 
 
 def edit(database, caller, cluster, **typed):
@@ -72,7 +71,7 @@ def edit(database, caller, cluster, **typed):
         database,
         clock,
         caller=caller,
-        cluster_id=cluster.id,
+        record_id=cluster.id,
         version=cluster.version,
         typed=given | typed,
     )
@@ -206,7 +205,7 @@ def test_the_profile_is_kept_whole(database, chair):
         database,
         clock,
         caller=chair,
-        cluster_id=added.id,
+        record_id=added.id,
         version=added.version,
         typed=PROFILE
         | {
@@ -300,7 +299,7 @@ def test_a_cluster_of_another_group_is_not_there(database, chair, sig):
     other = clusters_of_another_group(database, sig)
 
     with pytest.raises(NotFoundError):
-        clusters.read(database, clock, caller=chair, cluster_id=other.id)
+        clusters.read(database, clock, caller=chair, record_id=other.id)
     with pytest.raises(NotFoundError):
         edit(database, chair, other, city="Tartu")
 
@@ -330,7 +329,7 @@ def test_advice_is_about_what_is_filled_in(database, chair):
         database,
         clock,
         caller=chair,
-        cluster_id=added.id,
+        record_id=added.id,
         version=added.version,
         typed={
             "members_total": "9",
@@ -342,7 +341,7 @@ def test_advice_is_about_what_is_filled_in(database, chair):
     )
 
     said = " ".join(
-        clusters.read(database, clock, caller=chair, cluster_id=added.id).advice
+        clusters.read(database, clock, caller=chair, record_id=added.id).advice
     )
 
     for part in ("half a post", "15 committed", "two kinds", "public body", "English"):

@@ -4,18 +4,15 @@ import json
 import shutil
 
 import pytest
-import typer
 from exchange_files import CORPUS
 from typer.testing import CliRunner
 
-from bot.cli import data
+from bot.cli import app
 from storage import migrate
 
 
 @pytest.fixture
 def run(tmp_path):
-    app = typer.Typer()
-    data.register(app)
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
     def call(*arguments):
@@ -82,9 +79,9 @@ def test_a_refused_file_is_one_block_with_every_reason(run, migrated, tmp_path):
     [
         pytest.param(b"nope", "convenor: The file is not JSON", id="no json"),
         pytest.param(
-            "{}".encode("utf-16"),
-            "convenor: This file is written in UTF-16",
-            id="utf-16",
+            b"%PDF-1.7",
+            "convenor: This is a PDF",
+            id="pdf",
         ),
     ],
 )
@@ -127,8 +124,6 @@ def test_migrate_says_where_the_database_stands(run):
 
 
 def test_a_database_that_does_not_answer_is_one_line(tmp_path):
-    app = typer.Typer()
-    data.register(app)
     url = f"sqlite:///{tmp_path / 'missing' / 'x.db'}"
 
     result = CliRunner().invoke(app, ["migrate", "--database-url", url])

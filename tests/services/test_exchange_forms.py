@@ -1,6 +1,7 @@
 """Whatever the forms of a group take travels in its file and is accepted again."""
 
 from datetime import date
+from functools import partial
 
 import pytest
 from exchange_files import give, take
@@ -14,6 +15,7 @@ from bot.services import (
     matching,
     members,
     networks,
+    registers,
     sigs,
     themes,
 )
@@ -36,7 +38,7 @@ def settle(group, chair):
     group.do(
         clusters.edit_basics,
         chair,
-        cluster_id=group.estonia.id,
+        record_id=group.estonia.id,
         version=1,
         typed={
             "name": "Estonia",
@@ -53,7 +55,7 @@ def settle(group, chair):
     group.do(
         clusters.edit_profile,
         chair,
-        cluster_id=group.estonia.id,
+        record_id=group.estonia.id,
         version=2,
         typed={
             "established": "2026",
@@ -68,7 +70,7 @@ def settle(group, chair):
         },
     )
     added = group.do(
-        networks.add,
+        partial(registers.add, register=networks.REGISTER),
         chair,
         nonce="n",
         typed={"name": "A network", "scope": "eu", "liaison": "UCHAIR"},
@@ -76,7 +78,7 @@ def settle(group, chair):
     group.do(
         networks.note_contact,
         chair,
-        network_id=added.id,
+        record_id=added.id,
         version=1,
         typed={"day": "2026-11-21", "next_step": "x" * 200},
     )

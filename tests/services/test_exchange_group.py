@@ -248,8 +248,7 @@ def a_file(drawn):
 @given(GROUPS)
 @settings(
     max_examples=20,
-    deadline=None,
-    suppress_health_check=[HealthCheck.function_scoped_fixture, HealthCheck.too_slow],
+    suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 def test_whatever_is_accepted_moves_to_another_group_and_stays_as_it_is(
     database, tmp_path, drawn

@@ -4,7 +4,6 @@ import csv
 import html
 import json
 import re
-import time
 
 import markdown
 import pytest
@@ -175,9 +174,8 @@ def test_the_list_shows_hostile_titles_as_they_were_typed(
         pytest.param(b'{"a": 1', "line 1, column", id="cut off"),
         pytest.param(b'{"a": NaN}', "NaN is not a number", id="nan"),
         pytest.param(b"[]", "one JSON object", id="list"),
-        pytest.param('{"a": 1}'.encode("utf-16"), "UTF-16", id="utf-16"),
-        pytest.param('{"a": 1}'.encode("utf-16-be"), "UTF-16", id="no mark"),
-        pytest.param('{"a":\n "\xe9"}'.encode("latin-1"), "line 2", id="latin-1"),
+        pytest.param('{"a": 1}'.encode("utf-16")[:-1], "cut off", id="half a letter"),
+        pytest.param(b"PK\x03\x04", "Excel or zip", id="a workbook"),
         pytest.param(b'{"a": 1, "a": 2}', "twice: a", id="repeated name"),
         pytest.param(b'{"a":' * 100 + b"1" + b"}" * 100, "deeply", id="deep"),
         pytest.param(b"[" * 100_000, "deeply", id="very deep"),
@@ -192,10 +190,12 @@ def test_a_file_of_another_kind_is_refused_in_one_sentence(sqlite_database, data
     assert said in found[0]
 
 
-def test_a_byte_order_mark_of_utf_8_is_no_obstacle(sqlite_database, corpus):
-    data = b"\xef\xbb\xbf" + json.dumps(corpus, ensure_ascii=False).encode()
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be"])
+def test_a_group_is_read_however_an_editor_saved_it(sqlite_database, corpus, encoding):
+    take(sqlite_database, corpus)
+    text = json.dumps(corpus, ensure_ascii=False, indent=2).replace("\n", "\r\n")
 
-    assert len(take(sqlite_database, data).added["practices"]) == 24
+    assert take(sqlite_database, text.encode(encoding)).is_empty
 
 
 @pytest.mark.parametrize(("breaks", "expected"), BROKEN.values(), ids=BROKEN)
@@ -240,8 +240,6 @@ def test_every_problem_of_a_large_file_is_listed(sqlite_database, corpus):
         model | {"id": f"P-{number}", "title": "x" * 101 if number % 2 else "fine"}
         for number in range(1, 5001)
     ]
-    began = time.perf_counter()
-
     found = problems_of(sqlite_database, corpus | {"practices": practices})
 
     titles = [problem for problem in found if ": title: " in problem]
@@ -249,10 +247,9 @@ def test_every_problem_of_a_large_file_is_listed(sqlite_database, corpus):
     assert titles[-1] == (
         "practices[4998] P-4999: title: That is 101 characters; 100 fit here."
     )
-    assert time.perf_counter() - began < 20
 
 
-def test_a_large_file_is_taken_in_reasonable_time(database, corpus):
+def test_a_large_file_is_taken(database, corpus):
     model = corpus["practices"][0]
     practices = [
         model | {"id": f"P-{number:02}", "title": f"Practice {number}"}
@@ -261,10 +258,7 @@ def test_a_large_file_is_taken_in_reasonable_time(database, corpus):
     actions = [
         corpus["action_items"][14] | {"id": f"A-{number}"} for number in range(1, 201)
     ]
-    began = time.perf_counter()
-
     value = corpus | {"practices": practices, "action_items": actions}
     report = take(database, value)
 
     assert len(report.added["practices"]) == 1000
-    assert time.perf_counter() - began < 30

@@ -17,7 +17,7 @@ from bot.domain.meetings import (
     MinutesStatus,
 )
 from bot.domain.minutes import Note
-from storage import agendas, decisions, meeting_rows, meetings, members, notes
+from storage import agendas, decisions, meeting_rows, meetings, members, minutes
 
 UID = "3f0c4a52-2f0e-4f6e-a5b6-b5a0a2d7f001"
 BEGAN = datetime(2026, 11, 20, 9, 2, 7, tzinfo=UTC)
@@ -47,7 +47,7 @@ def in_slack(database):
         )
         agendas.add(session, 1, meeting, item=proposed)
         note = Note(meeting_id=meeting.id, text="Said.", agenda_item_id=first.id)
-        notes.add(session, note, source="note-1")
+        minutes.add(session, note, source="note-1")
         held = replace(
             meeting,
             status=MeetingStatus.HELD,
@@ -83,7 +83,7 @@ def as_it_is(database, number=12):
         found = meetings.find(session, 1, number)
         agenda = tuple(replace(each, version=0) for each in found.agenda)
         decided = tuple(replace(each, version=0) for each in found.decisions)
-        said = notes.of_meeting(session, found.id)
+        said = minutes.of_meeting(session, found.id)
     return replace(found, version=0, agenda=agenda, decisions=decided), said
 
 

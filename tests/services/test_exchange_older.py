@@ -2,7 +2,6 @@
 
 import copy
 import threading
-import time
 from dataclasses import replace
 
 import pytest
@@ -17,6 +16,8 @@ from storage.database import open_database
 from storage.tables import PracticeRow
 
 from factories import NOW, a_consent, a_content, a_practice
+from groups import remove_membership
+from processes import wait_for
 
 
 @pytest.fixture
@@ -213,7 +214,7 @@ def test_an_author_who_left_stays_the_author(database, corpus, tmp_path):
     prepare(database, corpus)
     with database.begin() as session:
         _, author = submit_in_slack(session)
-        members.remove_membership(session, 1, author.id)
+        remove_membership(session, 1, author.id)
     given = give(database, tmp_path / "out")
     record(given, "practices", "P-25")["resources"] = "Changed."
 
@@ -313,10 +314,9 @@ def wait_until_one_waits(database):
         "SELECT count(*) FROM pg_stat_activity "
         "WHERE wait_event_type = 'Lock' AND datname = current_database()"
     )
-    until = time.monotonic() + 20
-    while time.monotonic() < until:
+
+    def is_waiting():
         with database.read() as session:
-            if session.connection().execute(waiting).scalar_one():
-                return
-        time.sleep(0.02)
-    pytest.fail("nobody waits")
+            return session.connection().execute(waiting).scalar_one()
+
+    wait_for(is_waiting)

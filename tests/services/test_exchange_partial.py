@@ -10,6 +10,8 @@ from bot.domain.sigs import Membership, Person, Sig
 from bot.services import exchange
 from storage import matching, members, networks, sigs, themes
 
+from groups import remove_membership
+
 LISTS = [
     *("themes", "networks", "clusters", "roles", "external_stakeholders", "members"),
     *("practices", "meetings", "action_items", "recommendations", "offers"),
@@ -193,7 +195,7 @@ def test_whoever_left_stays_where_they_are_named(database, group, tmp_path):
     prepare(database, group)
     with database.begin() as session:
         manager = members.find_person(session, "T0HOME", "U0EE")
-        members.remove_membership(session, 1, manager.id)
+        remove_membership(session, 1, manager.id)
     given = give(database, tmp_path / "out")
     given["networks"][0]["next_step"] = "Write."
     given["offers"][1]["text"] = "Who has tested it?"

@@ -22,8 +22,9 @@ from bot.domain.consensus import Position, Stance
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.comments import CommentKind, position_nonce
 from storage import comments, consensus, contributor_credits, directory, sections, sigs
-from storage import members as people
 from storage.tables import MeetingNoteRow
+
+from groups import remove_membership
 
 
 @pytest.fixture
@@ -274,7 +275,7 @@ def test_whoever_left_stays_who_wrote_and_spoke(database, file, tmp_path):
     take(database, held(talk(file)))
     with database.begin() as session:
         person_id = directory.directory(session, 1).find("m")[0]
-        people.remove_membership(session, 1, person_id)
+        remove_membership(session, 1, person_id)
     given = exported(database, tmp_path)
     given["recommendations"][0]["title"] = "Do it now"
     summary_of(given)["title"] = "Summary"

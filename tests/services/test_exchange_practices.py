@@ -24,6 +24,7 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.services import exchange, practices
+from bot.services.work import Work
 from storage import networks
 from storage import practices as rows
 
@@ -96,10 +97,14 @@ def group(board):
     board.decide(practices.supersede, "chair", ruled, newer=newer.number)
     gone = board.submit(title="Withdrawn")
     board.decide(practices.withdraw, "author", gone)
+    idea = board.share(what="An idea", where="Latvia", result="Too early to say")
+    board.decide(practices.leave_open, "author", idea, field="transfer")
     printed = board.submit(title="Printed")
     board.decide(practices.accept, "chair", printed)
     with board.database.begin() as session:
-        practices.publish(session, board.sig, printed.id, by=None, now=board.clock())
+        practices.publish(
+            Work(session=session, sig=board.sig, now=board.clock()), printed.id
+        )
     return board
 
 
@@ -121,9 +126,9 @@ def test_the_practices_leave_out_nothing_that_can_be_said(group):
     assert not _unused(Practice, known) - {
         *("key", "author_name"),  # of files and of people
     }
-    assert not _unused(PublicationConsent, [each.consent for each in known]) - {
-        "withdrawn_on"
-    }
+    assert not _unused(
+        PublicationConsent, [each.consent for each in known if each.consent]
+    ) - {"withdrawn_on"}
     assert {each.status for each in known} == set(PracticeStatus) - {
         PracticeStatus.DRAFT
     }

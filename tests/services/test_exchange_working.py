@@ -12,7 +12,7 @@ from bot.domain.permissions import Role
 from bot.domain.whitepaper.comments import CommentKind
 from bot.services import exchange
 from bot.services.recommendations import proposing, rounds
-from bot.services.whitepaper import commenting, settling, windows
+from bot.services.whitepaper import commenting, importing, windows
 from storage import comments, consensus, paper_imports, sections
 
 TYPED = {
@@ -141,7 +141,7 @@ def test_people_go_on_with_what_came_in_a_file(desk, second_database, tmp_path):
         "Much too long.",
         version=position.version,
     )
-    (conflict,) = moved.do(settling.waiting, chair)
+    (conflict,) = moved.do(importing.waiting, chair)
     assert said.tally.is_consensus
     assert changed.comment.id == position.id
     assert conflict.key == "introduction"

@@ -8,14 +8,14 @@ from calendar_client import Client, instants
 from meetings_told import Clock, a_group, in_days
 from sqlmodel import select
 
+from bot.domain.clock import system_clock
 from bot.domain.errors import StaleVersionError
 from bot.domain.permissions import Role
 from bot.services.calendars import feeds
-from storage import members
 from storage.tables import AuditEventRow, CalendarFeedRow, MeetingRow
 from templates.invitations import feed
 
-from groups import a_caller, the_sample_group
+from groups import a_caller, remove_membership, the_sample_group
 
 
 @pytest.fixture
@@ -91,6 +91,30 @@ def test_the_same_meetings_are_the_same_bytes_at_any_time(group):
     assert shown(group, secret) == before
 
 
+def test_a_new_agenda_is_a_change_of_the_entry_and_a_proposal_is_none(
+    group, time_machine
+):
+    meeting = group.schedule()
+    secret = opened(group, member(group)).secret
+    client = Client()
+    client.take(shown(group, secret))
+    (before,) = client.entries.values()
+    group.clock.later(hours=2)
+    # Rows are dated by the database's clock.
+    time_machine.move_to(system_clock() + timedelta(hours=2))
+    group.put_on_agenda(meeting, "Only proposed", by="UMEMBER")
+    client.take(shown(group, secret))
+    assert list(client.entries.values()) == [before]
+
+    group.put_on_agenda(meeting, "Imaging at night")
+    client.take(shown(group, secret))
+
+    (after,) = client.entries.values()
+    assert "Imaging at night" in after["DESCRIPTION"]
+    for name in ("SEQUENCE", "DTSTAMP", "LAST-MODIFIED"):
+        assert after.decoded(name) > before.decoded(name)
+
+
 def test_a_uid_that_was_made_is_stored_and_stays(group, database):
     meeting = group.schedule()
     with database.begin() as session:
@@ -134,7 +158,7 @@ def test_it_ends_when_somebody_leaves_the_group(group, database):
     secret = opened(group, who).secret
 
     with database.begin() as session:
-        members.remove_membership(session, group.sig.id, who.person.id)
+        remove_membership(session, group.sig.id, who.person.id)
 
     assert shown(group, secret) is None
 

@@ -43,9 +43,9 @@ def test_before_the_notice_home_says_only_what_will_be_asked(
     text = json.dumps(shown(found))
     asked = arrival(database, replace(origin(), sig_id=sig.id))
 
-    assert (found.shows_notice, found.asks_cluster) == (True, asks_cluster)
+    assert found.asks_cluster is asks_cluster
     assert asked.asks_cluster is asks_cluster  # the form asks the same
-    assert "what I keep about you" in text
+    assert "Press *Start*" in text
     assert ("which cluster" in text) is asks_cluster
 
 
@@ -58,7 +58,7 @@ def test_who_comes_back_is_asked_nothing_on_home(database, sig):
     found = screen(database)
 
     assert found.home is None
-    assert (found.shows_notice, found.asks_cluster) == (False, False)
+    assert not found.asks_cluster
 
 
 def test_home_praises_whoever_has_finished_something_themselves(database, sig):

@@ -20,7 +20,7 @@ from storage import members, outbox
 from storage.tables import OrganisationRow, OutboxRow, PersonRow
 
 from factories import NOW
-from groups import a_caller
+from groups import a_caller, remove_membership
 
 
 def clock():
@@ -73,7 +73,7 @@ class Scene:
 
     def remove(self, who):
         with self.db.begin() as session:
-            members.remove_membership(session, self.sig.id, who.person.id)
+            remove_membership(session, self.sig.id, who.person.id)
 
     def erase(self, who):
         erased = replace(who.person, state=PersonState.ERASED, display_name="")

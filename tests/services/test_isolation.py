@@ -48,6 +48,7 @@ CODES = {
     "meeting_series.skip_months",
     "membership.meetings",
     "minutes.takes_in",
+    "practice.unknown",
     "practice_review.answers",
     "practice_revision.formatted",
     "practice_revision.target_groups",

@@ -12,10 +12,10 @@ from bot.domain.matching import OfferKind, OfferState, Shown, default_until
 from bot.domain.permissions import Role
 from bot.domain.practices import Visibility
 from bot.services import matching
-from storage import members, practices
+from storage import practices
 
 from factories import NOW, a_content, a_practice
-from groups import a_caller
+from groups import a_caller, remove_membership
 
 
 def clock():
@@ -201,7 +201,7 @@ def test_where_the_contact_is_gone_a_colleague_takes_over(database, group):
         database, sig, Role.MEMBER, "UTHREE", cluster_id=mine.actor.cluster_id
     )
     with database.begin() as session:
-        members.remove_membership(session, sig.id, mine.person.id)
+        remove_membership(session, sig.id, mine.person.id)
 
     changed = change(database, colleague, offer, text="New").offer
 

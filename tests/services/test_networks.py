@@ -9,7 +9,7 @@ from bot.domain.clusters import Cluster, Network
 from bot.domain.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
-from bot.services import networks
+from bot.services import networks, registers
 from storage import clusters as cluster_rows
 from storage import networks as rows
 from storage import sigs
@@ -38,17 +38,23 @@ def chair(database, sig):
 
 
 def add(database, caller, nonce="n", **typed):
-    return networks.add(
-        database, clock, caller=caller, nonce=nonce, typed=DETAILS | typed
+    return registers.add(
+        database,
+        clock,
+        register=networks.REGISTER,
+        caller=caller,
+        nonce=nonce,
+        typed=DETAILS | typed,
     )
 
 
 def edit(database, caller, network, **typed):
-    return networks.edit(
+    return registers.edit(
         database,
         clock,
+        register=networks.REGISTER,
         caller=caller,
-        network_id=network.id,
+        record_id=network.id,
         version=network.version,
         typed=DETAILS | {"name": network.name} | typed,
     )
@@ -59,7 +65,7 @@ def note(database, caller, network, *, day=TODAY, step="", version=None):
         database,
         clock,
         caller=caller,
-        network_id=network.id,
+        record_id=network.id,
         version=version or network.version,
         typed={"day": str(day), "next_step": step},
     )
@@ -151,7 +157,7 @@ def test_members_note_a_contact_and_the_network_is_silent_no_more(database, sig,
 
     noted = note(database, member, network, step="Meet in May").stored
     again = note(database, member, network, step="Meet in May").stored
-    card = networks.read(database, clock, caller=member, network_id=network.id).cards[0]
+    card = networks.read(database, clock, caller=member, record_id=network.id).cards[0]
 
     assert (noted.last_contact_on, noted.next_step) == (TODAY, "Meet in May")
     assert again == noted
@@ -211,7 +217,7 @@ def test_a_card_names_the_clusters_of_the_group_that_take_part(database, sig, ch
             Cluster(key="cl-x", name="Health", country="DK", networks=("scanbalt",)),
         )
 
-    found = networks.read(database, clock, caller=chair, network_id=network.id)
+    found = networks.read(database, clock, caller=chair, record_id=network.id)
 
     assert found.cards[0].clusters == ("Health",)
 
@@ -223,7 +229,7 @@ def test_a_network_of_another_group_is_not_there(database, chair):
         network = rows.add_network(session, other.id, blank)
 
     with pytest.raises(NotFoundError):
-        networks.read(database, clock, caller=chair, network_id=network.id)
+        networks.read(database, clock, caller=chair, record_id=network.id)
     with pytest.raises(NotFoundError):
         edit(database, chair, network, name="Ours")
     with pytest.raises(NotFoundError):

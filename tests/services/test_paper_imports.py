@@ -1,11 +1,12 @@
 """Edited drafts in a real database: looked at, taken once, conflicts settled."""
 
 import re
-from datetime import UTC, datetime, timedelta
+from datetime import timedelta
 
 import pytest
 from paper_group import INTRODUCTION, OUTLOOK, a_desk
 
+from bot.domain.clock import system_clock
 from bot.domain.errors import (
     ImportRejectedError,
     InvalidInputError,
@@ -15,8 +16,8 @@ from bot.domain.errors import (
 )
 from bot.domain.whitepaper.conflicts import Chosen, Pick
 from bot.domain.whitepaper.roundtrip import UNPLACED, Fate
-from bot.services.whitepaper import boards, importing, remarking, settling
-from templates.whitepaper.files import file_of
+from bot.services.whitepaper import commenting, importing
+from templates.whitepaper.writing import file_of
 
 
 @pytest.fixture
@@ -25,7 +26,7 @@ def desk(database):
 
 
 def conflicts(desk):
-    return desk.do(settling.waiting)
+    return desk.do(importing.waiting)
 
 
 def a_conflict(desk):
@@ -44,7 +45,7 @@ def choose(desk, conflict, pick, body="", *, base_revision=None):
         base_revision=revision if base_revision is None else base_revision,
         body=body,
     )
-    return desk.do(settling.settle, chosen=chosen)
+    return desk.do(importing.settle, chosen=chosen)
 
 
 # --- what changes -------------------------------------------------------------------
@@ -260,7 +261,7 @@ def test_a_text_for_a_section_that_is_out_of_the_paper_is_kept(desk):
 
     desk.bring(edited)
     (conflict,) = conflicts(desk)
-    choice = desk.do(settling.to_settle, conflict_id=conflict.id)
+    choice = desk.do(importing.to_settle, conflict_id=conflict.id)
 
     assert conflict.fate is Fate.GONE
     assert conflict.edited == "It never follows.\n"
@@ -309,8 +310,8 @@ def test_files_that_nobody_said_yes_to_are_forgotten(desk):
     looked = desk.look(desk.draft().replace("Our method.", "Our way."))
     taken = desk.bring(desk.draft().replace("Our method.", "Our way."))
 
-    # Rows are dated by the clock of the engine, which is the real one.
-    desk.group.clock.moment = datetime.now(UTC) + timedelta(days=61)
+    # Rows are dated by the clock of the engine, which is that of the system.
+    desk.group.clock.moment = system_clock() + timedelta(days=61)
     importing.forget_old(desk.group.database, desk.group.clock)
 
     with pytest.raises(NotFoundError, match="not kept"):
@@ -330,7 +331,7 @@ def test_two_people_settle_one_conflict_and_one_is_told(desk):
 
 
 def remarks(desk, key):
-    board = desk.do(boards.board, name=key)
+    board = desk.do(commenting.board, name=key)
     return [(each.comment.text, each.comment.proposal) for each in board.said]
 
 
@@ -340,7 +341,7 @@ def test_edits_in_assembled_parts_are_kept_as_comments_once(desk):
     again = desk.look(edited)
 
     for each in (looked, looked, again):
-        kept = desk.do(remarking.keep_as_comments, import_id=each.import_id)
+        kept = desk.do(importing.keep_as_comments, import_id=each.import_id)
 
     ((text, proposal),) = remarks(desk, "methodology")
     assert kept.titles == (desk.kept("methodology").section.title,)
@@ -354,7 +355,7 @@ def test_a_comment_for_a_section_that_is_gone_stands_at_the_title(desk):
     looked = desk.look(edited)
     desk.change("methodology", removed_at=desk.group.clock())
 
-    kept = desk.do(remarking.keep_as_comments, import_id=looked.import_id)
+    kept = desk.do(importing.keep_as_comments, import_id=looked.import_id)
 
     assert kept.titles == (desk.kept("title_page").section.title,)
     assert len(remarks(desk, "title_page")) == 1
@@ -364,7 +365,7 @@ def test_of_very_many_edits_the_first_are_kept_and_the_others_counted(desk):
     edited = desk.draft().replace("has not met yet", "met").replace("## ", "## The ")
     looked = desk.look(edited)
 
-    kept = desk.do(remarking.keep_as_comments, import_id=looked.import_id, most=2)
+    kept = desk.do(importing.keep_as_comments, import_id=looked.import_id, most=2)
 
     assert len(kept.titles) <= 2
     assert kept.left == len(looked.plan.generated) - 2 > 0
@@ -375,4 +376,4 @@ def test_a_draft_that_was_discarded_makes_no_comments(desk):
     desk.do(importing.discard, import_id=looked.import_id)
 
     with pytest.raises(InvalidTransitionError):
-        desk.do(remarking.keep_as_comments, import_id=looked.import_id)
+        desk.do(importing.keep_as_comments, import_id=looked.import_id)

@@ -10,7 +10,7 @@ import pytest
 from paper_group import INTRODUCTION, a_desk
 
 from bot.domain.whitepaper.roundtrip import Fate
-from bot.services.whitepaper import settling, writing
+from bot.services.whitepaper import importing, writing
 from storage import sections
 from storage.database import open_database
 
@@ -56,7 +56,7 @@ def everywhere(desk):
     with desk.group.database.read() as session:
         texts = [each.body for each in sections.revisions(session, kept.id)]
         unsaved = sections.unsaved(session, kept.id, desk.chair.person.id)
-    waiting = [each.edited for each in desk.do(settling.waiting)]
+    waiting = [each.edited for each in desk.do(importing.waiting)]
     return [*texts, *waiting, *([unsaved.body] if unsaved else [])]
 
 
@@ -91,7 +91,7 @@ def test_the_form_comes_first_and_the_file_waits_with_its_sentence(desk):
     assert not seen_again.is_taken
     assert [each.fate for each in seen_again.plan.bodies] == [Fate.CONFLICT]
     assert take(desk, looked).is_taken
-    (conflict,) = desk.do(settling.waiting)
+    (conflict,) = desk.do(importing.waiting)
     assert IN_SLACK[1] in desk.body("introduction")
     assert IN_SLACK[1] in conflict.current
     assert BY_FILE[1] in conflict.edited
@@ -107,7 +107,7 @@ def test_the_form_comes_first_and_another_sentence_of_the_file_is_added(desk):
     assert desk.body("introduction") == INTRODUCTION.replace(*BY_FILE).replace(
         *ELSEWHERE
     )
-    assert desk.do(settling.waiting) == ()
+    assert desk.do(importing.waiting) == ()
 
 
 def test_a_form_that_was_opened_before_two_files_keeps_what_was_typed(desk):

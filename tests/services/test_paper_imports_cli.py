@@ -5,7 +5,6 @@ from paper_group import INTRODUCTION, a_desk
 from typer.testing import CliRunner
 
 from bot.cli import app
-from bot.domain.errors import ConvenorError, ImportRejectedError
 
 
 @pytest.fixture
@@ -60,7 +59,7 @@ def test_two_texts_are_kept_for_a_choice(desk, run):
 
 
 def test_a_broken_file_is_refused(desk, run):
-    assert isinstance(run("# A letter\n").exception, ImportRejectedError)
+    assert "convenor: " in run("# A letter\n").output
     assert desk.body("introduction") == INTRODUCTION
 
 
@@ -68,4 +67,4 @@ def test_a_file_that_is_not_there_is_told(desk, sqlite_url, tmp_path):
     words = ["whitepaper", "import", str(tmp_path / "no.md")]
     result = CliRunner().invoke(app, [*words, "--database-url", sqlite_url])
 
-    assert isinstance(result.exception, ConvenorError)
+    assert result.exit_code == 1

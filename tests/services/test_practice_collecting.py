@@ -17,8 +17,8 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.outside import read
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from bot.services import practices
 from storage import practices as rows
 from storage import sigs, themes

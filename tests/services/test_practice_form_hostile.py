@@ -55,7 +55,7 @@ def filled(shown, text, *, styled):
         if kind == "rich_text_input":
             state = {"rich_text_value": rich(text, styled=styled)}
         elif kind == "plain_text_input" and name not in NOT_TEXTS:
-            one_line = text if element.get("multiline") else " ".join(text.split())
+            one_line = text if element.get("multiline") else _on_one_line(text)
             state = {"value": one_line}
         elif kind == "plain_text_input":
             state = {"value": element.get("initial_value")}
@@ -67,6 +67,11 @@ def filled(shown, text, *, styled):
             continue
         values[name] = {element["action_id"]: {"type": kind} | state}
     return shown | {"state": {"values": values}}
+
+
+def _on_one_line(text):
+    """Return a text as a field of one line takes it when it is pasted."""
+    return re.sub(r"[\r\n\t ]+", " ", text).strip()
 
 
 def rich(text, *, styled):

@@ -1,17 +1,17 @@
 """`convenor practice` as an operator sees it."""
 
+import os
 import shutil
 import subprocess
 import sys
 
+import moments
 import pytest
-import typer
 from filled_forms import ANSWERS, as_markdown, as_table
 from sqlmodel import select
 from typer.testing import CliRunner
 
-from bot.cli import data, forms
-from bot.domain.errors import ConvenorError, InvalidInputError
+from bot.cli import app
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Role
 from storage import sigs
@@ -26,9 +26,6 @@ FILLED = ANSWERS | {"themes": "telehealth"}
 
 @pytest.fixture
 def run(tmp_path):
-    app = typer.Typer()
-    data.register(app)
-    forms.register(app)
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
     def call(*arguments, typed=None):
@@ -91,7 +88,12 @@ def test_a_real_shell_gets_the_bytes(tmp_path):
     url = f"sqlite:///{tmp_path / 'none.db'}"
     words = ["-m", "bot", "practice", "form", "--csv", "--database-url", url]
     with path.open("wb") as out:
-        subprocess.run([sys.executable, *words], stdout=out, check=True)  # noqa: S603
+        subprocess.run(  # noqa: S603 - our own command line
+            [sys.executable, *words],
+            env=os.environ | moments.handed_over(),
+            stdout=out,
+            check=True,
+        )
 
     assert path.read_bytes().startswith(b"\xef\xbb\xbfQuestion;Help;Answer\r\nTitle;")
     assert not (tmp_path / "none.db").exists()
@@ -142,20 +144,35 @@ def test_what_is_still_needed_is_listed(run, database, tmp_path):
     assert imported(database) == (1, ["UESTONIA"])
 
 
+def test_letters_that_can_be_read_in_two_ways_are_chosen_by_an_option(
+    run, database, tmp_path
+):
+    path = tmp_path / "form.md"
+    path.write_bytes("## Title\nSainte-Hélène".encode("cp1252"))
+    words = ("practice", "import", path, "--sponsor", "cl-ee", "--yes")
+
+    asked = run(*words)
+    chosen = run(*words, "--encoding", "cp1252")
+
+    assert asked.exit_code == 1
+    assert "“Sainte-Hélène”: --encoding cp1252" in asked.output
+    assert "Draft saved: Sainte-Hélène" in chosen.stdout
+
+
 def test_what_cannot_be_done_is_said_in_a_sentence(run, form, sample_sqlite, tmp_path):
     words = ("practice", "import", form, "--sponsor", "cl-ee", "--yes")
-    assert "There is no group here yet" in str(run(*words).exception)
+    assert "There is no group here yet" in run(*words).output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
 
-    assert "Nobody in Slack speaks for" in str(run(*words).exception)
+    assert "Nobody in Slack speaks for" in run(*words).output
     unknown = run("practice", "import", form, "--sponsor", "Atlantis", "--yes")
-    assert "is no cluster of this group" in str(unknown.exception)
+    assert "is no cluster of this group" in unknown.output
     missing = run("practice", "import", tmp_path / "no.md", "--sponsor", "cl-ee")
-    assert isinstance(missing.exception, ConvenorError)
-    assert "cannot be read" in str(missing.exception)
+    assert missing.exit_code == 1
+    assert "cannot be read" in missing.output
     (tmp_path / "form.docx").write_bytes(b"PK")
     word = run("practice", "import", tmp_path / "form.docx", "--sponsor", "cl-ee")
-    assert isinstance(word.exception, InvalidInputError)
+    assert word.exit_code == 1
 
 
 @pytest.mark.parametrize("kind", ["md", "csv"])

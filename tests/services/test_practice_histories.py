@@ -9,6 +9,7 @@ from review_board import ACCEPT, CAST, CHANGES, DECLINE, Board
 from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.practices import DECIDED, TRANSITIONS, PracticeStatus
 from bot.services import practices
+from bot.services.work import Work
 from storage import practices as rows
 
 GROUPS = count(1)
@@ -95,7 +96,7 @@ class History:
         elif what == "publish":
             sig, now = board.sig, board.moment
             with board.database.begin() as session:
-                practices.publish(session, sig, practice.id, by=None, now=now)
+                practices.publish(Work(session=session, sig=sig, now=now), practice.id)
         else:
             act = getattr(practices, what)
             more = {"reason": "Because."} if what == "reject" else {}
@@ -159,7 +160,6 @@ class History:
 
 @settings(
     max_examples=25,
-    deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(steps=st.lists(st.one_of(USUAL, USUAL, STEPS), max_size=16))

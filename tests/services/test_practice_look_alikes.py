@@ -5,7 +5,8 @@ import sqlalchemy as sa
 from review_board import Board
 
 from bot.services import practices
-from storage.practices import gists
+from bot.services.work import Asked
+from storage.practices import search
 
 from factories import a_content
 
@@ -23,13 +24,9 @@ def board(database):
 
 
 def alike(board, content, name="denmark", besides=None):
-    found = practices.look_alikes(
-        board.database,
-        board.clock,
-        caller=board.people[name],
-        content=content,
-        besides=besides,
-    )
+    with board.database.read() as session:
+        work = Asked.by(board.people[name], session, board.clock())
+        found = practices.look_alikes(work, content, besides=besides)
     return [each.practice.ref for each in found]
 
 
@@ -75,7 +72,7 @@ def test_two_groups_and_two_databases_are_compared_apart(board, second_database)
 
 
 def test_more_texts_than_are_kept_are_compared_all_the_same(board, monkeypatch):
-    monkeypatch.setattr(gists, "_MOST", 2)
+    monkeypatch.setattr(search, "_MOST", 2)
     for _ in range(4):
         board.submit()
 

@@ -233,7 +233,7 @@ def test_the_index_follows_the_themes(database, sig, chair):
         theme_id = theme_rows.ids_by_slug(session, sig.id)["eprescription"]
     before = found(database, chair, "robotics eprescription")
 
-    who = {"caller": chair, "theme_id": theme_id}
+    who = {"caller": chair, "record_id": theme_id}
     themes.merge(database, clock, **who, into="robotics_iot")
     merged = found(database, chair, "robotics eprescription")
     themes.undo_merge(database, clock, **who)
@@ -284,7 +284,6 @@ def test_signs_of_query_languages_are_harmless(database, chair):
 
 @settings(
     max_examples=30,
-    deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(words=st.text(max_size=60))

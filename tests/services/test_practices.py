@@ -9,8 +9,8 @@ from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.practices import Attribution, Declaration, PracticeStatus, Visibility
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Membership, Person, Sig
-from bot.domain.themes import DEFAULT_THEMES
 from bot.services import members, practices
 from bot.services.members import Origin
 from storage import clusters as cluster_rows

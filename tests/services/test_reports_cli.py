@@ -3,18 +3,13 @@
 import shutil
 
 import pytest
-import typer
 from typer.testing import CliRunner
 
-from bot.cli import data, reports
-from bot.domain.errors import ConvenorError
+from bot.cli import app
 
 
 @pytest.fixture
 def run(tmp_path):
-    app = typer.Typer()
-    data.register(app)
-    reports.register(app)
     url = f"sqlite:///{tmp_path / 'convenor.db'}"
 
     def call(*arguments):
@@ -49,12 +44,12 @@ def test_a_year_of_which_nothing_is_known_writes_no_files(run, sample, tmp_path)
 
 
 def test_what_cannot_be_done_is_said_in_a_sentence(run, sample_sqlite, tmp_path):
-    assert "There is no group here yet" in str(run("report").exception)
+    assert "There is no group here yet" in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
-    assert "four digits" in str(run("report", "--year", "21").exception)
+    assert "four digits" in run("report", "--year", "21").output
     (tmp_path / "file").write_text("")
 
     blocked = run("report", "--year", "2021", "--output", tmp_path / "file")
 
-    assert isinstance(blocked.exception, ConvenorError)
-    assert "cannot be written" in str(blocked.exception)
+    assert blocked.exit_code == 1
+    assert "cannot be written" in blocked.output

@@ -16,12 +16,13 @@ from bot.domain.successions import Plan, SuccessionKind
 from bot.rendering import RENDER, UPDATES
 from bot.services import attendance, rsvps, successions
 from bot.services.meetings import telling
+from bot.services.work import Work
 from storage import attendance as attendance_rows
-from storage import members, outbox, sigs
+from storage import outbox, sigs
 from storage.tables import OutboxRow, RsvpRow
 
 from factories import NOW
-from groups import TEAM, a_caller, a_cluster
+from groups import TEAM, a_caller, a_cluster, remove_membership
 
 
 def clock():
@@ -104,7 +105,7 @@ def test_somebody_who_left_is_not_expected_any_more(database, sig, meeting):
     say(database, gone, meeting, Rsvp.YES)
     assert expected(database, sig, meeting)[0] == 1
     with database.begin() as session:
-        members.remove_membership(session, sig.id, gone.person.id)
+        remove_membership(session, sig.id, gone.person.id)
 
     assert expected(database, sig, meeting)[0] == 0
 
@@ -176,7 +177,7 @@ def test_attendance_is_counted_by_cluster_and_by_nothing_else(database, sig, mee
 
 def test_the_announcement_is_brought_up_to_date(database, sig, meeting):
     with database.begin() as session:
-        telling.announce(session, sig, meeting, now=NOW)
+        telling.announce(Work(session=session, sig=sig, now=NOW), meeting)
         is_card = OutboxRow.kind == MessageKind.MEETING_ANNOUNCED
         row = session.exec(select(OutboxRow).where(is_card)).one()
         key = row.key

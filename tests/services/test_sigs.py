@@ -13,6 +13,8 @@ from storage import members, themes
 from storage import sigs as rows
 from storage.database import open_database
 
+from groups import remove_membership
+
 SETTINGS = {"team_id": "T1", "name": "Group", "zone": "Europe/Tallinn"}
 
 
@@ -57,7 +59,7 @@ def test_a_group_without_a_chair_gets_those_of_the_settings(database):
     sig = set_up(database)
     with database.begin() as session:
         chair = members.find_person(session, "T1", "UCHAIR")
-        members.remove_membership(session, sig.id, chair.id)
+        remove_membership(session, sig.id, chair.id)
 
     set_up(database)
 

@@ -15,8 +15,8 @@ from bot.domain.errors import (
 from bot.domain.matching import OfferKind, OfferState
 from bot.domain.permissions import Role
 from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
-from bot.domain.themes import DEFAULT_THEMES
 from bot.domain.whitepaper import assemble
 from bot.services import exchange, practices, themes
 from storage import clusters, recommendations, sigs, whitepaper
@@ -91,7 +91,7 @@ def edit(database, caller, opened, **typed):
         database,
         clock,
         caller=caller,
-        theme_id=opened.id,
+        record_id=opened.id,
         version=opened.version,
         typed=given | typed,
     )
@@ -99,12 +99,12 @@ def edit(database, caller, opened, **typed):
 
 def merge(database, caller, sig, slug, into):
     theme_id = theme(database, sig, slug).id
-    return themes.merge(database, clock, caller=caller, theme_id=theme_id, into=into)
+    return themes.merge(database, clock, caller=caller, record_id=theme_id, into=into)
 
 
 def undo(database, caller, sig, slug):
     theme_id = theme(database, sig, slug).id
-    return themes.undo_merge(database, clock, caller=caller, theme_id=theme_id)
+    return themes.undo_merge(database, clock, caller=caller, record_id=theme_id)
 
 
 def test_an_editor_adds_a_theme_at_its_place(database, sig, chair):
@@ -274,8 +274,8 @@ def test_only_a_theme_that_nothing_hangs_on_can_be_removed(database, sig, chair)
     for slug in ("ai", "funding", "skills"):
         used = theme(database, sig, slug)
         with pytest.raises(InvalidTransitionError, match="is in use"):
-            themes.remove(database, clock, caller=chair, theme_id=used.id)
-    themes.remove(database, clock, caller=chair, theme_id=free.id)
+            themes.remove(database, clock, caller=chair, record_id=used.id)
+    themes.remove(database, clock, caller=chair, record_id=free.id)
 
     assert "prevention" not in order(database, chair)
 
@@ -288,7 +288,7 @@ def test_the_last_theme_stays(database, chair):
     (last,) = themes.listed(database, clock, caller=leader).themes
 
     with pytest.raises(InvalidTransitionError, match="last theme"):
-        themes.remove(database, clock, caller=leader, theme_id=last.id)
+        themes.remove(database, clock, caller=leader, record_id=last.id)
 
 
 def test_importing_an_older_file_again_undoes_no_merge_and_changes_nothing(
@@ -317,7 +317,7 @@ def test_who_edits_nothing_changes_no_theme(database, sig, chair, role):
         lambda: edit(database, caller, known, label="Mine"),
         lambda: merge(database, caller, sig, "ai", "skills"),
         lambda: undo(database, caller, sig, "ai"),
-        lambda: themes.remove(database, clock, caller=caller, theme_id=known.id),
+        lambda: themes.remove(database, clock, caller=caller, record_id=known.id),
     ):
         with pytest.raises(NotAllowedError):
             attempt()
@@ -330,11 +330,11 @@ def test_a_theme_of_another_group_is_not_there(database, sig, chair):
     theirs = theme(database, other, "ai")
 
     for attempt in (
-        lambda: themes.read(database, clock, caller=chair, theme_id=theirs.id),
+        lambda: themes.read(database, clock, caller=chair, record_id=theirs.id),
         lambda: edit(database, chair, theirs, label="Ours"),
         lambda: merge(database, chair, other, "ai", "skills"),
         lambda: undo(database, chair, other, "ai"),
-        lambda: themes.remove(database, clock, caller=chair, theme_id=theirs.id),
+        lambda: themes.remove(database, clock, caller=chair, record_id=theirs.id),
     ):
         with pytest.raises(NotFoundError):
             attempt()

@@ -7,7 +7,7 @@ import sqlalchemy as sa
 
 from bot.domain.permissions import Role
 from bot.domain.sigs import Membership, Person, Sig
-from storage import former_members, members, migrate, sigs
+from storage import members, migrate, sigs
 from storage.directory import directory
 from storage.tables import MembershipRow
 
@@ -105,8 +105,8 @@ def settle(session, sig_id, person_id, key):
 def test_whoever_comes_back_has_the_name_again(database, place):
     with database.begin() as session:
         there = (place.sig_id, place.person_id)
-        former_members.end(session, *there, by=place.person_id, now=NOW)
-        former_members.put_back(session, *there)
+        members.end(session, *there, by=place.person_id, now=NOW)
+        members.put_back(session, *there)
 
         known = directory(session, place.sig_id).people
 
@@ -116,10 +116,10 @@ def test_whoever_comes_back_has_the_name_again(database, place):
 def test_a_name_that_somebody_else_has_now_does_not_come_back(database, place):
     with database.begin() as session:
         there = (place.sig_id, place.person_id)
-        former_members.end(session, *there, by=place.person_id, now=NOW)
+        members.end(session, *there, by=place.person_id, now=NOW)
         other = members.add_person(session, Person(team_id="T1", user_id="U2"))
         settle(session, place.sig_id, other.id, key="chair")
-        former_members.put_back(session, *there)
+        members.put_back(session, *there)
 
         known = directory(session, place.sig_id).people
 

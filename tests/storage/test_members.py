@@ -151,18 +151,6 @@ def test_somebody_who_left_is_no_member_any_more(database, sig, state):
         assert members.members_with(session, sig.id, [Role.CHAIR]) == ()
 
 
-def test_a_place_can_be_taken_away(database, sig):
-    person = a_person(database)
-    join(database, sig, person)
-    with database.begin() as session:
-        removed = members.remove_membership(session, sig.id, person.id)
-        again = members.remove_membership(session, sig.id, person.id)
-
-    assert (removed, again) == (True, False)
-    with database.read() as session:
-        assert members.membership(session, sig.id, person.id) is None
-
-
 def test_a_group_is_found_by_its_channel_and_by_its_people(database, sig):
     person = a_person(database)
     join(database, sig, person)

@@ -11,7 +11,7 @@ from alembic.runtime.migration import MigrationContext
 from bot.domain.errors import NotSavedError, UnavailableError
 from storage import migrate
 from storage.tables import metadata
-from storage.tables.search import WORDS, is_declared
+from storage.tables.practices import WORDS, is_declared
 
 import postgres
 

@@ -8,9 +8,10 @@ import sqlalchemy as sa
 
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.permissions import Role
+from bot.domain.schemes import Scheme
 from bot.domain.sigs import SigState
 from bot.domain.whitepaper import SectionState
-from storage import clusters, members, migrate, sections, sigs
+from storage import clusters, members, migrate, schemes, sections, sigs
 from storage.database import open_database
 
 _SOME_DAY = datetime(2026, 1, 1, tzinfo=UTC)
@@ -146,6 +147,25 @@ def test_a_group_of_the_first_release_reads_as_before(url_of_the_first_release):
     assert (cluster.hubs, cluster.networks) == ((), ("net",))
     assert (kept.body, kept.section.state) == ("Words.", SectionState.DRAFT)
     assert (place.role, place.cluster_id, place.meetings) == (Role.CHAIR, 1, None)
+
+
+def test_a_group_of_0008_can_keep_funding_schemes(url_of_the_first_release):
+    url = url_of_the_first_release
+    migrate.upgrade(url, "0008")
+    with _connection(url) as connection:
+        before = connection.exec_driver_sql("SELECT * FROM network").all()
+
+    migrate.upgrade(url)
+
+    database = open_database(url)
+    with database.begin() as session:
+        added = schemes.ROWS.add(session, 1, Scheme(slug="eic", name="EIC"))
+        assert schemes.ROWS.all(session, 1) == (added,)
+    database.close()
+    migrate.downgrade(url, "0008")
+    with _connection(url) as connection:
+        after = connection.exec_driver_sql("SELECT * FROM network").all()
+    assert before == after != []
 
 
 def test_going_back_to_the_first_release_keeps_its_rows(url_of_the_first_release):

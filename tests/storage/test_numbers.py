@@ -1,5 +1,6 @@
 """Numbers of a group: gapless and never given twice, whoever asks at once."""
 
+import os
 import subprocess
 import sys
 import threading
@@ -7,6 +8,7 @@ from contextlib import suppress
 from datetime import UTC, datetime
 from pathlib import Path
 
+import moments
 import pytest
 
 from bot.domain.errors import NotSavedError
@@ -143,7 +145,7 @@ def test_the_same_form_sent_many_times_at_once_is_one_practice(database):
 _SCRIPT = """
 import sys
 sys.path.insert(0, sys.argv[1])
-sys.path.insert(0, sys.argv[1] + "/tests/storage")
+sys.path[:0] = [sys.argv[1] + "/tests", sys.argv[1] + "/tests/storage"]
 from test_numbers import submit
 from storage import engines
 from storage.database import open_database
@@ -162,6 +164,7 @@ def test_two_processes_on_one_file_do_not_disturb_each_other(sqlite_url):
     processes = [
         subprocess.Popen(  # noqa: S603
             [sys.executable, "-c", _SCRIPT, str(ROOT), sqlite_url, str(sig_id), name],
+            env=os.environ | moments.handed_over(),
             stderr=subprocess.PIPE,
             text=True,
         )

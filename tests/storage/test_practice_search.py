@@ -12,7 +12,7 @@ from storage import practices as rows
 from storage.database import open_database
 from storage.practices import indexing
 from storage.tables import PracticeRow, PracticeSearchRow, ThemeRow
-from storage.tables.search import WORDS
+from storage.tables.practices import WORDS
 
 from factories import NOW
 from groups import a_caller, the_sample_group

@@ -378,7 +378,6 @@ _TEXTS = st.text(
 
 @settings(
     max_examples=40,
-    deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(title=_TEXTS, summary=_TEXTS, links=st.lists(_TEXTS, max_size=3))

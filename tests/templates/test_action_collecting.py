@@ -8,12 +8,12 @@ from hypothesis import strategies as st
 
 from bot.domain.actions.drafts import Draft
 from bot.domain.actions.messages import (
-    Asked,
     Collected,
     Said,
     dated,
     said_in,
 )
+from bot.domain.dates import Now
 from bot.domain.sigs import Sig
 from bot.domain.text import normalise
 from bot.playground import checks
@@ -24,8 +24,8 @@ WRITTEN = date(2026, 11, 19)  # a Thursday
 
 
 def a_reading(line, *, later=0):
-    today = Asked(day=WRITTEN + timedelta(days=later))
-    until = dated(line, written=Asked(day=WRITTEN), today=today)
+    today = Now(day=WRITTEN + timedelta(days=later))
+    until = dated(line, written=Now(day=WRITTEN), today=today)
     due_on = getattr(until.found.reading, "day", None)
     draft = Draft(title=line, due_on=due_on, permalink="https://slack.example.org/p1")
     return Collected(draft=draft, until=until)
@@ -48,19 +48,20 @@ READ = {
 }
 ASKED = {
     ("Send it by 03/04", 0): (
-        "“by 03/04” can be Thursday 4 March 2027 or Saturday 3 April 2027. Choose the "
-        "day you mean below."
+        "“by 03/04” can be Thursday 4 March 2027 or Saturday 3 April 2027. If it has "
+        "a due date, choose it below."
     ),
     ("Send it by Friday. Thanks!", 0): (
-        "Does “by Friday.” mean that it is due on Friday 20 November 2026? Then choose "
-        "this day below."
+        "“by Friday” can be Friday 20 November 2026. If it has a due date, choose it "
+        "below."
     ),
     ("Send it by 1 November", 0): (
-        "“by 1 November” is over: that was Sunday 1 November 2026. If it still has a "
+        "“by 1 November” is over: that was Sunday 1 November 2026. If it has a "
         "due date, choose it below."
     ),
     ("Send it by 31 April", 0): (
-        "“by 31 April” is no day that I know. Choose the day below."
+        "“by 31 April” is no date: April 2027 has 30 days. If it has a due date, "
+        "choose it below."
     ),
 }
 
@@ -73,7 +74,7 @@ def test_the_form_says_what_was_read_and_asks_what_is_open(line, later):
     assert collecting.problem_of(found) == ASKED.get((line, later), "")
 
 
-@settings(deadline=None, max_examples=60)
+@settings(max_examples=60)
 @given(
     text=st.text(min_size=1, max_size=4000).filter(normalise)
     | st.sampled_from(['"' * 4000, "\\\n" * 2000, "<@U1> " * 600, "🇪🇪" * 2000]),

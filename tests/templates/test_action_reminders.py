@@ -9,8 +9,7 @@ from factories_meetings import a_meeting
 from hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
-from bot.domain.actions.digests import Digest, Setting
-from bot.domain.actions.reminders import Nudge, OpenWork
+from bot.domain.actions.reminders import Digest, Nudge, OpenWork, Setting
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Section, SectionMode
 from templates.actions import reminders as views

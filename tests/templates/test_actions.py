@@ -4,6 +4,7 @@ import csv
 import io
 from datetime import date, timedelta
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 from meeting_group import a_meeting
@@ -14,6 +15,7 @@ from bot.domain.actions.listing import Filter, Listing, Which, read_filter
 from bot.domain.actions.telling import Notice, Story, Verb, Worked
 from templates.actions import answers, cards, carried, files, forms, lists
 from templates.messages import Post
+from templates.text import size
 
 TODAY = date(2026, 11, 21)
 HOSTILE = "=HYPERLINK(1) <!channel> <@U1> *bold* & <https://bank.example|here>"
@@ -80,14 +82,15 @@ def test_the_longest_texts_fit_into_cards_and_forms():
 
     for post in everything(long):
         post.arguments()
+    told = Story(shown=long, today=TODAY, may_work=True)
     for view in (
-        forms.snooze(long, TODAY, channel="C1"),
-        forms.block(long, channel=None),
-        forms.cancel(long, channel="C1"),
-        forms.assign(long, (), channel="C1"),
-        forms.due(long, channel="C1"),
-        forms.evidence(long, channel="C1"),
-        forms.link(Story(shown=long, today=TODAY, may_work=True), channel="C1"),
+        forms.snooze(told),
+        forms.block(told),
+        forms.cancel(told),
+        forms.assign(long, ()),
+        forms.due(told),
+        forms.evidence(told),
+        forms.link(told),
     ):
         assert len(view.to_dict()["private_metadata"]) < 3000
 
@@ -102,6 +105,16 @@ def test_a_list_says_what_is_missing_and_pages_with_its_filter():
     assert "25 need an owner, 25 need a date" in str(post.blocks[0].to_dict())
     assert (later.offset, later.chosen) == (20, Filter(which=Which.ALL, meeting=4))
     assert str(post.blocks).count("late") == 0
+
+
+@pytest.mark.parametrize("sign", ["a", "Ω", "ж", "🎉", '"'])
+def test_a_list_turns_its_pages_however_long_its_filter_is(sign):
+    found = [shown(n) for n in range(1, 26)]
+
+    later = lists.listing(a_list(found, cluster=sign * 1500)).blocks[-1].elements[-1]
+
+    assert size(later.to_dict()["value"]) <= 2000
+    assert lists.read_place(later.value).chosen.cluster.startswith(sign * 300)
 
 
 @given(

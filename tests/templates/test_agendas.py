@@ -8,19 +8,16 @@ from meeting_group import a_meeting, an_item
 
 from bot.domain.actions import ActionItem
 from bot.domain.agendas import Situation, openings, timing
-from bot.domain.agendas.shown import Agenda, Choices, Presenter
+from bot.domain.agendas.openings import Agenda, Choices, Presenter
 from bot.domain.attendance import Marked, Sheet
 from bot.domain.clusters import Network
 from bot.domain.meetings import AgendaState, Attendance, Rsvp
 from bot.domain.quorum import Count, Forecast
 from bot.domain.rsvps import Guest, Replies
-from bot.playground.blocks import elements
-from templates.agendas import form, lists, posted
-from templates.attendance import cards
-from templates.attendance import form as attendance_form
+from bot.playground.schema import elements
+from templates import attendance, rsvps
+from templates.agendas import form, lists
 from templates.forms import About
-from templates.rsvps import lists as rsvp_lists
-from templates.rsvps import words
 
 from factories import NOW, a_practice
 
@@ -71,7 +68,7 @@ def test_a_full_agenda_fits_page_by_page(offset):
 
 
 def test_a_full_agenda_fits_into_one_message_of_the_channel():
-    post = posted.posted(an_agenda())
+    post = lists.posted(an_agenda())
 
     assert_safe(post)
     assert "20 more points are proposed" in str(post.content())
@@ -79,7 +76,7 @@ def test_a_full_agenda_fits_into_one_message_of_the_channel():
 
 
 def test_proposals_are_told_to_those_who_lead():
-    assert_safe(posted.proposals(an_agenda()))
+    assert_safe(lists.proposals(an_agenda()))
 
 
 def test_buttons_are_for_those_who_may_use_them():
@@ -99,7 +96,7 @@ def test_a_meeting_without_points_says_what_to_do():
     agenda = an_agenda(0, openings=(), suggestion=None)
 
     assert "Be the first to propose one" in str(lists.listing(agenda).content())
-    assert "Propose one: press the button" in str(posted.posted(agenda).content())
+    assert "Propose one: press the button" in str(lists.posted(agenda).content())
 
 
 def test_the_form_of_a_point_keeps_every_word_of_a_long_text():
@@ -132,9 +129,9 @@ def test_the_list_of_answers_names_people_for_members_only():
     )
 
     for offset in (0, 10, 20, 99):
-        assert_safe(rsvp_lists.people(replies, offset=offset))
-    assert_safe(rsvp_lists.shown(replies))
-    assert "U2" not in str(rsvp_lists.shown(replies).content())
+        assert_safe(rsvps.people(replies, offset=offset))
+    assert_safe(rsvps.shown(replies))
+    assert "U2" not in str(rsvps.shown(replies).content())
 
 
 @pytest.mark.parametrize(
@@ -153,7 +150,7 @@ def test_the_list_of_answers_names_people_for_members_only():
     ],
 )
 def test_the_forecast_in_words(forecast, said):
-    assert said in words.counts(forecast)
+    assert said in rsvps.counts(forecast)
 
 
 def test_attendance_with_many_hostile_names_fits():
@@ -172,7 +169,7 @@ def test_attendance_with_many_hostile_names_fits():
         may_mark=True,
     )
 
-    assert_safe(cards.card(sheet))
+    assert_safe(attendance.card(sheet))
     about = About(nonce="n", channel="C1", record_id=1)
-    view = attendance_form.form(about, sheet, typed=marked, is_stale=True)
+    view = attendance.form(about, sheet, typed=marked, is_stale=True)
     assert len(view.to_dict()["blocks"]) < 50

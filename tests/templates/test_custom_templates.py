@@ -4,14 +4,16 @@ from dataclasses import replace
 
 import pytest
 from factories_paper import AS_OF, a_practice, a_section, a_snapshot
+from jinja2 import Environment
+from jinja2.nodes import Getattr, Name
 
 from bot import app as composition
 from bot.cli import doctor
 from bot.domain.errors import ConvenorError
 from bot.domain.whitepaper import SectionMode
 from bot.settings import load
-from templates import documents
-from templates.documents import checking
+from templates import documents, labels
+from templates.documents import checking, words
 from templates.documents.custom import NONE
 from templates.documents.writing import FOLDER
 
@@ -55,6 +57,20 @@ def test_a_template_of_a_new_name_writes_a_section_that_asks_for_it(tmp_path):
     paper = replace(snapshot.paper, sections=sections)
 
     assert "0 practices, version 0.1." in drafted(custom, paper=paper)
+
+
+def test_every_word_that_templates_read_by_name_is_there():
+    known = {"labels": labels, "words": words}
+    read = {
+        (part.node.name, part.attr)
+        for source in FOLDER.rglob("*.md")
+        for part in Environment(autoescape=True)
+        .parse(source.read_text("utf-8"))
+        .find_all(Getattr)
+        if isinstance(part.node, Name) and part.node.name in known
+    }
+    assert ("labels", "EVIDENCE_LEVELS") in read
+    assert [name for name in read if not hasattr(known[name[0]], name[1])] == []
 
 
 def test_every_template_of_ours_passes_as_ones_own(tmp_path):

@@ -49,7 +49,7 @@ def test_no_table_has_more_than_300_cells(rows):
     assert text.count("| 1 | 2 | 3 |") == rows
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(st.lists(st.sampled_from([*TEXTS, *MORE_TEXTS, "![](@U123)", "![](#C1)"])))
 def test_nobody_is_mentioned_by_what_people_wrote(texts):
     text = canvas_text(paper(analysis="\n\n".join(texts)))

@@ -12,7 +12,7 @@ from paper_readers import Page, folded, our_page
 from printed_paper import SQUARE
 
 from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from templates import documents
 from templates.documents import extensions
 from templates.documents.exporting import export
@@ -250,8 +250,8 @@ def test_a_marker_left_over_by_hand_editing_is_not_shown():
     assert "Text" in page
 
 
-def test_words_that_the_parser_loses_are_shown_as_they_were_typed():
-    assert "*a**b*`c`" in our_page(markdown_with("*a**b*`c`")).text
+def test_signs_that_touch_lose_no_word():
+    assert "a**bc" in our_page(markdown_with("*a**b*`c`")).text
 
 
 def test_markdown_of_all_kinds_works_in_a_section():
@@ -272,7 +272,7 @@ _BODY = st.text(
 ) | st.sampled_from(["[^1]: a", "```\n", "<!--", "-->", "[x]: y", "***", "\n\n    c"])
 
 
-@settings(max_examples=150, deadline=None)
+@settings(max_examples=150)
 @given(st.lists(_BODY, max_size=4).map("".join))
 @example("<!-- sig:begin hand_0 rev=1 sha=00000000 -->\n")
 @example("<!-- sig:end hand_0 -->")

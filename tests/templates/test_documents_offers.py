@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from factories_matching import an_offer
 from factories_paper import AS_OF, THEMES, a_practice, a_section, a_snapshot
-from hypothesis import given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 from paper_readers import Page
 
@@ -189,7 +189,6 @@ _some = st.lists(
 )
 
 
-@settings(deadline=None)
 @given(_some, st.randoms())
 def test_the_order_does_not_depend_on_that_of_the_rows(offers, chance):
     mixed = list(offers)

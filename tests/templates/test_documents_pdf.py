@@ -17,10 +17,9 @@ from pypdf import PdfReader
 
 from bot.domain.errors import UnavailableError
 from templates.documents import pdf, typesetter
-from templates.documents.pages import render_content
+from templates.documents.pages import read_tree, render_content
 from templates.documents.pdf import render_pdf
-from templates.documents.printing import Printer, is_printable, words_for
-from templates.documents.trees import read_tree
+from templates.documents.typesetter import Printer, is_printable, words_for
 from templates.documents.typesetting import Typesetter
 
 # What would be code if any of it were read as Typst.
@@ -189,8 +188,8 @@ def test_no_page_is_empty_when_it_is_drawn(written):
     document = pypdfium2.PdfDocument(written.content)
 
     for page in document:
-        drawn = page.render(scale=0.3).to_numpy()
-        assert drawn.min() < drawn.max()
+        drawn = bytes(page.render(scale=0.3).buffer)
+        assert min(drawn) < max(drawn)
     document.close()
 
 
@@ -321,7 +320,7 @@ def test_awkward_sections_are_printed(body):
     assert render_pdf(paper(analysis=body)).content.startswith(b"%PDF-1.7")
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(st.lists(st.sampled_from([*TEXTS, *MORE_TEXTS, *CODE]) | st.text(max_size=30)))
 def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(texts):
     content = render_content(paper(analysis="\n\n".join(texts)))
@@ -344,7 +343,7 @@ def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(tex
 def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):
     monkeypatch.setattr(pdf, "find_spec", lambda _: None)
 
-    with pytest.raises(UnavailableError, match=r"pip install 'convenor\[pdf\]'"):
+    with pytest.raises(UnavailableError, match="convenor doctor says how"):
         render_pdf(paper())
 
 

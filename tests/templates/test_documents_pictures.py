@@ -21,7 +21,7 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.errors import UnavailableError
 from bot.domain.meetings import Attendance
 from bot.domain.whitepaper import assemble
-from bot.domain.whitepaper.exports import Format
+from bot.domain.whitepaper.editions import Format
 from templates import documents
 from templates.documents import pictures
 from templates.documents.exporting import export
@@ -96,13 +96,10 @@ def test_with_and_without_pictures_the_markdown_is_the_same(snapshot, drafted):
 
 
 def test_without_the_extra_there_is_a_paper_and_a_sentence(monkeypatch, drafted):
-    for name in [name for name in sys.modules if name.startswith("matplotlib")]:
-        monkeypatch.delitem(sys.modules, name)
-    monkeypatch.setitem(sys.modules, "matplotlib", None)
-    monkeypatch.setitem(sys.modules, "matplotlib.figure", None)
+    monkeypatch.setitem(sys.modules, "typst", None)
 
     assert pictures.draw(drafted.document) == ()
-    with pytest.raises(UnavailableError, match=r"convenor\[charts\]"):
+    with pytest.raises(UnavailableError, match="Charts are not set up here"):
         pictures.drawn(drafted.document)
 
 

@@ -176,7 +176,7 @@ def expected_outline(snapshot, document):
     return outline
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(snapshots())
 def test_the_outline_is_the_templates_for_every_reader(snapshot):
     draft = documents.draft(snapshot, as_of=AS_OF)
@@ -191,7 +191,7 @@ def test_the_outline_is_the_templates_for_every_reader(snapshot):
         ] == [], name  # fmt: skip
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(snapshots())
 def test_tables_elements_and_ids_keep_their_shape(snapshot):
     draft = documents.draft(snapshot, as_of=AS_OF)
@@ -208,7 +208,7 @@ def test_tables_elements_and_ids_keep_their_shape(snapshot):
     assert len(ids) == len(set(ids))
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(snapshots())
 def test_every_practice_stands_once_with_all_its_words(snapshot):
     draft = documents.draft(snapshot, as_of=AS_OF)
@@ -221,7 +221,7 @@ def test_every_practice_stands_once_with_all_its_words(snapshot):
             assert folded(normalise(getattr(practice.content, field))) in shown
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(snapshots())
 def test_the_files_are_clean_and_the_same_twice(snapshot):
     draft = documents.draft(snapshot, as_of=AS_OF)

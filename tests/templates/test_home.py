@@ -31,7 +31,7 @@ from bot.domain.status import LastEdition
 from bot.domain.whitepaper import SectionState
 from bot.playground import checks
 from templates import messages
-from templates.home import answers, page
+from templates.home import answers, page, short
 
 from factories import NOW, a_content, a_practice
 
@@ -57,6 +57,7 @@ def a_home(**changes):
         "rounds": filled(Part.ROUNDS),
         "sections": filled(Part.SECTIONS),
         "edition": None,
+        "is_unfolded": True,
     }
     return Home(**(values | changes))
 
@@ -118,25 +119,14 @@ def test_only_who_has_finished_something_is_praised():
     assert "None is open. Well done!" in worker
 
 
-CLUSTER, KEPT = "which cluster", "what I keep about you"
-
-
-@pytest.mark.parametrize(
-    ("asked", "said"),
-    [
-        ({"shows_notice": True, "asks_cluster": True}, (KEPT, CLUSTER)),
-        ({"shows_notice": True}, (KEPT,)),
-        ({"asks_cluster": True}, (CLUSTER,)),
-        ({}, ()),
-    ],
-)
-def test_whoever_comes_in_is_told_what_they_will_be_asked_and_no_more(asked, said):
-    on_home = shown(None, **asked)
-    alone = answers.come_in(SIG, **asked).text
+@pytest.mark.parametrize("asks_cluster", [True, False])
+def test_whoever_comes_in_is_told_what_they_will_be_asked_and_no_more(asks_cluster):
+    on_home = shown(None, asks_cluster=asks_cluster)
+    alone = answers.come_in(SIG, asks_cluster=asks_cluster).text
 
     for text in (on_home, alone):
         assert "Press *Start*" in text
-        assert [words for words in (KEPT, CLUSTER) if words in text] == list(said)
+        assert ("which cluster" in text) is asks_cluster
         assert "Welcome to" not in text
 
 
@@ -148,6 +138,27 @@ def test_the_next_meeting_with_every_answer(answer):
     text = shown(a_home(next=coming, may_submit=True, may_record=True))
 
     assert "rsvp_yes" in text
+
+
+def test_home_begins_with_the_short_screen_and_more_unfolds_the_rest():
+    coming = Next(
+        meeting=a_meeting(), forecast=Forecast(needed=1, silent=frozenset("a"))
+    )
+    home = a_home(next=coming, may_submit=True, is_unfolded=False)
+    same = short.screen(home).content()["blocks"]
+
+    folded, unfolded = (
+        page.view(Screen(groups=(SIG,), sig=SIG, home=each)).to_dict()["blocks"]
+        for each in (home, replace(home, is_unfolded=True))
+    )
+
+    assert folded[1:-1] == same[1:-1]
+    assert unfolded[: len(folded) - 1] == folded[:-1]
+    ways = [
+        [each["text"]["text"] for each in blocks[len(folded) - 1]["elements"]]
+        for blocks in (same, folded, unfolded)
+    ]
+    assert ways == [["Share a practice", "More"]] * 2 + [["Share a practice", "Less"]]
 
 
 def test_a_page_full_of_everything_fits():
@@ -216,7 +227,8 @@ def test_answers_are_messages_that_slack_takes():
     for post in (
         answers.hello(SIG),
         answers.hello(SIG, with_commands=True),
-        answers.come_in(SIG, shows_notice=True, asks_cluster=True),
+        answers.come_in(SIG, asks_cluster=True),
+        answers.welcome(SIG),
         answers.nowhere(),
         answers.which(groups, "x" * 5000),
     ):

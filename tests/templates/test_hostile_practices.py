@@ -31,12 +31,11 @@ from bot.domain.practices import LIMITS, PracticeStatus, check_details, tidy
 from bot.domain.practices.checks import changed_fields
 from bot.domain.practices.formatting import with_document
 from bot.domain.practices.listing import Filters
-from bot.domain.practices.messages import practice_of
+from bot.domain.practices.messages import practice_of, read_text_file
 from bot.domain.practices.outside import read
 from bot.domain.practices.search import Found, Labels, hit_of, is_query, parse_query
-from bot.domain.practices.text_files import read_text_file
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
-from bot.domain.themes import DEFAULT_THEMES
 from templates.practices import (
     asides,
     cards,

@@ -1,6 +1,7 @@
 """Files for calendars: right by RFC 5545, whatever people typed."""
 
 import re
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
@@ -12,8 +13,6 @@ from hypothesis import strategies as st
 from bot.domain.invitations import (
     Calendar,
     Invitation,
-    Method,
-    method_for,
     organiser_of,
     uid_of,
 )
@@ -83,8 +82,8 @@ def an_invitation(meeting, **changes):
         "meeting": meeting,
         "sig": SIG,
         "uid": uid_of(SIG, meeting),
-        "method": method_for(meeting),
         "made_at": NOW,
+        "changed_at": NOW,
     }
     return Invitation(**(values | changes))
 
@@ -125,12 +124,12 @@ def test_an_invitation_says_everything_that_a_calendar_needs():
         "VERSION:2.0",
         "PRODID:-//Convenor//Meetings//EN",
         "CALSCALE:GREGORIAN",
-        "METHOD:REQUEST",
+        "METHOD:PUBLISH",
     ]
     assert {
         "UID:a-uid",
-        "SEQUENCE:2",
         "DTSTAMP:20260105T093015Z",
+        "LAST-MODIFIED:20260105T093015Z",
         "DTSTART;TZID=Europe/Brussels:20260707T140000",
         "DTEND;TZID=Europe/Brussels:20260707T153000",
         "SUMMARY:Monthly meeting",
@@ -144,9 +143,44 @@ def test_an_invitation_says_everything_that_a_calendar_needs():
             "2. New names (10 min)"
         ),
     } <= set(said)
+    assert not [line for line in said if line.startswith("ATTENDEE")]
+
+
+def test_only_whom_an_e_mail_invites_is_asked_to_come():
+    invited = an_invitation(a_meeting(), attendee="guest@example.eu")
+    off = a_meeting(status=MeetingStatus.CANCELLED, sequence=1, version=2)
+
+    said = lines(file_of(invited))
+    over = lines(file_of(an_invitation(off, attendee="guest@example.eu")))
+
+    assert "METHOD:REQUEST" in said
     (attendee,) = [line for line in said if line.startswith("ATTENDEE")]
-    assert "CUTYPE=GROUP" in attendee
     assert "RSVP=FALSE" in attendee
+    assert attendee.endswith(":mailto:guest@example.eu")
+    assert "METHOD:CANCEL" in over
+    assert attendee in over
+    for data in (file_of(invited), file_of(an_invitation(off))):
+        parse(data)  # by the table of its method
+
+
+def test_an_entry_begins_at_0_and_rises_with_each_change():
+    def sequence(after=0, **changes):
+        moment = NOW + timedelta(seconds=after)
+        return an_invitation(a_meeting(**changes), changed_at=moment).sequence
+
+    point = AgendaItem(position=1, kind="other", title="Welcome", minutes=5)
+    proposed = replace(point, state=AgendaState.PROPOSED)
+    numbers = [
+        sequence(),
+        sequence(agenda=(point,)),
+        sequence(agenda=(replace(point, version=2),)),  # in the same second
+        sequence(agenda=(replace(point, version=2),), version=2, sequence=1),
+        sequence(after=3600, sequence=1),  # on another machine, which counts anew
+    ]
+
+    assert numbers[0] == sequence(agenda=(proposed,)) == 0
+    assert numbers == sorted(set(numbers))
+    assert numbers[-1] < 2**31
 
 
 def test_a_cancellation_says_so_with_its_reason():
@@ -157,7 +191,7 @@ def test_a_cancellation_says_so_with_its_reason():
     data = file_of(an_invitation(meeting))
 
     said = lines(data)
-    assert {"METHOD:CANCEL", "STATUS:CANCELLED", "SEQUENCE:1"} <= set(said)
+    assert {"METHOD:CANCEL", "STATUS:CANCELLED"} <= set(said)
     assert "Cancelled. Strike" in the_event(data)["DESCRIPTION"]
 
 
@@ -190,7 +224,7 @@ def test_an_old_meeting_gets_a_uid_that_depends_on_nothing_that_changes():
     assert uid_of(SIG, a_meeting(uid="kept")) == "kept"
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(NASTY, NASTY, NASTY, NASTY)
 def test_nothing_typed_becomes_a_line_of_its_own(title, place, url, group):
     meeting = a_meeting(
@@ -205,13 +239,14 @@ def test_nothing_typed_becomes_a_line_of_its_own(title, place, url, group):
             join_url=meeting.join_url,
             cancelled_reason=url,
             status=status,
+            sequence=1,
         )
         data = file_of(an_invitation(changed, sig=sig))
         check_form(data)
         event = the_event(data)
         assert len(event.subcomponents) == 0
         names = re.findall(r"^([A-Z-]+)[;:]", "\n".join(lines(data)), re.MULTILINE)
-        assert names.count("ATTENDEE") == names.count("ORGANIZER") == 1
+        assert (names.count("ORGANIZER"), names.count("ATTENDEE")) == (1, 0)
         assert instants(data) == [(meeting.starts_at, meeting.ends_at)]
 
 
@@ -262,7 +297,7 @@ def test_a_zone_of_the_union_is_written_as_two_rules():
     ]
 
 
-@settings(max_examples=60, deadline=None)
+@settings(max_examples=60)
 @given(
     st.datetimes(datetime(2000, 1, 1), datetime(2049, 12, 1)),  # noqa: DTZ001
     st.sampled_from(ZONES),
@@ -339,7 +374,7 @@ def test_a_feed_names_nobody_and_is_the_same_bytes_for_the_same_meetings():
         a_meeting(id=n, number=n, local=datetime(2026, n, 3, 14), zone=ZONES[n])  # noqa: DTZ001
         for n in range(1, 12)
     ]
-    entries = tuple(an_invitation(each, method=Method.PUBLISH) for each in meetings)
+    entries = tuple(an_invitation(each) for each in meetings)
     sig = Sig(id=7, name="A; B, C\nATTENDEE:mailto:a@b.eu")
 
     data = feed(Calendar(sig=sig, entries=entries))

@@ -23,16 +23,16 @@ from bot.domain.matching import (
     Statement,
     Together,
 )
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
-from bot.domain.themes import DEFAULT_THEMES
 from bot.playground import checks
-from templates.matching import asking, form, lists, sentences
+from templates.matching import asking, form, lists
 from templates.matching.form import Filled, Form
 from templates.matching.lists import Place
 
 from factories import a_practice
 
-ABOUT = Form(nonce="n" * 32, sig_id=3, channel="C0123456789", offer_id=4, version=5)
+ABOUT = Form(nonce="n" * 32, sig_id=3, offer_id=4, version=5)
 NASTY = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     min_size=1,
@@ -85,7 +85,7 @@ def lines(*offers):
     ]
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(st.lists(OFFERS, min_size=1, max_size=9))
 def test_lists_fit_into_a_message(offers):
     for shown in Shown:
@@ -93,7 +93,7 @@ def test_lists_fit_into_a_message(offers):
     pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
     post_is_fine(lists.matches(pairs, said=lists.asked(pairs[0])))
     post_is_fine(lists.saved(offers[0]))
-    assert len(sentences.on_practice(offers)) < 3000 * 5
+    assert len(asking.on_practice(offers)) < 3000 * 5
 
 
 def test_the_worst_list_fits_into_a_message():
@@ -105,7 +105,7 @@ def test_the_worst_list_fits_into_a_message():
         post_is_fine(lists.matches([a_match(worst, worst)] * number))
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(OFFERS, OFFERS, st.sampled_from(Standing), st.sampled_from(OfferKind))
 def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side):
     asked = Request(
@@ -120,7 +120,7 @@ def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side
     assert ("button" in str(post.content())) is answerable
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(OFFERS, OFFERS, st.booleans())
 def test_introductions_fit_into_a_message(need, offer, is_doubtful):
     both = Together(need=need, offer=offer, need_user="U1", offer_user="U2")
@@ -149,7 +149,6 @@ def test_a_ping_or_a_link_in_a_text_is_only_text():
     assert "&lt;https://evil.example|ours&gt;" in shown
 
 
-@settings(deadline=None)
 @given(NASTY, st.sampled_from([None, 9]), st.booleans())
 def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
     statement = a_statement(
@@ -258,7 +257,7 @@ def test_what_buttons_carry_is_read_back():
 
 
 def test_a_card_lists_some_and_counts_the_rest():
-    shown = sentences.on_practice([an_offer(n) for n in range(1, 9)])
+    shown = asking.on_practice([an_offer(n) for n in range(1, 9)])
 
     assert shown.count("\u2022") == 5
     assert "3 more" in shown

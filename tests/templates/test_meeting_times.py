@@ -1,4 +1,4 @@
-"""Whose clocks are those of the meeting reads its time once, where one person reads."""
+"""A time is read once, on the reader's clock, unless it is another day elsewhere."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -16,7 +16,7 @@ from templates.meetings.form import Form
 # The clocks of Europe have gone forward, not all of the others.
 WALL = datetime(2026, 3, 30, 10)  # noqa: DTZ001 - wall time
 THERE = "10:00 Brussels time"
-ABOUT = Form(channel="C1", sig_id=1, nonce="n")
+ABOUT = Form(sig_id=1, nonce="n")
 MEETING = replace(a_meeting(WALL), status=MeetingStatus.SCHEDULED)
 CHANGED = Changed(meeting=MEETING, is_stale=True)
 PRIVATE = {
@@ -40,14 +40,15 @@ FORMS = {"change": form.change, "cancel": form.call_off}
     ("reader", "times"),
     [
         ("Europe/Brussels", 0),
-        ("Europe/Paris", 0),  # another name for the same clocks
-        ("Europe/Tallinn", 1),
-        ("Africa/Lagos", 1),  # the same clocks, but only in winter
+        ("Europe/Tallinn", 0),
+        ("Pacific/Honolulu", 1),  # it is still yesterday there
         ("Nowhere/Else", 1),
-        (None, 1),
+        (None, 0),
     ],
 )
-def test_a_private_answer_says_a_time_once_where_the_clocks_agree(name, reader, times):
+def test_a_private_answer_says_a_time_once_where_the_day_is_the_same(
+    name, reader, times
+):
     post = PRIVATE[name](reader)
 
     checks.check_message(post.arguments())
@@ -57,9 +58,9 @@ def test_a_private_answer_says_a_time_once_where_the_clocks_agree(name, reader, 
 
 
 @pytest.mark.parametrize("name", sorted(FORMS))
-def test_a_form_says_a_time_once_where_the_clocks_agree(name):
+def test_a_form_says_a_time_once_where_the_day_is_the_same(name):
     here = str(FORMS[name](ABOUT, CHANGED, reader="Europe/Brussels").to_dict())
-    away = str(FORMS[name](ABOUT, CHANGED, reader="Europe/Tallinn").to_dict())
+    away = str(FORMS[name](ABOUT, CHANGED, reader="Pacific/Honolulu").to_dict())
 
     assert "<!date^" in here
     assert THERE not in here
@@ -67,5 +68,8 @@ def test_a_form_says_a_time_once_where_the_clocks_agree(name):
 
 
 @pytest.mark.parametrize("say", [notices.announced, notices.moved, notices.cancelled])
-def test_a_channel_reads_both_as_its_readers_are_in_many_zones(say):
-    assert THERE in say(Shown(meeting=MEETING)).text
+def test_a_channel_reads_a_time_once(say):
+    text = say(Shown(meeting=MEETING)).text
+
+    assert text.count("<!date^") == 1
+    assert THERE not in text

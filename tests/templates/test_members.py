@@ -55,7 +55,7 @@ def test_every_role_has_a_word():
 @pytest.mark.parametrize("chairs", [None, (), (Person(id=1, user_id="U1"),)])
 def test_the_welcome_fits_whatever_the_group_is(number, chairs):
     clusters = [replace(CLUSTER, id=n + 1) for n in range(number)]
-    about = welcome.About(sig_id=1, channel="C1", asked={"command": "/practice"})
+    about = welcome.About(sig_id=1, asked={"command": "/practice"})
 
     view = view_of(
         welcome.view(
@@ -222,9 +222,7 @@ def test_the_welcome_reads_well_with_any_name(name):
 @pytest.mark.parametrize("number", [0, 1, 100, 101])
 def test_forms_fit_and_know_what_they_are_about(entry, number):
     clusters = tuple(replace(CLUSTER, id=n + 1) for n in range(number))
-    about = forms.About(
-        sig_id=1, channel="C1", user="U1", team="T1", zone="UTC", version=3
-    )
+    about = forms.About(sig_id=1, user="U1", team="T1", zone="UTC", version=3)
     form = InvitationForm(
         sponsors=clusters or (CLUSTER,),
         usual_end=date(2027, 5, 1),

@@ -1,8 +1,9 @@
 """Sentences in forms and messages."""
 
+import pytest
 from scenarios_buttons import bare_view
 
-from templates.messages import PROBLEM, with_problem
+from templates.messages import PROBLEM, Post, with_problem
 
 
 def test_a_sentence_on_top_of_a_form_takes_no_field_away():
@@ -22,3 +23,14 @@ def test_a_second_sentence_takes_the_place_of_the_first():
 
     assert [block["block_id"] for block in twice["blocks"]] == [PROBLEM, "forged"]
     assert "Two." in twice["blocks"][0]["text"]["text"]
+
+
+@pytest.mark.parametrize("word", ["Καλημέρα ", "Здравствуйте ", "🎉🇪🇺 ", "plain "])
+def test_a_changed_message_says_as_much_as_slack_takes(word):
+    post = Post(text=word * 800)
+
+    changed = post.content()["text"]
+
+    assert 3900 < len(changed.encode()) <= 4000
+    assert set(changed.removesuffix("…").split()) == {word.strip()}
+    assert post.arguments()["text"] == post.text

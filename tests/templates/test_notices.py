@@ -12,8 +12,8 @@ from templates import notices
 CODES = [*sorted(notices._REASONS), "fatal_error", "as_user_not_supported"]
 
 
-def said(reason, kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
-    message = Message(
+def a_message(kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
+    return Message(
         key="k",
         kind=kind,
         sig_id=1,
@@ -21,7 +21,10 @@ def said(reason, kind=MessageKind.PRACTICE_SUBMITTED, recipient="CSIG"):
         recipient=recipient,
         due_at=datetime(2026, 11, 21, tzinfo=UTC),
     )
-    post = notices.delivery_failed(message, reason=reason)
+
+
+def said(reason, *about, more=()):
+    post = notices.delivery_failed(a_message(*about), *more, reason=reason)
     checks.check_message(post.arguments())
     return post.text
 
@@ -41,10 +44,33 @@ def test_it_says_what_it_was_about_why_and_what_helps():
         "A message about a practice to the channel could not be delivered: I am not "
         "in the channel. Type /invite @Convenor there."
     )
-    assert said("account_inactive", recipient="UGONE").startswith(
+    assert said("user_disabled", MessageKind.PRACTICE_SUBMITTED, "UGONE").startswith(
         "A message about a practice to a member could not be delivered: the account is "
         "deactivated. Type /sig members"
     )
     assert "whether it was posted. Please tell whoever runs" in said(
         "I cannot find out whether it was posted"
     )
+
+
+def test_many_are_counted_by_what_they_were_about():
+    more = [
+        a_message(MessageKind.MEETING_MOVED),
+        a_message(MessageKind.MEETING_FILE, "file:CSIG"),
+        a_message(MessageKind.MEETING_REMINDER, "UMEMBER"),
+    ]
+
+    assert said("not_in_channel", more=more) == (
+        "4 messages could not be delivered: I am not in the channel. Type /invite "
+        "@Convenor there.\n• 2 about a meeting to the channel"
+        "\n• 1 about a practice to the channel\n• 1 about a meeting to a member"
+    )
+
+
+def test_of_very_many_kinds_only_some_are_named():
+    more = [a_message(kind) for kind in MessageKind]
+
+    text = said("not_in_channel", more=more)
+
+    assert text.count("\n") == 6
+    assert text.endswith("and others; /sig status has a list of the last ones")

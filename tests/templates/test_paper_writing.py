@@ -8,6 +8,7 @@ import pytest
 
 from bot.domain.clusters import Cluster
 from bot.domain.whitepaper import Section, SectionMode, SectionState
+from bot.domain.whitepaper.aligning import compared
 from bot.domain.whitepaper.comments import (
     Answered,
     Comment,
@@ -31,9 +32,8 @@ from bot.domain.whitepaper.desk import (
 )
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from bot.domain.whitepaper.sections import Kept, Revision, Unsaved
-from bot.domain.whitepaper.wording import compared
 from templates.forms import About
-from templates.whitepaper import commenting, files, outlining, writing
+from templates.whitepaper import commenting, outlining, writing
 
 HOSTILE = "<!channel> <@U1|x> *b* & <https://evil.example|bank>"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
@@ -124,7 +124,7 @@ POSTS = {
     "difference": writing.difference(DIFFERENCE),
     "saved": writing.saved(Saved(kept=KEPT, was_agreed=True)),
     "too long": writing.too_long(KEPT),
-    "file": files.delivered(KEPT, files.Upload.UNCERTAIN),
+    "file": writing.delivered(KEPT, writing.Upload.UNCERTAIN),
     "overview": commenting.overview(
         Overview(sections=((KEPT, 3, 2),) * 60, windows=(WINDOW,), may_open=True)
     ),

@@ -215,7 +215,7 @@ def submitted(view):
     return body | {"state": {"values": state}}
 
 
-ABOUT = Form(sig_id=7, channel="C1", nonce="n", poll_id=4, version=2, zone=BRUSSELS)
+ABOUT = Form(sig_id=7, nonce="n", poll_id=4, version=2, zone=BRUSSELS)
 
 
 @pytest.mark.parametrize("generation", [0, 3])

@@ -15,9 +15,9 @@ from bot.domain.exchange.tables import cell
 from bot.domain.practices import Funding, PracticeStatus
 from bot.domain.practices.listing import Filters, Known, parse
 from bot.domain.practices.outside import read
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
 from bot.domain.text import decode_slack
-from bot.domain.themes import DEFAULT_THEMES
 from bot.playground import checks
 from templates import flags
 from templates.practices import cards, collecting, files, imports, listing
@@ -195,7 +195,7 @@ def test_a_table_has_words_and_no_formula():
     assert all(value == cell(value) for value in row.values())
 
 
-@settings(max_examples=40, deadline=None)
+@settings(max_examples=40)
 @given(st.text(max_size=60), st.text(max_size=60))
 def test_no_cell_is_ever_a_formula(title, cluster):
     practice = a_practice(content=a_content(title=title), cluster_name=cluster)
@@ -281,7 +281,7 @@ def test_previews_of_any_form_fit_and_ping_nobody(answers):
 
 
 def test_what_is_said_about_imports_fits():
-    view_is_fine(imports.view(channel="C1", sig_id=1))
+    view_is_fine(imports.view(1))
     many = [a_practice(id=n, number=None, content=WORST) for n in range(1, 21)]
     for were_there in (True, False):
         post_is_fine(imports.taken(many, were_there=were_there))

@@ -108,7 +108,7 @@ def test_nothing_found_says_what_to_try():
     assert "`/practice list`" in post.text
 
 
-@settings(deadline=None, max_examples=50)
+@settings(max_examples=50)
 @given(st.lists(st.text(), min_size=5, max_size=5), st.text(max_size=200))
 def test_slack_takes_every_page(texts, more):
     title, summary, problem, evidence, organisation = texts

@@ -23,7 +23,7 @@ from bot.domain.practices import (
     Visibility,
     tidy,
 )
-from bot.domain.themes import DEFAULT_THEMES
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.playground import checks
 from templates.practices import asides, cards, form, news
 from templates.practices.form import Form
@@ -31,9 +31,7 @@ from templates.practices.inputs import Choices
 
 from factories import a_content, a_practice
 
-ABOUT = Form(
-    nonce="n" * 32, channel="C0123456789", sig_id=1, practice_id=9, number=7, revision=3
-)
+ABOUT = Form(nonce="n" * 32, sig_id=1, practice_id=9, number=7, revision=3)
 CHOICES = Choices(
     themes=DEFAULT_THEMES,
     clusters=tuple(
@@ -91,7 +89,7 @@ def post_is_fine(post):
     checks.check_message(arguments)
 
 
-@settings(max_examples=30, deadline=None)
+@settings(max_examples=30)
 @given(CONTENTS)
 def test_any_text_makes_valid_views_and_messages(content):
     practice = a_practice(content=content)
@@ -155,7 +153,7 @@ def state_of(view):
     return view | {"state": {"values": values}}
 
 
-@settings(max_examples=30, deadline=None)
+@settings(max_examples=30)
 @given(CONTENTS)
 def test_an_untouched_form_gives_back_what_it_showed(content):
     content = replace(content, stage="pilot", start="2024", **DETAILS)

@@ -9,8 +9,7 @@ from bot.domain.clusters import Cluster, Hub, Network, OrganisationStatus, Theme
 from bot.domain.registers.clusters import ClusterCard, ClusterList
 from bot.domain.registers.networks import NetworkCard, NetworkList
 from bot.domain.registers.themes import ThemeCard, ThemeList, ThemeUse
-from templates import forms, networks, pages, themes
-from templates.clusters import cards, form
+from templates import clusters, forms, networks, pages, themes
 from templates.forms import About
 
 HOSTILE = "<!channel> <@U1|x> *b* & <https://evil.example|bank>"
@@ -55,7 +54,7 @@ NETWORK = Network(
 )
 THEME = Theme(id=1, slug="t", label=long(75), position=1, description=long(500))
 ANOTHER = Theme(id=2, slug="o", label="Other", position=2)
-THEME_CARD = ThemeCard(theme=THEME, use=ThemeUse())
+THEME_CARD = ThemeCard(theme=THEME, use=ThemeUse(), may_manage=True)
 CARD = ClusterCard(
     cluster=CLUSTER,
     networks=(NETWORK,),
@@ -80,23 +79,23 @@ NETWORKS = NetworkList(
     may_record=True,
 )
 POSTS = {
-    "clusters": cards.listing(
+    "clusters": clusters.listing(
         ClusterList(clusters=(CLUSTER,) * 30, note="Many.", may_add=True), offset=10
     ),
-    "cluster": cards.card(CARD, saved=True),
+    "cluster": clusters.card(CARD, saved=True),
     "networks": networks.listing(NETWORKS),
     "network": networks.card(NETWORKS),
     "themes": themes.listing(ThemeList(cards=(THEME_CARD,) * 30, may_manage=True)),
-    "theme": themes.card(THEME_CARD, may_manage=True),
+    "theme": themes.card(THEME_CARD),
     "merged": themes.merged(ThemeCard(theme=THEME, use=ThemeUse(), successor=THEME)),
     "removed": themes.removed(THEME),
 }
 OTHER = Cluster(id=1, key="cl-x", name="X", country="DK")
 VIEWS = {
-    "basics": form.basics(ABOUT, CLUSTER, stored=OTHER),
-    "basics-other": form.basics(ABOUT, OTHER, stored=CLUSTER),
-    "profile": form.profile(ABOUT, CLUSTER, [NETWORK], stored=OTHER),
-    "profile-other": form.profile(ABOUT, OTHER, [], stored=CLUSTER),
+    "basics": clusters.basics(ABOUT, CLUSTER, stored=OTHER),
+    "basics-other": clusters.basics(ABOUT, OTHER, stored=CLUSTER),
+    "profile": clusters.profile(ABOUT, CLUSTER, [NETWORK], stored=OTHER),
+    "profile-other": clusters.profile(ABOUT, OTHER, [], stored=CLUSTER),
     "details": networks.details(ABOUT, NETWORK, liaison="U1", stored=NETWORK),
     "contact": networks.contact(ABOUT, NETWORK, day=TODAY),
     "theme": themes.form(ABOUT, THEME, [THEME], stored=THEME),

@@ -177,16 +177,15 @@ def test_what_the_picture_shows_is_said_in_words_within_slacks_limit(sample):
     assert len(views.alternative_text(long)) <= 1000
 
 
-def test_without_matplotlib_the_table_comes_and_the_way_to_add_it(monkeypatch):
-    for name in ("matplotlib.figure", "matplotlib"):
-        monkeypatch.setitem(sys.modules, name, None)
+def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatch):
+    monkeypatch.setitem(sys.modules, "typst", None)
 
     files = views.files(a_report())
 
     assert [each.name for each in files.made] == ["report-2021.csv"]
-    assert "pip install 'convenor[charts]'" in files.trouble
+    assert "convenor doctor says how" in files.trouble
     text = views.delivered(a_report(), views.Upload.DONE, trouble=files.trouble).text
-    assert "convenor[charts]" in text
+    assert "convenor doctor" in text
 
 
 def test_the_year_that_goes_on_says_until_when():

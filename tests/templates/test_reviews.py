@@ -36,7 +36,7 @@ NASTY = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     max_size=300,
 )
-ABOUT = review_form.About(review_id=3, channel="C0123456789", sig_id=1)
+ABOUT = review_form.About(review_id=3, sig_id=1)
 FULL = Opinion(
     answers=dict.fromkeys(Criterion, Answer.PARTLY),
     verdict=Verdict.CHANGES,
@@ -68,7 +68,7 @@ def post_is_fine(post):
     checks.check_message({k: v for k, v in post.arguments().items() if v is not None})
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(NASTY, NASTY)
 def test_any_text_makes_valid_views_and_messages(typed, other):
     title = typed[:100]
@@ -81,8 +81,8 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
     view_is_fine(review_form.step_2(ABOUT, practice, opinion))
     view_is_fine(review_form.over(practice, opinion, state="withdrawn"))
     view_is_fine(messages.said_view(practice, [review] * 3, {4: cluster}))
-    view_is_fine(decisions.reject_form(practice, channel="C1", reason=typed * 3))
-    view_is_fine(decisions.supersede_form(practice, channel="C1", newer=typed))
+    view_is_fine(decisions.reject_form(practice, reason=typed * 3))
+    view_is_fine(decisions.supersede_form(practice, newer=typed))
     for post in (
         messages.asked(practice, review),
         messages.asked(practice, replace(review, kind=ReviewKind.REFEREE)),
@@ -99,7 +99,7 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
         post_is_fine(post)
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(st.lists(NASTY, min_size=8, max_size=8))
 def test_any_two_versions_can_be_shown(texts):
     names = ("title", "summary", "problem", "description")
@@ -111,7 +111,7 @@ def test_any_two_versions_can_be_shown(texts):
     fields = changed_fields(before, practice.content)
 
     for offset in range(0, len(fields), changes.PAGE):
-        shown = Shown(practice_id=1, first=1, offset=offset, channel="C1", sig_id=1)
+        shown = Shown(practice_id=1, first=1, offset=offset, sig_id=1)
         view = changes.compare_view(
             practice, before, shown=shown, fields=fields, themes={}
         )

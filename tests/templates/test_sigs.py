@@ -3,7 +3,7 @@
 from datetime import date
 
 import pytest
-from hypothesis import HealthCheck, given, settings
+from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.countries import COUNTRIES
@@ -137,7 +137,6 @@ def test_a_text_too_long_to_be_carried_is_explained_and_not_cut():
 _TEXT = st.text(max_size=150)
 
 
-@settings(suppress_health_check=[HealthCheck.too_slow], deadline=None)
 @given(name=_TEXT, objectives=st.text(max_size=300), step=st.integers(1, 4))
 def test_what_was_typed_goes_from_step_to_step_unchanged(name, objectives, step):
     typed = SHORT | {"name": name, "objectives": objectives}

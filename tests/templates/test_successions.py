@@ -18,7 +18,7 @@ from bot.domain.successions import (
     SuccessionKind,
     tidied,
 )
-from bot.domain.successions.undoing import Listed, Page
+from bot.domain.successions.plans import Listed, Page
 from bot.playground import checks
 from templates.successions import form
 from templates.successions import messages as views
@@ -95,7 +95,7 @@ plans = st.builds(
 @given(plans)
 def test_everything_travels_from_one_step_to_the_other_and_back(plan):
     plan = tidied(plan)
-    about = form.Form(nonce="n" * 32, sig_id=2, channel="C0123456789", plan=plan)
+    about = form.Form(nonce="n" * 32, sig_id=2, plan=plan)
     there = form.step_2(about, a_preview()).to_dict()
 
     # What the second step itself asks is read from its inputs, so it is put there.
@@ -121,7 +121,7 @@ def test_the_second_step_fits_into_a_modal(many, kind):
     shown = a_preview(
         kind=kind, stock=stock, old_names=(HOSTILE,) * 20, new_names=(HOSTILE,) * 2
     )
-    about = form.Form(nonce="n", sig_id=1, channel="C1", plan=Plan(kind=kind))
+    about = form.Form(nonce="n", sig_id=1, plan=Plan(kind=kind))
 
     blocks = view_of(form.step_2(about, shown, is_changed=True))["blocks"]
 

@@ -17,12 +17,14 @@ from bot.domain.text import normalise, normalise_line
 from templates.text import (
     Markdown,
     cut,
+    cut_bytes,
     link,
     markdown_block,
     markdown_inline,
     markdown_link,
     mrkdwn,
     plain,
+    prefilled,
     slug,
     yaml_string,
 )
@@ -203,6 +205,43 @@ def test_a_cut_never_falls_inside_an_entity(text, limit):
 )
 def test_a_cut_never_takes_a_character_apart(text, limit, shown):
     assert cut(text, limit) == shown
+
+
+@pytest.mark.parametrize(
+    ("text", "limit", "shown", "most"),
+    [
+        pytest.param("", 5, None, 5, id="nothing"),
+        pytest.param("ab", 5, "ab", 5, id="short"),
+        pytest.param("🎉🎉🎉", 3, "🎉🎉🎉", 6, id="fits by characters"),
+        pytest.param("ab👩‍⚕️cd", 5, "ab", 5, id="too long"),
+        pytest.param("🎉" * 2000, 3000, "🎉" * 1500, 3000, id="more than Slack takes"),
+    ],
+)
+def test_what_was_typed_stands_whole_in_its_form_again(text, limit, shown, most):
+    assert prefilled(text, limit) == {"max_length": most, "initial_value": shown}
+
+
+@given(st.text(st.sampled_from("aΩж界🎉&<> ")), st.integers(3, 60))
+def test_a_text_cut_to_bytes_fits_and_stays_whole(text, limit):
+    shown = cut_bytes(mrkdwn(text), limit)
+
+    assert len(shown.encode()) <= limit
+    if len(mrkdwn(text).encode()) <= limit:
+        assert shown == mrkdwn(text)
+    else:
+        assert mrkdwn(text).startswith(shown.removesuffix("…"))
+        assert not re.search("&(?!amp;|lt;|gt;)", shown)
+
+
+@pytest.mark.parametrize(
+    "ours",
+    ["<@U0123456789>", "<https://a.example/b|the page>", "<!date^1^{date}|Monday>"],
+)
+def test_a_link_a_mention_or_a_date_is_shown_whole_or_not_at_all(ours):
+    for limit in range(4, len(ours) + 5):
+        assert cut(f"See {ours} today", limit) in {"See…", f"See {ours}…"}
+
+    assert cut("1 < 2, and so on", 8) == "1 < 2,…"
 
 
 # --- addresses ----------------------------------------------------------------------

@@ -12,6 +12,7 @@ from bot.domain.meetings import (
     Rsvp,
 )
 from bot.services.meetings import telling
+from bot.services.work import Work
 from storage import agendas, meeting_rows, rsvps
 from storage.rsvps import Reply
 
@@ -36,7 +37,7 @@ def write(scene):
     with scene.database.begin() as session:
         meeting = meeting_rows.add(session, scene.sig.id, new)
         ids.coming, ids.coming_id = meeting.number, meeting.id
-        telling.announce(session, scene.sig, meeting, now=NOW)
+        telling.announce(Work(session=session, sig=scene.sig, now=NOW), meeting)
         _answer(scene, session, meeting)
         ids.point = _point(scene, session, meeting, "Accepted", AgendaState.ACCEPTED)
         ids.point_of = {

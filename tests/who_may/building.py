@@ -11,15 +11,16 @@ from bot.domain.clusters import Cluster, Hub, Network, Theme
 from bot.domain.members import ProposedCluster
 from bot.domain.permissions import Role
 from bot.domain.privacy import NOTICE_VERSION
+from bot.domain.schemes import Scheme
 from bot.domain.sigs import Membership, Person, Sig
 from bot.services import exchange
 from bot.services.members import Caller
 from storage import clusters as cluster_rows
 from storage import externals as external_rows
-from storage import former_members, sigs
 from storage import members as member_rows
 from storage import networks as network_rows
 from storage import proposals as proposal_rows
+from storage import schemes, sigs
 from storage import themes as theme_rows
 
 from factories import NOW
@@ -64,6 +65,8 @@ def _registers(scene, session):
         next_step=scene.say("Call them"),
     )
     ids.network = network_rows.add_network(session, sig_id, network).id
+    scheme = Scheme(slug="spare", name=scene.say("Spare scheme"))
+    ids.scheme = schemes.ROWS.add(session, sig_id, scheme).id
     for position, slug in enumerate(("spare", "first", "second"), start=90):
         theme = Theme(
             slug=slug,
@@ -106,7 +109,7 @@ def _people(scene, session):
     gone = _seat(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)
     ids.gone = gone.person.id
     chair = scene.callers["chair"].person.id
-    former_members.end(session, scene.sig.id, ids.gone, by=chair, now=NOW)
+    member_rows.end(session, scene.sig.id, ids.gone, by=chair, now=NOW)
 
 
 def _proposal(scene, session, name) -> int:

@@ -9,6 +9,7 @@ from who_may import (
     advice_doings,
     agenda_doings,
     calendar_doings,
+    call_doings,
     draft_doings,
     meeting_doings,
     paper_doings,
@@ -18,7 +19,7 @@ from who_may import (
 from who_may.scene import TODAY, a_text
 
 from bot.domain.matching import Introduction, Offer, OfferKind
-from bot.domain.practices import Practice, Review, Visibility
+from bot.domain.practices import Idea, Practice, Review, Visibility
 from bot.domain.references import Kind
 from bot.domain.successions import Plan, SuccessionKind
 from bot.services import (
@@ -29,6 +30,7 @@ from bot.services import (
     successions,
     themes,
 )
+from bot.services.work import Work
 from storage import matching as offer_rows
 from storage import practices as practice_rows
 from storage import reviews as review_rows
@@ -49,6 +51,7 @@ def write(scene):
     agenda_doings.write(scene)
     calendar_doings.write(scene)
     poll_doings.write(scene)
+    call_doings.write(scene)
     paper_doings.write(scene)
     series_doings.write(scene)
     draft_doings.write(scene)
@@ -79,7 +82,9 @@ def _practices(scene):
         reason=scene.say("Too early"),
     )
     _states(scene)
-    ids.practice_of, ids.draft_of = {}, {}
+    idea = Idea(what=scene.say("We call every patient"))
+    ids.idea = scene.do(practices.share, "author", nonce="idea", idea=idea).id
+    ids.practice_of, ids.draft_of, ids.idea_of = {}, {}, {}
     with scene.database.begin() as session:
         author = scene.callers["author"]
         ids.imported = _stored(scene, session, author, "imported").id
@@ -91,6 +96,11 @@ def _practices(scene):
             number = sigs.next_number(session, scene.sig.id, Kind.PRACTICE)
             own = practice_rows.submit(session, own.submit(number, NOW), f"own {user}")
             ids.practice_of[user] = own.id
+            shared = _stored(scene, session, who, f"idea {user}")
+            number = sigs.next_number(session, scene.sig.id, Kind.PRACTICE)
+            shared = shared.share(number, NOW)
+            shared = practice_rows.submit(session, shared, f"idea {user}")
+            ids.idea_of[user] = shared.id
 
 
 def _states(scene):
@@ -109,7 +119,7 @@ def _states(scene):
     newer = ids.number_of[ids.newer]
     scene.do(practices.supersede, "chair", practice_id=ids.replaced, newer=newer)
     with scene.database.begin() as session:
-        practices.publish(session, scene.sig, ids.published, by=None, now=NOW)
+        practices.publish(Work(session=session, sig=scene.sig, now=NOW), ids.published)
 
 
 def _submitted(scene, nonce, **changes) -> int:
@@ -244,4 +254,4 @@ def _history(scene):
     for name in ("member", "partner"):
         scene.do(matching.answer, name, introduction_id=ids.agreed, yes=True)
     scene.do(members.decline_cluster, "chair", proposal_id=ids.declined, version=1)
-    scene.do(themes.merge, "chair", theme_id=ids.theme_second, into="first")
+    scene.do(themes.merge, "chair", record_id=ids.theme_second, into="first")

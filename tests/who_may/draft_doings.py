@@ -1,11 +1,13 @@
 """An edited draft that waits for a yes, and one that left two texts."""
 
-from dataclasses import replace
+from dataclasses import asdict, replace
 
 from bot.domain.whitepaper import PUBLISHED, EditionState
-from bot.services.whitepaper import drafting, importing, settling
+from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.services.whitepaper import drafting, importing
 from bot.services.whitepaper.common import ensure
 from storage import editions, sections
+from storage.tables import PaperImportRow
 from templates import documents
 
 from factories import NOW
@@ -26,12 +28,28 @@ def write(scene):
     edited = markdown.replace(BODY, "It follows late.").encode()
     looked = scene.do(importing.look, "chair", file_name="draft.md", data=edited)
     scene.do(importing.take, "chair", import_id=looked.import_id)
-    (conflict,) = scene.do(settling.waiting, "chair")
+    (conflict,) = scene.do(importing.waiting, "chair")
     ids.conflict, ids.draft_taken = conflict.id, looked.import_id
     looked = scene.do(importing.look, "chair", file_name="again.md", data=edited)
     ids.draft_looked, ids.edited_draft = looked.import_id, edited
+    _comment(scene, looked.import_id)
     ids.edition = _published(scene)
     ids.edition_id = ids.edition.id
+
+
+def _comment(scene, import_id):
+    """Let an edited draft say something beside its text, as a Word file does."""
+    said = GeneratedEdit(
+        line=0,
+        before="",
+        after="",
+        anchor="",
+        section="",
+        by=scene.say("Editor"),
+        said=scene.say("Is this so?"),
+    )
+    with scene.database.begin() as session:
+        session.get_one(PaperImportRow, import_id).notes = [asdict(said)]
 
 
 def _published(scene):

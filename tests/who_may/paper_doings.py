@@ -2,7 +2,7 @@
 
 from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.sections import Unsaved
-from bot.services.whitepaper import assigning, commenting, outlining, windows
+from bot.services.whitepaper import commenting, outlining, windows
 from storage import sections as rows
 from storage import whitepaper as papers
 
@@ -91,5 +91,5 @@ def _comments(scene):
         typed={"state": "accepted", "answer": scene.say("Yes")},
     )
     ids.comment_answered = answered.id
-    kept = scene.do(assigning.settings, "chair", section_id=ids.section_stale).kept
+    kept = scene.do(outlining.settings, "chair", section_id=ids.section_stale).kept
     ids.section_version = kept.version

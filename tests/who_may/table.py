@@ -6,6 +6,7 @@ from who_may.table_actions import ACTIONS
 from who_may.table_actions_recording import ACTIONS_RECORDING
 from who_may.table_agendas import AGENDAS
 from who_may.table_calendars import CALENDARS
+from who_may.table_calls import CALLS
 from who_may.table_coverage import COVERAGE
 from who_may.table_delivery import DELIVERY
 from who_may.table_editions import EDITIONS
@@ -33,6 +34,7 @@ TABLE: Table = (
     | MINUTES
     | AGENDAS
     | POLLS
+    | CALLS
     | PAPER_WRITING
     | CALENDARS
     | MEETINGS

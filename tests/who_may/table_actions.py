@@ -2,19 +2,20 @@
 
 from datetime import timedelta
 
-from who_may.asking import Case, Helper, Step, Table, Theirs, asks
+from who_may.asking import Case, Helper, Table, Theirs, asks
 from who_may.scene import TODAY
 
 from bot.domain.actions.listing import Filter
 from bot.domain.actions.messages import Said
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind
+from bot.domain.returned import Change
+from storage import actions
 
 from factories import NOW
 
 READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
 MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
-STEP = "part of the steps of an action item, which ask before"
 LOOKS = "looks at an action item that was read"
 
 
@@ -33,8 +34,13 @@ def a_message(_scene, _who):
     return {"said": said, "source": "new"}
 
 
-def step():
-    return (Case(Step(words=STEP)),)
+def returned(scene, _who):
+    """Return a row of a table about an action item that nobody owns."""
+    with scene.database.read() as session:
+        action = actions.find(session, scene.sig.id, scene.ids.action_open)
+    return {
+        "change": Change(title="A", values={"note": "New"}, cells={}, record=action)
+    }
 
 
 ACTIONS: Table = {
@@ -53,12 +59,6 @@ ACTIONS: Table = {
     "actions.working.add_evidence": nobodys("action_done", evidence="See there"),
     "actions.working.snooze": nobodys(until=TODAY + timedelta(days=3)),
     "actions.working.move": nobodys(due_on=TODAY + timedelta(days=3)),
-    "actions.working.changed": (
-        asks(
-            MANAGE,
-            arguments=numbered(change=lambda action: action, verb="linked"),
-        ),
-    ),
     "actions.assigning.assign_form": nobodys(),
     "actions.assigning.assign": (
         asks(
@@ -70,16 +70,15 @@ ACTIONS: Table = {
         ),
     ),
     "actions.assigning.take": (asks(RECORD, arguments=numbered()),),
-    "actions.assigning.cluster_named": step(),
     "actions.linking.link": nobodys(to="M-1"),
     "actions.linking.unlink": nobodys(to="M-1"),
     "actions.linking.relink": nobodys(typed={"meeting": "M-1"}),
-    "actions.listing.mine": (asks(READ),),
-    "actions.listing.typed": (asks(READ, arguments=lambda _s, _w: {"text": "all"}),),
-    "actions.listing.listed": (
+    "actions.showing.mine": (asks(READ),),
+    "actions.showing.typed": (asks(READ, arguments=lambda _s, _w: {"text": "all"}),),
+    "actions.showing.listed": (
         asks(READ, arguments=lambda _s, _w: {"chosen": Filter()}),
     ),
-    "actions.listing.export": (asks(READ),),
+    "actions.showing.export": (asks(READ),),
     "actions.showing.show": (
         asks(
             Permission.READ_GROUP,
@@ -93,15 +92,12 @@ ACTIONS: Table = {
         asks(READ, arguments=lambda _s, _w: {"key": "introduction"}),
     ),
     "actions.showing.to_change": nobodys(),
-    "actions.showing.story": step(),
+    "actions.returning.parties": (asks(READ),),
+    "actions.returning.check": (asks(MANAGE, arguments=returned),),
+    "actions.returning.take": (asks(MANAGE, arguments=returned),),
     "actions.understanding.next_day": (
         Case(Helper(words="tells the day of the caller's next meeting")),
     ),
-    "actions.collecting.collect": (asks(RECORD, arguments=a_message),),
-    "actions.common.asked": step(),
+    "actions.understanding.collect": (asks(RECORD, arguments=a_message),),
     "actions.common.is_theirs": (Case(Helper(words=LOOKS)),),
-    "actions.common.may_work": (Case(Helper(words=LOOKS)),),
-    "actions.common.require_work": (Case(Helper(words=LOOKS)),),
-    "actions.common.store": step(),
-    "actions.common.tell": step(),
 }

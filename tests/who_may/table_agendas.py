@@ -1,6 +1,6 @@
 """What each use case asks that is about agendas, answers and attendance."""
 
-from who_may.asking import Case, Step, Table, asks
+from who_may.asking import Table, asks
 
 from bot.domain.agendas import Move
 from bot.domain.meetings import Rsvp
@@ -10,7 +10,6 @@ READ, PROPOSE = Permission.READ_MEETINGS, Permission.PROPOSE_AGENDA
 ORDER, ANSWER = Permission.ORDER_AGENDA, Permission.ANSWER_MEETING
 PEOPLE, MARK = Permission.READ_RSVP, Permission.MARK_ATTENDANCE
 TYPED = {"title": "A point", "kind": "discussion", "minutes": "10"}
-PART = "part of reading and changing an agenda, which ask before"
 
 
 def coming(s, _):
@@ -43,11 +42,8 @@ def suggested(s, _):
 
 AGENDAS: Table = {
     "agendas.reading.shown": (asks(READ, arguments=coming),),
-    "agendas.reading.seen": (Case(Step(words=PART)),),
-    "agendas.looking_up.choices_for": (Case(Step(words=PART)),),
-    "agendas.looking_up.applied": (Case(Step(words=PART)),),
-    "agendas.proposing.choices": (asks(PROPOSE, arguments=suggested),),
-    "agendas.proposing.propose": (
+    "agendas.editing.choices": (asks(PROPOSE, arguments=suggested),),
+    "agendas.editing.propose": (
         asks(
             PROPOSE,
             arguments=lambda s, _: {

@@ -24,7 +24,7 @@ def named(scene, who):
 
 
 COVERAGE: Table = {
-    "whitepaper.coverage.read": (asks(READ),),
+    "whitepaper.drafting.covered": (asks(READ),),
     "whitepaper.crediting.to_correct": (asks(READ), asks(CREDIT, arguments=named)),
     "whitepaper.crediting.correct": (
         asks(READ, arguments=own),

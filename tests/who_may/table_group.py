@@ -2,12 +2,13 @@
 
 from datetime import timedelta
 
-from who_may.asking import Answers, Case, Everybody, Table, Theirs, asks
+from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import TODAY
 
 from bot.domain.permissions import Permission, Role
-from bot.services import successions
+from bot.services import networks, successions
 from bot.services.members import Account
+from bot.services.schemes import REGISTER
 from storage import clusters as cluster_rows
 
 READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS
@@ -16,6 +17,7 @@ MANAGE_MEMBERS, INVITE = Permission.MANAGE_MEMBERS, Permission.INVITE_EXTERNAL
 MANAGE_CLUSTERS, OWN_CLUSTER = Permission.MANAGE_CLUSTERS, Permission.EDIT_OWN_CLUSTER
 MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
 RECORD_CONTACT, MANAGE_THEMES = Permission.RECORD_CONTACT, Permission.MANAGE_THEMES
+MANAGE_SCHEMES = Permission.MANAGE_SCHEMES
 
 
 def a_cluster(s, key):
@@ -30,7 +32,7 @@ def basics(**typed):
 def changes(key, **typed):
     """Return what saves a form about a cluster."""
     return lambda s, _: {
-        "cluster_id": getattr(s.ids, key),
+        "record_id": getattr(s.ids, key),
         "version": 1,
         "typed": typed,
     }
@@ -73,13 +75,16 @@ def one(name, key=None, **more):
     return lambda s, _: {name: getattr(s.ids, key or name)} | more
 
 
+def funding(**more):
+    """Return arguments about the register of funding schemes."""
+    return lambda _s, _w: {"register": REGISTER} | more
+
+
 MEMBERS: Table = {
-    "members.callers.require_permission": (
+    "callers.require_permission": (
         asks(READ_GROUP, arguments=lambda _s, _w: {"permission": READ_GROUP}),
     ),
-    "members.callers.require_access": (
-        Case(Theirs(words="whether their own access is over")),
-    ),
+    "callers.require_access": (Case(Theirs(words="whether their own access is over")),),
     "members.changing.place_form": (
         asks(
             MANAGE_MEMBERS,
@@ -141,20 +146,13 @@ MEMBERS: Table = {
 REGISTERS: Table = {
     "clusters.listed": (asks(READ_GROUP),),
     "clusters.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "other"}),),
-    "clusters.read": (asks(READ_GROUP, arguments=one("cluster_id", "other")),),
+    "clusters.read": (asks(READ_GROUP, arguments=one("record_id", "other")),),
     "clusters.own": (asks(READ_GROUP),),
     "clusters.networks": (asks(READ_GROUP),),
-    "clusters.require_editable": (
-        asks(
-            MANAGE_CLUSTERS, arguments=lambda s, _: {"cluster": a_cluster(s, "other")}
-        ),
-        asks(
-            MANAGE_CLUSTERS,
-            OWN_CLUSTER,
-            arguments=lambda s, _: {"cluster": a_cluster(s, "home")},
-        ),
+    "clusters.editable": (
+        asks(MANAGE_CLUSTERS, arguments=one("record_id", "other")),
+        asks(MANAGE_CLUSTERS, OWN_CLUSTER, arguments=one("record_id", "home")),
     ),
-    "clusters.require_addable": (asks(MANAGE_CLUSTERS),),
     "clusters.add": (
         asks(
             MANAGE_CLUSTERS,
@@ -173,36 +171,47 @@ REGISTERS: Table = {
     ),
     "networks.listed": (asks(READ_GROUP),),
     "networks.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "spare"}),),
-    "networks.read": (asks(READ_GROUP, arguments=one("network_id", "network")),),
-    "networks.require_manageable": (asks(MANAGE_NETWORKS),),
-    "networks.require_recordable": (asks(RECORD_CONTACT),),
-    "networks.add": (
-        asks(
-            MANAGE_NETWORKS,
-            arguments=lambda _s, _w: {"nonce": "new", "typed": {"name": "New one"}},
-        ),
-    ),
-    "networks.edit": (
-        asks(
-            MANAGE_NETWORKS,
-            arguments=one(
-                "network_id", "network", version=1, typed={"name": "Renamed"}
-            ),
-        ),
-    ),
+    "networks.read": (asks(READ_GROUP, arguments=one("record_id", "network")),),
     "networks.note_contact": (
         asks(
             RECORD_CONTACT,
+            arguments=one("record_id", "network", version=1, typed={"day": str(TODAY)}),
+        ),
+    ),
+    "registers.listed": (asks(READ_GROUP, arguments=funding()),),
+    "registers.find": (asks(READ_GROUP, arguments=funding(name="spare")),),
+    "registers.read": (
+        asks(READ_GROUP, arguments=one("record_id", "scheme", register=REGISTER)),
+    ),
+    "registers.add": (
+        asks(MANAGE_SCHEMES, arguments=funding(nonce="new", typed={"name": "New one"})),
+        asks(
+            MANAGE_NETWORKS,
+            arguments=lambda _s, _w: {
+                "register": networks.REGISTER,
+                "nonce": "new",
+                "typed": {"name": "New one"},
+            },
+        ),
+    ),
+    "registers.edit": (
+        asks(
+            MANAGE_SCHEMES,
             arguments=one(
-                "network_id", "network", version=1, typed={"day": str(TODAY)}
+                "record_id",
+                "scheme",
+                register=REGISTER,
+                version=1,
+                typed={"name": "Renamed"},
             ),
         ),
     ),
+    "registers.remove": (
+        asks(MANAGE_SCHEMES, arguments=one("record_id", "scheme", register=REGISTER)),
+    ),
     "themes.listed": (asks(READ_GROUP),),
     "themes.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "spare"}),),
-    "themes.read": (asks(READ_GROUP, arguments=one("theme_id", "theme_spare")),),
-    "themes.require_manageable": (asks(MANAGE_THEMES),),
-    "themes.may_manage": (Case(Answers((MANAGE_THEMES,))),),
+    "themes.read": (asks(READ_GROUP, arguments=one("record_id", "theme_spare")),),
     "themes.add": (
         asks(
             MANAGE_THEMES,
@@ -213,17 +222,17 @@ REGISTERS: Table = {
         asks(
             MANAGE_THEMES,
             arguments=one(
-                "theme_id", "theme_spare", version=1, typed={"label": "Renamed"}
+                "record_id", "theme_spare", version=1, typed={"label": "Renamed"}
             ),
         ),
     ),
     "themes.merge": (
-        asks(MANAGE_THEMES, arguments=one("theme_id", "theme_spare", into="first")),
+        asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare", into="first")),
     ),
     "themes.undo_merge": (
-        asks(MANAGE_THEMES, arguments=one("theme_id", "theme_second")),
+        asks(MANAGE_THEMES, arguments=one("record_id", "theme_second")),
     ),
-    "themes.remove": (asks(MANAGE_THEMES, arguments=one("theme_id", "theme_spare")),),
+    "themes.remove": (asks(MANAGE_THEMES, arguments=one("record_id", "theme_spare")),),
 }
 
 GROUP: Table = {
@@ -236,9 +245,5 @@ GROUP: Table = {
     "successions.preview": (asks(MERGE, arguments=lambda s, _: {"plan": s.ids.plan}),),
     "successions.commit": (asks(MERGE, arguments=agreed),),
     "successions.undo": (asks(MERGE, arguments=one("succession_id", "succession")),),
-    "successions.read": (
-        asks(READ_GROUP, arguments=one("succession_id", "succession")),
-    ),
     "successions.listed": (asks(READ_GROUP, arguments=lambda _s, _w: {"limit": 5}),),
-    "successions.lineage": (asks(READ_GROUP),),
 }

@@ -28,7 +28,7 @@ def pair(s, _):
 
 
 MATCHING: Table = {
-    "matching.common.cluster_of": (
+    "matching.telling.cluster_of": (
         Case(Helper(words="tells which cluster the caller speaks for")),
     ),
     "matching.introducing.matches": (asks(MATCH),),

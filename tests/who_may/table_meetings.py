@@ -1,6 +1,6 @@
 """What each use case asks that schedules, changes or lists meetings."""
 
-from who_may.asking import Case, Step, Table, asks
+from who_may.asking import Table, asks
 from who_may.series_doings import WHY, typed
 
 from bot.domain.meeting_views import Choice, Versions, Which
@@ -8,7 +8,6 @@ from bot.domain.permissions import Permission
 from bot.domain.schedules import Scope
 
 READ, SCHEDULE = Permission.READ_MEETINGS, Permission.SCHEDULE_MEETINGS
-ONLY_FINDS = "part of use cases about meetings, which ask before"
 
 
 def form(**more):
@@ -41,9 +40,6 @@ def reshaped(**more):
 
 
 MEETINGS: Table = {
-    "meetings.common.asked": (Case(Step(words=ONLY_FINDS)),),
-    "meetings.common.numbered": (Case(Step(words=ONLY_FINDS)),),
-    "meetings.common.coming": (Case(Step(words=ONLY_FINDS)),),
     "meetings.scheduling.blank": (asks(SCHEDULE),),
     "meetings.scheduling.preview": (asks(SCHEDULE, arguments=form()),),
     "meetings.scheduling.schedule": (asks(SCHEDULE, arguments=form(nonce="new")),),
@@ -63,12 +59,11 @@ MEETINGS: Table = {
     "meetings.reshaping.end": (
         asks(SCHEDULE, arguments=numbered("of_series", version=1, typed=WHY)),
     ),
-    "meetings.resting.decide": (
+    "meetings.changing.decide": (
         asks(SCHEDULE, arguments=numbered("on_holiday", choice=Choice.SKIP)),
     ),
     "meetings.listing.listed": (
         asks(READ, arguments=lambda _s, _w: {"which": Which.COMING}),
     ),
     "meetings.listing.show": (asks(READ, arguments=named("planned")),),
-    "meetings.listing.read": (asks(READ, arguments=numbered("planned")),),
 }

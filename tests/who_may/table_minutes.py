@@ -55,19 +55,15 @@ def texts(revision):
 STEP = "part of the steps of a meeting, which ask before"
 
 HOLDING: Table = {
-    "holding.material.material": (asks(READ, arguments=typed("circulated_meeting")),),
-    "holding.material.running_or_latest": (Case(Step(words=STEP)),),
-    "holding.material.latest": (Case(Step(words=STEP)),),
-    "holding.material.open_meeting": (Case(Step(words=STEP)),),
-    "holding.material.require_open_meeting": (Case(Step(words=STEP)),),
-    "holding.running.start": (asks(RUN, arguments=typed("to_start")),),
-    "holding.running.end": (asks(RUN, arguments=typed("running")),),
-    "holding.noting.note_form": (asks(NOTE),),
-    "holding.noting.note": (
+    "holding.material": (asks(READ, arguments=typed("circulated_meeting")),),
+    "holding.start": (asks(RUN, arguments=typed("to_start")),),
+    "holding.end": (asks(RUN, arguments=typed("running")),),
+    "holding.note_form": (asks(NOTE),),
+    "holding.note": (
         asks(NOTE, arguments=lambda _s, _w: {"text": "Said", "source": "new"}),
     ),
-    "holding.noting.note_to_change": (asks(NOTE, arguments=a_note),),
-    "holding.noting.change_note": (
+    "holding.note_to_change": (asks(NOTE, arguments=a_note),),
+    "holding.change_note": (
         asks(NOTE, arguments=lambda s, w: a_note(s, w) | {"version": 1, "text": "No"}),
     ),
 }
@@ -77,7 +73,6 @@ DECIDING: Table = {
         asks(RECORD, arguments=a_proposal(DecisionKind.CONSENSUS)),
         asks(RULE, arguments=a_proposal(DecisionKind.RULING)),
     ),
-    "decisions.recording.take_place": (Case(Step(words=STEP)),),
     "decisions.recording.to_reword": (asks(RECORD, arguments=named("decision_first")),),
     "decisions.recording.reword": (
         asks(
@@ -96,7 +91,7 @@ DECIDING: Table = {
     # Nobody has voted yet, so closing is possible only for what is closed already.
     "decisions.voting.close": (asks(RULE, arguments=named("decision_first")),),
     "decisions.voting.withdraw": (asks(RULE, arguments=named("decision_open")),),
-    "decisions.superseding.supersede": (
+    "decisions.recording.supersede": (
         asks(
             RULE,
             arguments=lambda s, _: {
@@ -105,35 +100,27 @@ DECIDING: Table = {
             },
         ),
     ),
-    "decisions.reading.listed": (asks(READ_DECISIONS),),
-    "decisions.reading.shown": (
-        asks(READ_DECISIONS, arguments=named("decision_open")),
-    ),
+    "decisions.common.listed": (asks(READ_DECISIONS),),
+    "decisions.common.shown": (asks(READ_DECISIONS, arguments=named("decision_open")),),
 }
 WRITING_MINUTES: Table = {
-    "minutes.writing.to_edit": (asks(WRITE, arguments=named("circulated_meeting")),),
-    "minutes.writing.edit": (
-        asks(WRITE, arguments=named("circulated_meeting", **texts(2))),
-    ),
-    "minutes.writing.restore": (
+    "minutes.to_edit": (asks(WRITE, arguments=named("circulated_meeting")),),
+    "minutes.edit": (asks(WRITE, arguments=named("circulated_meeting", **texts(2))),),
+    "minutes.restore": (
         asks(WRITE, arguments=named("circulated_meeting", revision=1)),
     ),
-    "minutes.writing.write": (Case(Step(words=STEP)),),
-    "minutes.telling.log": (Case(Step(words="records what was done")),),
-    "minutes.circulating.circulate": (
+    "minutes.circulate": (
         asks(WRITE, arguments=named("circulated_meeting", **texts(2))),
     ),
-    "minutes.circulating.agree": (asks(READ, arguments=named("circulated_meeting")),),
-    "minutes.circulating.to_correct": (
-        asks(READ, arguments=named("circulated_meeting")),
-    ),
-    "minutes.circulating.propose": (
+    "minutes.agree": (asks(READ, arguments=named("circulated_meeting")),),
+    "minutes.to_correct": (asks(READ, arguments=named("circulated_meeting")),),
+    "minutes.propose": (
         asks(READ, arguments=named("circulated_meeting", nonce="new", text="No")),
     ),
-    "minutes.circulating.settle": (
+    "minutes.settle": (
         asks(WRITE, arguments=lambda s, _: {"answer_id": s.ids.correction}),
     ),
-    "minutes.approving.approve": (
+    "minutes.approve": (
         asks(APPROVE, arguments=named("approved_meeting", revision=1)),
     ),
 }

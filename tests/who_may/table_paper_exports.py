@@ -3,13 +3,12 @@
 from who_may.asking import Table, asks
 
 from bot.domain.permissions import Permission
-from bot.domain.whitepaper.exports import Format, Request
 
 PAPER_EXPORTS: Table = {
-    "whitepaper.exporting.edition": (
+    "whitepaper.drafting.edition": (
         asks(
             Permission.READ_WHITEPAPER,
-            arguments=lambda _, __: {"request": Request(form=Format.PDF)},
+            arguments=lambda _, __: {"version": ""},
         ),
     ),
 }

@@ -1,6 +1,6 @@
 """What each use case asks that is about writing the paper: outline, texts, comments."""
 
-from who_may.asking import Case, Step, Table, Theirs, asks
+from who_may.asking import Case, Table, Theirs, asks
 
 from bot.domain.permissions import Permission
 from bot.domain.whitepaper import SectionState
@@ -9,7 +9,6 @@ from bot.domain.whitepaper.outline import Template
 READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
 OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
-STEP = "part of writing the paper, where each use case asks before"
 COUNT_ONLY = "the number of comments; of a section that is not there it is none"
 
 
@@ -61,9 +60,6 @@ def theirs(arguments):
 WINDOW = {"nonce": "new", "typed": {"until": "2030-01-01"}}
 
 PAPER_WRITING: Table = {
-    "whitepaper.common.prepare": (asks(READ),),
-    "whitepaper.common.require_writer": (Case(Step(words=STEP)),),
-    "whitepaper.common.log": (Case(Step(words=STEP)),),
     "whitepaper.outlining.outline": (asks(READ),),
     "whitepaper.outlining.card": (asks(READ, arguments=of("section_free")),),
     "whitepaper.outlining.start": (
@@ -74,19 +70,19 @@ PAPER_WRITING: Table = {
     ),
     "whitepaper.outlining.remove": (asks(OUTLINE, arguments=of("section_free")),),
     "whitepaper.outlining.put_back": (asks(OUTLINE, arguments=of("section_gone")),),
-    "whitepaper.adding.additions": (asks(OUTLINE),),
-    "whitepaper.adding.add": (
+    "whitepaper.outlining.additions": (asks(OUTLINE),),
+    "whitepaper.outlining.add": (
         asks(
             OUTLINE,
             arguments=lambda *_: {"nonce": "new", "typed": {"title": "Ethics"}},
         ),
     ),
-    "whitepaper.assigning.settings": (asks(OUTLINE, arguments=of("section_free")),),
-    "whitepaper.assigning.change": (asks(OUTLINE, arguments=settings),),
-    "whitepaper.assigning.lock": (
+    "whitepaper.outlining.settings": (asks(OUTLINE, arguments=of("section_free")),),
+    "whitepaper.outlining.change": (asks(OUTLINE, arguments=settings),),
+    "whitepaper.outlining.lock": (
         asks(OUTLINE, arguments=of("section_free", locked=True)),
     ),
-    "whitepaper.assigning.step": (
+    "whitepaper.outlining.step": (
         theirs(mine(revision=3, state=SectionState.IN_REVIEW)),
         asks(
             OUTLINE,
@@ -102,18 +98,17 @@ PAPER_WRITING: Table = {
     ),
     "whitepaper.writing.restore": (theirs(mine(number=2, base_revision=3)),),
     "whitepaper.writing.text": (asks(READ, arguments=of("section_free")),),
-    "whitepaper.boards.overview": (asks(READ),),
-    "whitepaper.boards.board": (asks(READ, arguments=named("section_free")),),
-    "whitepaper.boards.to_comment": (asks(COMMENT, arguments=named("section_free")),),
-    "whitepaper.boards.waiting": (
+    "whitepaper.commenting.overview": (asks(READ),),
+    "whitepaper.commenting.board": (asks(READ, arguments=named("section_free")),),
+    "whitepaper.commenting.to_comment": (
+        asks(COMMENT, arguments=named("section_free")),
+    ),
+    "whitepaper.commenting.waiting": (
         asks(READ, arguments=of("section_free"), shared=COUNT_ONLY),
     ),
-    "whitepaper.boards.to_answer": (
+    "whitepaper.commenting.to_answer": (
         asks(ANSWER, arguments=lambda s, _: {"comment_id": s.ids.comment}),
     ),
-    "whitepaper.commenting.say": (Case(Step(words=STEP)),),
-    "whitepaper.boards.window_of": (Case(Step(words=STEP)),),
-    "whitepaper.boards.seen": (Case(Step(words=STEP)),),
     "whitepaper.commenting.comment": (
         asks(
             COMMENT,
@@ -128,5 +123,4 @@ PAPER_WRITING: Table = {
     "whitepaper.windows.end_window": (
         asks(OUTLINE, arguments=lambda s, _: {"window_id": s.ids.window}),
     ),
-    "whitepaper.windows.tell_answer": (Case(Step(words=STEP)),),
 }

@@ -32,21 +32,21 @@ def choice(s, _):
 
 
 POLLS: Table = {
-    "polls.opening.blank": (asks(ASK),),
-    "polls.opening.more": (asks(ASK, arguments=draft),),
-    "polls.opening.suggest": (asks(ASK, arguments=draft),),
-    "polls.opening.open_poll": (asks(ASK, arguments=form),),
-    "polls.answering.sheet": (asks(ANSWER, arguments=poll("open")),),
-    "polls.answering.answer": (asks(ANSWER, arguments=answers),),
-    "polls.reading.listed": (asks(READ),),
-    "polls.reading.numbered": (
+    "polls.leading.blank": (asks(ASK),),
+    "polls.leading.more": (asks(ASK, arguments=draft),),
+    "polls.leading.suggest": (asks(ASK, arguments=draft),),
+    "polls.leading.open_poll": (asks(ASK, arguments=form),),
+    "polls.leading.sheet": (asks(ANSWER, arguments=poll("open")),),
+    "polls.leading.answer": (asks(ANSWER, arguments=answers),),
+    "polls.leading.listed": (asks(READ),),
+    "polls.leading.numbered": (
         asks(
             READ,
             arguments=lambda _s, _w: {"text": "1"},
             shared="each group has a poll of this number",
         ),
     ),
-    "polls.reading.shown": (asks(READ, arguments=poll("open")),),
+    "polls.leading.shown": (asks(READ, arguments=poll("open")),),
     "polls.leading.to_change": (asks(ASK, arguments=poll("open")),),
     "polls.leading.close": (asks(ASK, arguments=poll("open")),),
     "polls.leading.cancel": (asks(ASK, arguments=poll("open")),),

@@ -3,13 +3,13 @@
 from dataclasses import replace
 
 from review_board import CHANGES, DECLARED
-from who_may.asking import Answers, Case, Helper, Sifts, Step, Table, Theirs, asks
+from who_may.asking import Answers, Case, Helper, Sifts, Table, Theirs, asks
 from who_may.scene import TODAY, a_text
 
 from bot.domain.permissions import Permission
-from bot.domain.practices import PracticeEvent
+from bot.domain.practices import Idea, PracticeEvent
 from bot.domain.practices.outside import Reading
-from bot.domain.practices.outside.values import Outside
+from bot.domain.practices.outside.answers import Outside
 from bot.domain.whitepaper import Edition
 from storage import practices as rows
 
@@ -20,6 +20,7 @@ SUPERSEDE, DRAFT = Permission.SUPERSEDE_PRACTICE, Permission.DRAFT_WHITEPAPER
 # A practice that only people of the group may read.
 SHOWS = Sifts((READ,), shows="About accepted", words="what the caller may read")
 OWN = "the caller's own practice"
+MINE = Theirs((Permission.SUBMIT_PRACTICE,), words="the caller's own idea")
 
 
 def about(key, **more):
@@ -29,6 +30,10 @@ def about(key, **more):
 
 def own(**more):
     return lambda s, who: {"practice_id": s.mine("practice", who)} | more
+
+
+def own_idea(**more):
+    return lambda s, who: {"practice_id": s.mine("idea", who)} | more
 
 
 def value(key, **more):
@@ -56,6 +61,10 @@ def read(s):
 
 def sent(s, who):
     return written(s, who) | DECLARING | {"needed": 1}
+
+
+def idea(s, _):
+    return {"idea": Idea(what=s.say("We call every patient"))}
 
 
 def draft(s, who, practice_id):
@@ -91,11 +100,13 @@ DECLARING = {"declaration": DECLARED}
 WRITTEN_ON = {"revision": 2, "change": shorter}
 
 READING: Table = {
+    "exchange.practices_in": (
+        asks(READ, arguments=lambda _s, _w: {"data": b'{"practices": []}'}),
+    ),
     "practices.comparing.compare": (asks(READ, arguments=about("edited")),),
     "practices.comparing.version": (asks(READ, arguments=about("edited", number=1)),),
     "practices.exporting.export": (Case(SHOWS),),
     "practices.listing.chosen": (Case(SHOWS, lambda _s, _w: {"filters": ""}),),
-    "practices.listing.chosen_in": (Case(SHOWS, lambda _s, _w: {"filters": ""}),),
     "practices.listing.suggested": (asks(READ),),
     "practices.reading.read": (
         asks(READ, arguments=about("accepted")),
@@ -109,14 +120,14 @@ READING: Table = {
     "practices.reading.may_read": (Case(Answers((READ,)), value("accepted")),),
     "practices.reading.may_edit": (Case(Answers((ACCEPT,)), value("waiting")),),
     "practices.reading.possible": (Case(Helper(words="tells which buttons to show")),),
+    "practices.reading.require_own": (
+        Case(Helper(words="lets pass whose draft it is")),
+    ),
     "practices.reading.of_group": (
         Case(Helper(words="lets pass what is of the group")),
     ),
     "practices.searching.search": (
         Case(SHOWS, lambda _s, _w: {"words": "accepted about"}),
-    ),
-    "practices.searching.look_alikes": (
-        asks(SUBMIT, arguments=lambda s, _: {"content": a_text(s)}),
     ),
     "practices.searching.reach_of": (
         Case(Helper(words="tells which states the caller reads")),
@@ -161,15 +172,6 @@ WRITING: Table = {
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
         Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
     ),
-    "practices.editing.save_version": (
-        Case(Step(words="a part of edit and become_version, after what these ask")),
-    ),
-    "practices.entering.check_entry": (
-        Case(Step(words="a part of submit and become_version, about what was typed")),
-    ),
-    "practices.writing.offered": (
-        Case(Step(words="a part of submit and edit; knows whether there are themes")),
-    ),
     "practices.entering.become_version": (
         asks(ACCEPT, arguments=lambda s, who: draft(s, who, s.ids.waiting)),
         Case(
@@ -184,6 +186,13 @@ WRITING: Table = {
         asks(ACCEPT, arguments=about("waiting", change=shorter)),
         Case(Theirs((SUBMIT,), words=OWN), own(change=shorter)),
     ),
+    "practices.entering.doubts_of_idea": (asks(SUBMIT, arguments=idea),),
+    "practices.ideas.share": (
+        asks(SUBMIT, arguments=lambda s, who: idea(s, who) | {"nonce": "new"}),
+    ),
+    "practices.questions.answer": (Case(MINE, own_idea(change=shorter)),),
+    "practices.questions.leave_open": (Case(MINE, own_idea(field="problem")),),
+    "practices.questions.confirm": (Case(MINE, own_idea(revision=1, needed=1)),),
     "practices.reading.require_possible": (
         asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
     ),
@@ -194,15 +203,9 @@ WRITING: Table = {
     "practices.reading.require_withdrawable": (
         asks(WITHDRAW, arguments=value("waiting")),
     ),
-    "practices.writing.begun": (
-        Case(Step(words="a part of writing; tells what the caller wrote before")),
-    ),
     "practices.writing.choices": (asks(SUBMIT),),
     "practices.writing.save_draft": (asks(SUBMIT, arguments=written),),
     "practices.writing.submit": (asks(SUBMIT, arguments=sent),),
-    "practices.writing.record_consent": (
-        Case(Step(words="a part of submit and edit, about what the author sent")),
-    ),
 }
 
 REVIEWING: Table = {

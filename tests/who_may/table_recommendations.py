@@ -1,7 +1,7 @@
 """What each use case asks that is about recommendations."""
 
 from who_may import advice_doings
-from who_may.asking import Case, Sifts, Step, Table, asks
+from who_may.asking import Case, Sifts, Table, asks
 
 from bot.domain.consensus import Answer, Ruling, Stance
 from bot.domain.permissions import Permission
@@ -21,10 +21,6 @@ def a_form(s, _):
 
 
 RECOMMENDATIONS: Table = {
-    "recommendations.common.asked": (Case(Step(words=STEP)),),
-    "recommendations.common.standing": (Case(Step(words=STEP)),),
-    "recommendations.common.done": (Case(Step(words=STEP)),),
-    "recommendations.common.outdated": (Case(Step(words=STEP)),),
     "recommendations.proposing.listed": (asks(READ),),
     "recommendations.proposing.shown": (
         asks(READ, arguments=lambda s, _: {"text": s.ids.advice}),

@@ -6,7 +6,7 @@ from bot.cli.demo_group import CHANNEL
 from bot.cli.story.telling import Stage, expect
 from bot.playground.people import Person
 from bot.scopes import SAVE_ACTION_SHORTCUT
-from templates.actions.buttons import DONE
+from templates.actions.words import DONE
 
 _WANTED = "send the figures of the remote checks"
 # The day of the week on which the group meets, and so one on which people work.

@@ -6,7 +6,7 @@ import typer
 
 from bot.cli.story.telling import Stage, expect
 from bot.playground.people import Person
-from templates.rsvps.buttons import YES
+from templates.rsvps import YES
 
 POINT = "Licence of the paper"
 _DAY = timedelta(days=1)
@@ -28,7 +28,7 @@ def play(stage: Stage, *, secretariat: Person, member: Person) -> None:
 def _propose(stage: Stage, secretariat: Person) -> None:
     stage.types(secretariat, "/meeting", f"agenda {POINT}")
     stage.view(secretariat, POINT)
-    secretariat.fill({"kind": "decision", "minutes": "10"})
+    secretariat.fill({"minutes": "10"})
     expect(not secretariat.submit().errors, "the agenda")
     agenda = stage.answer(secretariat, POINT, "minutes are planned")
     lines = [

@@ -6,13 +6,17 @@ from typing import Any
 
 from bot.cli.story.telling import Stage, expect
 from bot.playground.people import Person
-from templates.members.welcome import WELCOME
-from templates.practices.asides import ALIKE
+from bot.playground.records import Message
 
 TITLE = "Remote heart check in villages without a doctor"
-_FIRST_FIELD = "'block_id': 'title'"
+_FIRST_FIELD = "'block_id': 'what'"
 _REFERENCE = re.compile(r"P-\d+")
 
+_IDEA: Mapping[str, Any] = {
+    "what": "A nurse with a tablet checks hearts in villages without a doctor",
+    "where": "Estonia",
+    "result": "37 people were sent to hospital in time",
+}
 _STEP_1: Mapping[str, Any] = {
     "title": TITLE,
     "summary": "A nurse with a tablet and a cardiologist on call, once a week.",
@@ -46,8 +50,22 @@ def play(stage: Stage, *, author: Person, chair: Person) -> None:
 
 def _share(stage: Stage, author: Person) -> None:
     stage.types(author, "/practice")
-    _come_in(stage, author)
     stage.view(author, _FIRST_FIELD)
+    stage.says(author, "says what it does, where and what came of it: three answers.")
+    author.fill(_IDEA)
+    expect(not author.submit().errors, "the idea")
+    answer = stage.answer(author, "is saved as an idea")
+    stage.says(author, "alone sees:", answer.text)
+    announced = stage.message(author, _IDEA["what"], "is a new idea")
+    stage.says(author, "and everybody else in the channel see:", announced.text)
+    _complete(stage, author, answer)
+
+
+def _complete(stage: Stage, author: Person, answer: Message) -> None:
+    """Answer the rest at once, which may also wait."""
+    stage.says(author, "has time today, and presses [More questions].")
+    author.press(answer, "More questions")
+    stage.view(author, "'block_id': 'title'")
     stage.says(author, "fills in the first step.")
     author.fill(_STEP_1)
     outcome = author.submit()
@@ -55,29 +73,10 @@ def _share(stage: Stage, author: Person) -> None:
         stage.says(author, f"sees beside “{field}”: {sentence}")
     author.fill({"start": "2024-01"})
     expect(not author.submit().errors, "the first step")
-    stage.says(author, "mends it, fills in the second step and presses [Submit].")
+    stage.says(author, "mends it, fills in the second step and presses [Save].")
     author.fill(_STEP_2)
     expect(not author.submit().errors, "the second step")
-    _say_it_is_new(author)
     stage.says(author, "alone sees:", stage.answer(author, "is with the").text)
-    announced = stage.message(author, TITLE, "was submitted")
-    stage.says(author, "and everybody else in the channel see:", announced.text)
-
-
-def _come_in(stage: Stage, person: Person) -> None:
-    """Read the privacy notice, as everybody does once; what was typed goes on."""
-    view = stage.view(person, WELCOME, _FIRST_FIELD)
-    if view["callback_id"] == WELCOME:
-        button = view["submit"]["text"]
-        stage.says(person, f"reads once what is stored, and presses [{button}].")
-        expect(not person.submit().errors, "coming in")
-
-
-def _say_it_is_new(author: Person) -> None:
-    """Answer the question about look-alikes: a group that was kept has one."""
-    if author.view is not None and author.view["callback_id"] == ALIKE:
-        author.fill({"choice": "new"})
-        expect(not author.submit().errors, "the look-alikes")
 
 
 def _accept(stage: Stage, author: Person, chair: Person) -> None:

@@ -12,13 +12,11 @@ from bot.cli.demo_group import CHANNEL
 from bot.domain.clock import Clock
 from bot.domain.errors import ConvenorError
 from bot.playground.page.reader import Reader, zone_named
-from bot.playground.page.text import mrkdwn
-from bot.playground.page.tree import words
+from bot.playground.page.text import mrkdwn, words
 from bot.playground.people import Person
 from bot.playground.records import Message
 from bot.playground.server import Playground
 
-_WAIT_SECONDS = 30
 # Longer answers are shown from their beginning: the story is to be read at once.
 _LINES = 6
 _WIDTH = 200
@@ -61,7 +59,7 @@ class Stage:
 
     def wait(self, look: Callable[[], Any]) -> Any:
         """Wait until there is something to see, and return it."""
-        return self.slack.wait_until(look, _WAIT_SECONDS)
+        return self.slack.wait_until(look)
 
     def message(self, person: Person, *parts: str) -> Message:
         """Wait for a message in the channel with all these parts."""

@@ -6,8 +6,8 @@ from datetime import date
 from enum import StrEnum
 
 from bot.domain.actions.items import Shown
-from bot.domain.actions.phrases import Reading
 from bot.domain.clusters import Cluster
+from bot.domain.dates import Reading
 from bot.domain.meetings import Meeting
 
 MAX_TITLE = 200

@@ -3,7 +3,24 @@
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
+from typing import Annotated
 
+from bot.domain.records import (
+    KEY,
+    PARTIES,
+    PARTY,
+    PERSON,
+    SLUG,
+    Asks,
+    Choice,
+    Column,
+    Day,
+    Line,
+    Named,
+    Numbered,
+    Refers,
+    Words,
+)
 from bot.domain.references import Kind, label
 
 
@@ -34,29 +51,29 @@ class ActionItem:
     """
 
     id: int = 0
-    number: int
-    key: str | None = None
-    title: str
-    owner: str | None = None
-    co_owners: tuple[str, ...] = ()
-    meeting: int | None = None
-    due_on: date | None = None
-    status: ActionStatus = ActionStatus.OPEN
-    done_on: date | None = None
-    priority: str = "normal"
-    note: str | None = None
-    evidence: str | None = None
-    detail: str = ""
-    reason: str = ""
-    snoozed_until: date | None = None
-    decision: int | None = None
-    practice: int | None = None
-    section: str | None = None
-    agenda_item: int | None = None
-    permalink: str = ""
-    said_by: str | None = None
-    recorded_by: int | None = None
-    done_by: int | None = None
+    number: Annotated[int, Numbered(Kind.ACTION)]
+    key: Annotated[str | None, KEY, Named("id")] = None
+    title: Annotated[str, Line(200), Asks(first=True)]
+    owner: Annotated[str | None, PARTY, Asks(first=True), Asks("cluster")] = None
+    co_owners: Annotated[tuple[str, ...], PARTIES, Asks()] = ()
+    meeting: Annotated[int | None, Refers(Kind.MEETING), Asks(says="{}")] = None
+    due_on: Annotated[date | None, Day(), Named("due"), Asks(first=True)] = None
+    status: Annotated[ActionStatus, Choice(ActionStatus)] = ActionStatus.OPEN
+    done_on: Annotated[date | None, Day()] = None
+    priority: Annotated[str, SLUG] = "normal"
+    note: Annotated[str | None, Words(1000)] = None
+    evidence: Annotated[str | None, Words(300)] = None
+    detail: Annotated[str, Words(3000), Asks()] = ""
+    reason: Annotated[str, Words(300)] = ""
+    snoozed_until: Annotated[date | None, Day()] = None
+    decision: Annotated[int | None, Refers(Kind.DECISION)] = None
+    practice: Annotated[int | None, Refers(Kind.PRACTICE)] = None
+    section: Annotated[str | None, Refers("section")] = None
+    agenda_item: Annotated[int | None, Column("agenda_item_id")] = None
+    permalink: Annotated[str, Line(1000)] = ""
+    said_by: Annotated[str | None, PERSON] = None
+    recorded_by: Annotated[int | None, Column("recorded_by_id")] = None
+    done_by: Annotated[int | None, Column("done_by_id")] = None
     carried: int = 0
     version: int = 1
 

@@ -1,4 +1,4 @@
-"""Reads who is to do what out of a line, as Slack sends it.
+"""Reads who is to do what out of a line, as Slack sends it, and the day that one types.
 
 ``<@U1> and <@U2> send the figures``: whoever is named first owns it, the others in
 front of the text help. A cluster is named before a colon or "to", or behind an @:
@@ -7,11 +7,14 @@ front of the text help. A cluster is named before a colon or "to", or behind an 
 
 import re
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from datetime import date
 
+from bot.domain import dates
 from bot.domain.clusters import Cluster
+from bot.domain.errors import InvalidInputError
 from bot.domain.members import same_cluster
-from bot.domain.text import decode_slack, normalise_line
+from bot.domain.text import decode_slack, normalise, normalise_line
 
 _ACCOUNT = r"<@([UW][A-Z0-9]+)(?:\|([^>]*))?>"
 _ANY_ACCOUNT = re.compile(_ACCOUNT)
@@ -28,6 +31,10 @@ VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show"
 # Behind these stands what to look for, so only an article begins a sentence.
 LISTING_VERBS = ("list", "export")
 _ARTICLES = {"the", "a", "an", "our", "their", "his", "her"}
+NO_DAY = frozenset({"none", "no date", "no", "-", "open", "never"})
+_EXAMPLES = "Write it like 3 December, next Friday, in two weeks or 2027-02-19."
+_UNKNOWN = "I do not know the day “{}”."
+_LONGEST = 60
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -70,7 +77,7 @@ def read(
     typed: str, *, clusters: Collection[Cluster] = (), names: Mapping[str, str]
 ) -> Line:
     """Read a line; ``names`` are those of accounts that Slack names by id alone."""
-    typed = typed.strip()
+    typed = normalise(typed)
     who, rest = _leading(typed)
     if who:
         first, *others = who
@@ -130,3 +137,26 @@ def _splits(text: str) -> list[tuple[str, str]]:
         words = list(re.finditer(r"\S+", text))[:_MOST_WORDS]
         places += sorted((match.end() for match in words), reverse=True)
     return [(text[:place].strip(), text[place:]) for place in places[:40]]
+
+
+def day_meant(words: str, *, today: date, name: str) -> date | None:
+    """Return the day that words mean; None where they say that there is none.
+
+    ``today`` is the writer's own day, ``name`` the field that an error stands beside.
+
+    Raises:
+        InvalidInputError: they mean no day, several, or one that is over.
+    """
+    if words.strip().lower() in NO_DAY:
+        return None
+    now = dates.Now(day=today)
+    found = dates.read(words, now)
+    if not isinstance(found, dates.Understood):
+        found = dates.read(f"by {words}", now) or found
+    if isinstance(found, dates.Understood):
+        return found.day
+    words = words.strip()[:_LONGEST]
+    why = (
+        dates.in_words(replace(found, words=words)) if found else _UNKNOWN.format(words)
+    )
+    raise InvalidInputError({name: f"{why} {_EXAMPLES}"})

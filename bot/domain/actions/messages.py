@@ -6,10 +6,10 @@ from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime
 from typing import Any
 
-from bot.domain.actions import phrases
+from bot.domain import dates
 from bot.domain.actions.drafts import Draft
-from bot.domain.actions.phrases import Ambiguous, Impossible, Past, Reading, Understood
 from bot.domain.actions.telling import Story
+from bot.domain.dates import Ambiguous, Impossible, Now, Past, Understood
 from bot.domain.errors import InvalidInputError
 from bot.domain.text import clean, decode_slack, normalise
 
@@ -37,14 +37,6 @@ class Said:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Asked:
-    """A day, and which day the next meeting was then, where it was known."""
-
-    day: date
-    next_meeting: date | None = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Dated:
     """What a line says of a due date.
 
@@ -52,7 +44,7 @@ class Dated:
     date is then read anew as of today.
     """
 
-    found: phrases.Found
+    found: dates.Found
     was: date | None = None
 
 
@@ -107,46 +99,31 @@ def said_in(
     )
 
 
-def dated(title: str, *, written: Asked, today: Asked) -> Dated:
+def dated(title: str, *, written: Now, today: Now) -> Dated:
     """Read a due date as of the day a line was written, else as of today.
 
     Words such as "by Friday" mean the Friday after they were written while that lies
     ahead. When it is over, today's reader cannot have meant it, and the words are read
     anew; a date that would only come again a year later is not, but asked about.
     """
-    first = _found(title, written)
-    if first.reading is None or isinstance(first.reading, Impossible):
+    first = dates.find(title, written)
+    reading = first.reading
+    if reading is None or isinstance(reading, Impossible):
         return Dated(found=first)
-    ahead = _ahead(first.reading, today.day)
-    if ahead is not None:
-        return Dated(found=replace(first, reading=ahead))
-    was, again = _last(first.reading), _found(title, today)
+    days = reading.days if isinstance(reading, Ambiguous) else (reading.day,)
+    left = tuple(day for day in days if day >= today.day)
+    if left:
+        if isinstance(reading, Ambiguous):
+            reading = replace(reading, days=left)
+        return Dated(found=replace(first, reading=reading))
+    was, again = days[-1], dates.find(title, today)
+    over = Past(day=was, words=reading.words)
     if not isinstance(again.reading, Understood):
-        over = Past(day=was, words=first.reading.words)
         return Dated(found=replace(first, reading=again.reading or over))
     day = again.reading.day
     if (day.month, day.day) == (was.month, was.day):
-        over = Past(day=was, words=first.reading.words, instead=day)
-        return Dated(found=replace(first, reading=over))
+        return Dated(found=replace(first, reading=replace(over, instead=day)))
     return Dated(found=again, was=was)
-
-
-def _found(title: str, asked: Asked) -> phrases.Found:
-    return phrases.find_or_only(title, today=asked.day, next_meeting=asked.next_meeting)
-
-
-def _ahead(reading: Reading, today: date) -> Reading | None:
-    """Return what of a reading is not over; None where nothing is left."""
-    match reading:
-        case Understood(day=day) if day >= today:
-            return reading
-        case Ambiguous(days=days) if left := tuple(d for d in days if d >= today):
-            return replace(reading, days=left)
-    return None
-
-
-def _last(reading: Understood | Ambiguous | Past) -> date:
-    return reading.days[-1] if isinstance(reading, Ambiguous) else reading.day
 
 
 def _text(message: Mapping[str, Any]) -> str:

@@ -28,6 +28,7 @@ class Verb(StrEnum):
     EVIDENCED = "evidenced"
     LINKED = "linked"
     UNLINKED = "unlinked"
+    EDITED = "edited"
 
 
 # A message about one of these is of no use once the state is another one.

@@ -1,21 +1,19 @@
 """Agendas: what a point may say, in which order, how long it takes, what is carried."""
 
 from bot.domain.agendas.openings import (
+    Move,
     Opening,
     OpeningKind,
     Situation,
-    openings,
-    suggestion,
-)
-from bot.domain.agendas.order import (
-    Move,
     Timing,
     listed,
     moved,
+    openings,
     placed,
     proposed,
     put_off,
     renumbered,
+    suggestion,
     timing,
     unfinished,
 )
@@ -37,37 +35,3 @@ from bot.domain.agendas.points import (
     require_space,
     split,
 )
-
-__all__ = [
-    "LONGEST",
-    "MOST_ITEMS",
-    "TITLE_LIMIT",
-    "USUAL_MINUTES",
-    "AgendaKind",
-    "Draft",
-    "Move",
-    "Opening",
-    "OpeningKind",
-    "Situation",
-    "Timing",
-    "after",
-    "carried",
-    "following",
-    "is_correctable",
-    "listed",
-    "moved",
-    "openings",
-    "placed",
-    "possible",
-    "presentation",
-    "proposed",
-    "put_off",
-    "read",
-    "renumbered",
-    "require_open",
-    "require_space",
-    "split",
-    "suggestion",
-    "timing",
-    "unfinished",
-]

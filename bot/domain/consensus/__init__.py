@@ -16,8 +16,6 @@ Silence is consent: a cluster that says nothing until the end of a round agrees,
 the written procedures of the groups this is made for. Each cluster has one voice.
 """
 
-from bot.domain.consensus.counting import count
-from bot.domain.consensus.reading import WORDS, changed_since, mark
 from bot.domain.consensus.steps import (
     end_round,
     is_overdue,
@@ -31,6 +29,7 @@ from bot.domain.consensus.values import (
     REMINDER,
     TEXT_LIMIT,
     TITLE_LIMIT,
+    WORDS,
     Answer,
     Facet,
     Outcome,
@@ -41,31 +40,7 @@ from bot.domain.consensus.values import (
     Stance,
     Standing,
     Tally,
+    changed_since,
+    count,
+    mark,
 )
-
-__all__ = [
-    "REASON_LIMIT",
-    "REMINDER",
-    "TEXT_LIMIT",
-    "TITLE_LIMIT",
-    "WORDS",
-    "Answer",
-    "Facet",
-    "Outcome",
-    "Position",
-    "Proposed",
-    "Round",
-    "Ruling",
-    "Stance",
-    "Standing",
-    "Tally",
-    "changed_since",
-    "count",
-    "end_round",
-    "is_overdue",
-    "mark",
-    "open_round",
-    "require_answerable",
-    "require_editable",
-    "rule",
-]

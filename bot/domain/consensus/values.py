@@ -1,10 +1,23 @@
-"""Rounds about recommendations: positions, votes counted, what somebody answers."""
+"""Recommendations and their rounds: what each cluster says, read, and counted.
 
-from dataclasses import dataclass, field
+- What a cluster said last counts, whoever of its people said it.
+- Clusters that became one have one voice. Until somebody speaks for it, what they had
+  said stands, and where they had said different things the most reserved: an objection
+  does not disappear because its cluster went up in another one.
+- Where one cluster became several, its word stands for each until that one speaks.
+- A round that is over keeps the clusters of its last moment: what becomes of them later
+  changes nothing in what was decided.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
+from hashlib import sha256
 
 from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.successions import Lineage
 
 TITLE_LIMIT = 200
 TEXT_LIMIT = 3000
@@ -191,3 +204,126 @@ class Outcome:
     standing: Standing
     is_done: bool = True
     changed: tuple[Facet, ...] = ()
+
+
+_RESERVE = {Stance.SUPPORT: 0, Stance.LIVE_WITH: 1, Stance.OBJECT: 2}
+
+
+def count(proposed: Proposed, voices: Iterable[str], lineage: Lineage) -> Tally:
+    """Count the last round; ``voices`` are the clusters of today, by key.
+
+    The order of the positions does not matter.
+    """
+    words = _last_words(proposed.positions)
+    ended = proposed.round.ended_at if proposed.round else None
+    said = _voiced(words, _until(lineage, ended))
+    heard = {voice for each in words for voice in _speakers(each.cluster, lineage)}
+
+    def those(stance: Stance) -> tuple[Position, ...]:
+        found = (each for each in said if each.stance is stance)
+        return tuple(sorted(found, key=lambda each: each.cluster))
+
+    return Tally(
+        support=those(Stance.SUPPORT),
+        live_with=those(Stance.LIVE_WITH),
+        against=those(Stance.OBJECT),
+        silent=tuple(sorted(set(voices) - heard)),
+    )
+
+
+def _last_words(positions: Iterable[Position]) -> tuple[Position, ...]:
+    ordered = sorted(positions, key=lambda each: (each.said_at, each.cluster))
+    return tuple({each.cluster: each for each in ordered}.values())
+
+
+def _until(lineage: Lineage, moment: datetime | None) -> Lineage:
+    """Return who followed whom at that moment; None is today."""
+    if moment is None:
+        return lineage
+    made = (each for each in lineage.successions if each.made_at <= moment)
+    return Lineage(tuple(made), lineage.names)
+
+
+def _voiced(words: Sequence[Position], lineage: Lineage) -> list[Position]:
+    """Return one position for each voice."""
+    found: defaultdict[str, list[Position]] = defaultdict(list)
+    for each in words:
+        for voice in _speakers(each.cluster, lineage):
+            found[voice].append(each)
+    return [
+        replace(_standing(said, lineage), cluster=voice)
+        for voice, said in found.items()
+    ]
+
+
+def _speakers(key: str, lineage: Lineage) -> frozenset[str]:
+    """Return whoever speaks for a cluster: several where it was split."""
+    voice = lineage.voice(key)
+    if voice is not None:
+        return frozenset({voice})
+    after = (_speakers(each, lineage) for each in lineage.followers(key))
+    return frozenset().union(*after)
+
+
+def _standing(words: Sequence[Position], lineage: Lineage) -> Position:
+    """Return the word that stands of those that clusters of one line said."""
+    left = [
+        each
+        for each in words
+        if not any(_is_replaced(each, other, lineage) for other in words)
+    ]
+    return max(left, key=lambda each: (_RESERVE[each.stance], each.said_at))
+
+
+def _is_replaced(word: Position, other: Position, lineage: Lineage) -> bool:
+    """Whether a cluster that followed spoke since it did."""
+    change = lineage.end_of(word.cluster)
+    if change is None or other.cluster not in lineage.followers(word.cluster):
+        return False
+    return other.said_at > max(word.said_at, change.made_at)
+
+
+# What the clusters answer to; where it stands may change while they do.
+WORDS = frozenset(Facet) - {Facet.STATUS, Facet.ROUND}
+_LENGTH = 6
+
+
+def mark(proposed: Proposed) -> str:
+    """Return what tells one state of a recommendation from another, part by part."""
+    return "".join(_signs(proposed).values())
+
+
+def changed_since(proposed: Proposed, seen: str) -> tuple[Facet, ...]:
+    """Return what is different from what was read; ``seen`` is the mark of that.
+
+    Nothing where it is no mark: then nobody can tell.
+    """
+    now = _signs(proposed)
+    before = [seen[at : at + _LENGTH] for at in range(0, len(seen), _LENGTH)]
+    if len(before) != len(now):
+        return ()
+    return tuple(
+        facet
+        for (facet, sign), old in zip(now.items(), before, strict=True)
+        if sign != old
+    )
+
+
+def _signs(proposed: Proposed) -> dict[Facet, str]:
+    value, asked = proposed.recommendation, proposed.round
+    parts = {
+        Facet.TITLE: value.title,
+        Facet.STATEMENT: value.statement,
+        Facet.RATIONALE: value.rationale,
+        Facet.ADDRESSEES: value.addressees,
+        Facet.EVIDENCE: value.evidence,
+        Facet.THEMES: value.themes,
+        Facet.HORIZON: value.horizon,
+        Facet.STATUS: value.status.value,
+        Facet.ROUND: (asked.number, asked.is_open) if asked else None,
+    }
+    return {facet: _sign(part) for facet, part in parts.items()}
+
+
+def _sign(part: object) -> str:
+    return sha256(repr(part).encode()).hexdigest()[:_LENGTH]

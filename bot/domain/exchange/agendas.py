@@ -2,15 +2,21 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, TypeVar
 
-from bot.domain.exchange.values import Json
 from bot.domain.meetings import AgendaItem, Decision
 from bot.domain.text import normalise_line
 
 # What the agenda of an older file does not know.
 _NEWER = ("state", "network")
+# What no file changes of a point that is here.
+_HELD = (
+    *("id", "version", "proposed_by", "carried_from_id"),
+    *("proposer", "carried_from"),
+)
 Sign = tuple[str, int]
+Json = dict[str, Any]
+P = TypeVar("P", bound=AgendaItem)
 
 
 def filled_agenda(raw: Any, held: Sequence[Json]) -> Any:
@@ -28,10 +34,10 @@ def filled_agenda(raw: Any, held: Sequence[Json]) -> Any:
 
 
 def completed_agenda(
-    new: Sequence[AgendaItem],
-    held: Sequence[AgendaItem],
+    new: Sequence[P],
+    held: Sequence[P],
     decisions: Sequence[Decision],
-) -> tuple[AgendaItem, ...]:
+) -> tuple[P, ...]:
     """Return an agenda whose points are those that the group has.
 
     Points that somebody proposed or brought along in Slack, and those that something
@@ -56,20 +62,14 @@ def completed_agenda(
     return (*known, *_after(last, kept))
 
 
-def _after(last: int, items: Sequence[AgendaItem]) -> Iterator[AgendaItem]:
+def _after(last: int, items: Sequence[P]) -> Iterator[P]:
     for item in items:
         last = max(last + 1, item.position)
         yield replace(item, position=last)
 
 
-def _same(new: AgendaItem, held: AgendaItem) -> AgendaItem:
-    return replace(
-        new,
-        id=held.id,
-        proposed_by=held.proposed_by,
-        carried_from_id=held.carried_from_id,
-        version=held.version,
-    )
+def _same(new: P, held: P) -> P:
+    return replace(new, **{name: getattr(held, name) for name in _HELD})
 
 
 def _filled(item: Any, held: Json) -> Any:

@@ -5,42 +5,37 @@ import math
 from collections.abc import Iterable
 from typing import Any
 
-from bot.domain.errors import ImportRejectedError
+from bot.domain.encodings import text_of
+from bot.domain.errors import ImportRejectedError, InvalidInputError
 from bot.domain.text import normalise_line
 
 # Far more than a group writes in its life, so that its own export always fits.
 MAX_BYTES = 1024 * 1024 * 1024
 _MAX_DEPTH = 40
-_MARKS = {
-    b"\xff\xfe": "UTF-16",
-    b"\xfe\xff": "UTF-16",
-    b"\x00": "UTF-16 or UTF-32",
-}
-_WRONG_ENCODING = (
-    "This file is written in {found}. Please save it as UTF-8 (in the editor: "
-    '"Save as", encoding UTF-8) and import it again.'
-)
+_SAVE_AS = "Please save it as UTF-8, or export the group again."
 
 
 def decode(data: bytes) -> dict[str, Any]:
     """Return the JSON object in a file (RFC 8259).
 
-    A byte order mark is ignored, as section 8.1 allows. Two entries of one object
-    with the same name are refused: one of them would be lost.
+    An editor may have saved it in another encoding. Two entries of one object with the
+    same name are refused: one of them would be lost.
 
     Raises:
-        ImportRejectedError: it is too large, not UTF-8, not JSON or not an object.
+        ImportRejectedError: it is too large, no text, not JSON or not an object.
     """
     if len(data) > MAX_BYTES:
         raise _rejected(f"This file is larger than {MAX_BYTES // 2**20} MB.")
     repeated: list[str] = []
     try:
         value = json.loads(
-            _to_text(data),
+            text_of(data, _SAVE_AS),
             object_pairs_hook=lambda pairs: _object(pairs, repeated),
             parse_constant=_refuse,
             parse_float=_number,
         )
+    except InvalidInputError as error:
+        raise _rejected(str(error)) from None
     except (ValueError, RecursionError) as error:
         raise _rejected(_why_not_json(error)) from None
     if repeated:
@@ -51,18 +46,6 @@ def decode(data: bytes) -> dict[str, Any]:
     if _is_deep(value):
         raise _rejected("The file is nested too deeply.")
     return value
-
-
-def _to_text(data: bytes) -> str:
-    for mark, found in _MARKS.items():
-        if data.startswith(mark) or (mark == b"\x00" and mark in data[:4]):
-            raise _rejected(_WRONG_ENCODING.format(found=found))
-    try:
-        return data.decode("utf-8-sig")
-    except UnicodeDecodeError as error:
-        line = data.count(b"\n", 0, error.start) + 1
-        found = f"another encoding than UTF-8 (line {line})"
-        raise _rejected(_WRONG_ENCODING.format(found=found)) from None
 
 
 def _object(pairs: Iterable[tuple[str, Any]], repeated: list[str]) -> dict[str, Any]:

@@ -1,24 +1,18 @@
-"""One JSON object read field by field; everything wrong is noted, nothing raised."""
+"""One object of a file; what is wrong is noted by its place, and nothing is raised."""
 
 import re
-from collections.abc import Iterator
-from datetime import date, datetime
-from enum import StrEnum
+from collections import Counter, defaultdict
+from collections.abc import Hashable, Iterable
+from dataclasses import dataclass, field
+from datetime import date
 from typing import Any, TypeVar
-from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import normalise_line
 
-E = TypeVar("E", bound=StrEnum)
-_KEY = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}", re.ASCII)
-_SLUG = re.compile(r"[a-z][a-z0-9_]{0,39}", re.ASCII)
-_FULL_DATE = re.compile(r"\d{4}-\d{2}-\d{2}", re.ASCII)
-_MAX_INT = 2**31 - 1
-_MAX_TEXT = 200_000
-_FIRST_YEAR, _LAST_YEAR = 1900, 2200
+K = TypeVar("K", str, int)
+_NUMBER = re.compile(r"(?:.*[^0-9])?0*([1-9][0-9]{0,8})", re.ASCII | re.DOTALL)
 _SHOWN = 40
-_MISSING = "This is missing."
-_NAMES = {
+_KINDS = {
     str: "text in quotes",
     int: "a whole number",
     bool: "true or false",
@@ -27,275 +21,117 @@ _NAMES = {
 }
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Scene:
+    """What the objects of a file share while it is read.
+
+    ``known`` tells for each kind of record what one with this identifier is known by:
+    the identifier, or a number. ``points`` counts those on the agendas of meetings;
+    ``seen`` is for what must not be there twice.
+    """
+
+    today: date
+    problems: list[str] = field(default_factory=list)
+    doubts: list[str] = field(default_factory=list)
+    known: defaultdict[str, dict[str, Any]] = field(
+        default_factory=lambda: defaultdict(dict)
+    )
+    points: dict[int, int] = field(default_factory=dict)
+    seen: set[Hashable] = field(default_factory=set)
+
+
 class Fields:
-    """Reads one object; problems are named by record, field and reason."""
+    """One object; ``wrong`` are its fields that something was said about."""
 
     def __init__(
-        self,
-        raw: Any,
-        *,
-        record: str,
-        problems: list[str],
-        doubts: list[str] | None = None,
-        path: str = "",
+        self, raw: Any, scene: Scene, *, record: str = "", path: str = ""
     ) -> None:
-        self.record, self.path, self.problems = record, path, problems
-        self.doubts: list[str] = [] if doubts is None else doubts
-        self._asked: set[str] = set()
+        self.scene, self.record, self.path = scene, record, path
+        self.wrong: set[str] = set()
         self.raw: dict[str, Any] = raw if isinstance(raw, dict) else {}
         if not isinstance(raw, dict):
-            self.complain("", f"This must be {_NAMES[dict]}.")
+            self.complain("", not_a(dict))
+
+    @property
+    def identifier(self) -> str:
+        """What the record is called, or nothing."""
+        found = self.raw.get("id")
+        return found if isinstance(found, str) else ""
 
     def complain(self, name: str, reason: str) -> None:
         """Note a problem of a field."""
+        self.wrong.add(name)
         place = f"{self.path}{name}".rstrip(".")
-        self.problems.append(": ".join(filter(None, (self.record, place, reason))))
+        said = ": ".join(filter(None, (self.record, place, reason)))
+        self.scene.problems.append(said)
 
-    def doubt_unknown(self, who: str) -> None:
-        """Note as a doubt each field that nobody has asked for: it may be misspelt."""
-        for name in self._unknown():
-            self.doubts.append(f"{who}: I do not know the field {name}.")
+    def complain_of(self, problems: Iterable[tuple[str, str]]) -> None:
+        """Note problems of fields, but of those of which one is known."""
+        for name, reason in problems:
+            if not self.wrong & {name, ""}:
+                self.complain(name, reason)
 
-    def refuse_unknown(self) -> None:
-        """Note as a problem each field that nobody has asked for."""
-        for name in self._unknown():
-            self.complain(name, "I do not know this field.")
+    def note_repeated(
+        self, name: str, keys: Iterable[Any], says: str = "{} is there twice."
+    ) -> None:
+        """Note what is there more than once."""
+        for key in repeated(keys):
+            self.complain(name, says.format(short(str(key))))
 
     def says(self, name: str) -> bool:
         """Whether the field is there and not null."""
-        self._asked.add(name)
         return self.raw.get(name) is not None
 
-    def key(self, name: str = "id") -> str:
-        """Read an identifier."""
-        value = self._get(name, str)
-        if value is None:
-            if not self.says(name):
-                self.complain(name, _MISSING)
-            return ""
-        if not _KEY.fullmatch(value):
-            self.complain(name, "Use up to 80 letters, digits, dots and dashes.")
-            return ""
-        return str(value)
-
-    def text(self, name: str, limit: int = _MAX_TEXT, *, one_line: bool = True) -> str:
-        """Read a text that may be missing or empty."""
-        return self.optional_text(name, limit, one_line=one_line) or ""
-
-    def required_text(
-        self, name: str, limit: int = _MAX_TEXT, *, one_line: bool = True
-    ) -> str:
-        """Read a text that says something."""
-        if not self.says(name):
-            self.complain(name, _MISSING)
-            return ""
-        before = len(self.problems)
-        value = self.text(name, limit, one_line=one_line)
-        if not value and len(self.problems) == before:
-            self.complain(name, "This is empty.")
-        return value
-
-    def optional_text(
-        self, name: str, limit: int = _MAX_TEXT, *, one_line: bool = True
-    ) -> str | None:
-        """Read a text or null, normalised as everything that is stored."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        clean = normalise_line(value) if one_line else normalise(value)
-        if len(clean) > limit:
-            reason = f"That is {len(clean)} characters; {limit} fit here."
-            self.complain(name, reason)
-        return clean
-
-    def verbatim(self, name: str, limit: int | None = _MAX_TEXT) -> str | None:
-        """Read a text that must stay as it is, byte for byte."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        if "\x00" in value or any("\ud800" <= sign <= "\udfff" for sign in value):
-            self.complain(name, "This holds a character that cannot be stored.")
-            return ""
-        if limit is not None and len(value) > limit:
-            reason = f"That is {len(value)} characters; {limit} fit here."
-            self.complain(name, reason)
-        return str(value)
-
-    def slug(self, name: str, default: str = "") -> str:
-        """Read a word of an open vocabulary."""
-        return self.optional_slug(name) or default
-
-    def optional_slug(self, name: str) -> str | None:
-        """Read a word of an open vocabulary, or null."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        if not _SLUG.fullmatch(value):
-            self.complain(name, "Use lower-case letters, digits and underscores.")
-            return None
-        return str(value)
-
-    def choice(self, name: str, kind: type[E]) -> E | None:
-        """Read one of the values of an enumeration, or null."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        if value not in list(kind):
-            self.complain(name, f"Choose one of: {', '.join(kind)}.")
-            return None
-        return kind(value)
-
-    def required_choice(self, name: str, kind: type[E]) -> E:
-        """Read one of the values of an enumeration."""
-        if not self.says(name):
-            self.complain(name, f"This is missing. Choose one of: {', '.join(kind)}.")
-        return self.choice(name, kind) or next(iter(kind))
-
-    def integer(self, name: str, low: int = 0, high: int = _MAX_INT) -> int | None:
-        """Read a whole number, or null."""
-        value = self._get(name, int)
-        if value is None:
-            return None
-        if not low <= value <= high:
-            self.complain(name, f"Write a number from {low} to {high}.")
-            return None
-        return int(value)
-
-    def required_integer(self, name: str, low: int, high: int) -> int:
-        """Read a whole number that must be there."""
-        if not self.says(name):
-            self.complain(name, _MISSING)
-        return self.integer(name, low, high) or 0
-
-    def integers(self, name: str, low: int, high: int) -> tuple[int, ...] | None:
-        """Read a list of whole numbers, each once and in order, or null."""
-        listed = self._get(name, list)
-        if listed is None:
-            return None
-        found = set()
-        for place, value in enumerate(listed):
-            if not isinstance(value, int) or isinstance(value, bool):
-                self.complain(f"{name}[{place}]", f"This must be {_NAMES[int]}.")
-            elif not low <= value <= high:
-                reason = f"Write a number from {low} to {high}."
-                self.complain(f"{name}[{place}]", reason)
-            else:
-                found.add(value)
-        return tuple(sorted(found))
-
-    def number(self, name: str, high: float) -> float | None:
-        """Read a number from zero up that may have decimals, or null."""
-        value = self.raw.get(name)
-        if not isinstance(value, float):
-            return self.integer(name, 0, int(high))
-        self._asked.add(name)
-        if not 0 <= value <= high:
-            self.complain(name, f"Write a number from 0 to {high:g}.")
-            return None
-        return value
-
-    def flag(self, name: str, *, default: bool) -> bool:
-        """Read true or false."""
-        value = self._get(name, bool)
-        return default if value is None else bool(value)
-
-    def day(self, name: str) -> date | None:
-        """Read a calendar date, or null."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        try:
-            if _FULL_DATE.fullmatch(value):
-                return date.fromisoformat(value)
-        except ValueError:
-            pass
-        self.complain(name, "Write a date like 2021-03-15.")
-        return None
-
-    def required_day(self, name: str) -> date:
-        """Read a calendar date that must be there."""
-        if not self.says(name):
-            self.complain(name, _MISSING)
-        return self.day(name) or date.min
-
-    def moment(self, name: str) -> datetime | None:
-        """Read a point in time with its offset from UTC, or null."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        try:
-            moment = datetime.fromisoformat(value)
-        except ValueError:
-            moment = None
-        if moment is None or moment.tzinfo is None:
-            self.complain(name, "Write a time like 2021-03-15T13:00Z.")
-            return None
-        return moment if self.is_in_years(name, moment) else None
-
-    def is_in_years(self, name: str, moment: datetime) -> bool:
-        """Whether a time can be counted in every time zone; else note a problem."""
-        is_fine = _FIRST_YEAR <= moment.year <= _LAST_YEAR
-        if not is_fine:
-            reason = f"Write a year from {_FIRST_YEAR} to {_LAST_YEAR}."
-            self.complain(name, reason)
-        return is_fine
-
-    def zone(self, name: str = "tz") -> str | None:
-        """Read a time zone, or null."""
-        value = self._get(name, str)
-        if value is None:
-            return None
-        try:
-            ZoneInfo(value)
-        except (ZoneInfoNotFoundError, ValueError, OSError):
-            self.complain(name, "Write a time zone like Europe/Brussels.")
-            return None
-        return str(value)
-
-    def texts(self, name: str, limit: int = _MAX_TEXT) -> tuple[str, ...]:
-        """Read a list of texts."""
-        found = []
-        for place, value in enumerate(self._get(name, list) or ()):
-            if isinstance(value, str):
-                found.append(normalise_line(value))
-                if len(found[-1]) > limit:
-                    reason = f"That is {len(found[-1])} characters; {limit} fit here."
-                    self.complain(f"{name}[{place}]", reason)
-            else:
-                self.complain(f"{name}[{place}]", f"This must be {_NAMES[str]}.")
-        return tuple(found)
-
-    def inner(self, name: str) -> "Fields | None":
-        """Read an object, or null."""
-        if self._get(name, dict) is None:
-            return None
-        return self._child(self.raw[name], name)
-
-    def inners(self, name: str) -> Iterator["Fields"]:
-        """Read a list of objects."""
-        for place, value in enumerate(self._get(name, list) or ()):
-            yield self._child(value, f"{name}[{place}]")
-
-    def _child(self, raw: Any, name: str) -> "Fields":
-        path = f"{self.path}{name}."
-        return Fields(
-            raw,
-            record=self.record,
-            problems=self.problems,
-            doubts=self.doubts,
-            path=path,
-        )
-
-    def _unknown(self) -> list[str]:
-        left = [name for name in self.raw if name not in self._asked]
-        return [normalise_line(name)[:_SHOWN] for name in left]
-
-    def _get(self, name: str, kind: type) -> Any:
-        self._asked.add(name)
+    def get(self, name: str, kind: type) -> Any:
+        """Return a value of a type of JSON, or None."""
         value = self.raw.get(name)
         # For Python true is a number as well, for the file it is not.
-        fits = isinstance(value, kind) and isinstance(value, bool) == (kind is bool)
-        if value is not None and not fits:
-            self.complain(name, f"This must be {_NAMES[kind]}.")
-            return None
-        return value
+        if value is None or type(value) is kind:
+            return value
+        self.complain(name, not_a(kind))
+        return None
+
+    def inner(self, name: str) -> "Fields | None":
+        """Return an object within this one, or None."""
+        value = self.get(name, dict)
+        return None if value is None else self._inner(value, name)
+
+    def inners(self, name: str) -> list["Fields"]:
+        """Return the objects of a list within this one."""
+        listed = enumerate(self.get(name, list) or ())
+        return [self._inner(value, f"{name}[{place}]") for place, value in listed]
+
+    def objects(self, name: str) -> list["Fields"]:
+        """Return the same quietly: what is wrong is said when they are read."""
+        listed = self.raw.get(name)
+        return [
+            self._inner(value, f"{name}[{place}]")
+            for place, value in enumerate(listed if isinstance(listed, list) else ())
+            if isinstance(value, dict)
+        ]
+
+    def _inner(self, raw: Any, name: str) -> "Fields":
+        path = f"{self.path}{name}."
+        return Fields(raw, self.scene, record=self.record, path=path)
+
+
+def not_a(kind: type) -> str:
+    """Return what to say of a value of another type."""
+    return f"This must be {_KINDS[kind]}."
+
+
+def short(key: str) -> str:
+    """Return an identifier as it is shown in a report: short, on one line."""
+    key = normalise_line(key)
+    return key if len(key) <= _SHOWN else f"{key[: _SHOWN - 1]}…"
+
+
+def number_in(key: str) -> int | None:
+    """Return the number at the end of an identifier."""
+    found = _NUMBER.fullmatch(key)
+    return int(found[1]) if found else None
+
+
+def repeated(keys: Iterable[K]) -> list[K]:
+    """Return what is there more than once, in order."""
+    return sorted(key for key, count in Counter(keys).items() if key and count > 1)

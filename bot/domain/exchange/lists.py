@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from bot.domain.exchange.values import Json
+from bot.domain.exchange.shapes import Json
 from bot.domain.text import normalise_line
 
 # As references, because a backslash is not understood before each of these by each

@@ -1,215 +1,208 @@
-"""What the registers hold beyond the least: profiles of clusters, words of themes.
+"""Themes, networks, clusters, what became of them, and their needs and offers.
 
-It is read as the forms of the registers read it, so that both let the same pass.
+They are checked as the forms of the registers check them, so that both let the same
+pass.
 """
 
-from dataclasses import replace
-from datetime import date
-from typing import Any
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import UTC, datetime, time
+from typing import Annotated, Any
 
-from bot.domain.clusters import Cluster, Network, Theme
-from bot.domain.exchange.fields import Fields
-from bot.domain.exchange.names import Names
-from bot.domain.exchange.values import (
-    Document,
-    Entry,
-    Json,
-    NetworkRecord,
-    PracticeRecord,
+from bot.domain.clusters import Cluster, Network, OrganisationStatus, Theme
+from bot.domain.exchange.fields import Fields, short
+from bot.domain.exchange.rules import Voice, completed, followed, kept
+from bot.domain.exchange.shapes import checked, note_order
+from bot.domain.matching import Offer, OfferState, Statement, check_statement
+from bot.domain.records import PERSON, Column, Refers
+from bot.domain.registers import clusters, networks, places
+from bot.domain.registers.typed import Typed, read_form
+from bot.domain.schemes import Scheme
+from bot.domain.successions import Lineage, Succession, shape_problem
+
+_TEXTS = ("acronym", "city", "website", "members_as_of", "membership_criteria")
+_PROFILE = (
+    *(*_TEXTS, "strategy_period", "strategy_url", "established", "members_research"),
+    *("members_care", "members_public", "excellence_label", "staff_fte", "hubs"),
 )
-from bot.domain.practices import PracticeContent
-from bot.domain.registers import clusters, networks, places, themes
-from bot.domain.registers.clusters import ExcellenceLabel
-from bot.domain.registers.networks import NetworkScope
-from bot.domain.registers.typed import Typed
-
-_TEXTS = (
-    *("acronym", "city", "website", "members_as_of", "membership_criteria"),
-    *("strategy_period", "strategy_url"),
-)
-_COUNTS = ("established", "members_research", "members_care", "members_public")
-_PROFILE = (*_TEXTS, *_COUNTS, "excellence_label", "staff_fte", "hubs")
-_REST = ("legal_form", "nuts_version")
-_LEGAL_FORM = 80
-_MAX_STAFF = 1000
-_NETWORK_TEXTS = ("acronym", "website", "next_step")
-_NETWORK_DAYS = ("last_contact_on", "ended_on")
+SUCCESSION, TWICE = "succession", "twice"
+_DETAILS = ("acronym", "website", "next_step", "scope", "ended_on")
 
 
-def cluster_json(cluster: Cluster) -> Json:
-    """Return what is said of a cluster's profile."""
-    value = _said(cluster, *_REST, *(name for name in _PROFILE if name != "hubs"))
-    if cluster.hubs:
-        value["hubs"] = [_said(hub, "city", "nuts") for hub in cluster.hubs]
-    return value
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NetworkRecord(Network):
+    """A network, and who keeps contact with it."""
+
+    liaison: Annotated[str | None, PERSON, Column("liaison_person_id")] = None
 
 
-def read_profile(fields: Fields, cluster: Cluster, today: date) -> Cluster:
-    """Return a cluster with its profile."""
-    label = fields.choice("excellence_label", ExcellenceLabel)
-    form = Typed(
-        {name: fields.text(name, one_line=False) for name in _TEXTS}
-        | {name: _typed(fields.integer(name)) for name in _COUNTS}
-        | {"staff_fte": _typed(fields.number("staff_fte", _MAX_STAFF))}
-        | {"hubs": "\n".join(_hubs(fields)), "excellence_label": label}
-    )
-    filled = clusters.read_basics(form, cluster)
-    filled = clusters.read_profile(form, filled, networks=(), today=today)
-    _note(fields, form, _PROFILE)
-    return replace(
-        cluster,
-        **{name: getattr(filled, name) for name in _PROFILE},
-        legal_form=fields.optional_text("legal_form", _LEGAL_FORM),
-        nuts_version=_edition(fields, cluster),
-    )
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OfferRecord(Offer):
+    """A need or an offer, whose it is, and whom to ask."""
+
+    cluster: Annotated[str, Refers("cluster")]
+    contact: Annotated[str | None, PERSON, Column("person_id")] = None
 
 
-def network_json(record: NetworkRecord) -> Json:
-    """Return what is said of a network beyond its name and relation."""
-    network = record.network
-    days = {name: getattr(network, name) for name in _NETWORK_DAYS}
-    value = _said(network, *_NETWORK_TEXTS, "scope") | _said(record, "liaison")
-    return value | {name: day.isoformat() for name, day in days.items() if day}
+def _typed(record: Any, names: Iterable[str]) -> dict[str, str]:
+    """Return values as somebody would type them into a form."""
+    values = {name: getattr(record, name) for name in names}
+    return {name: "" if each is None else str(each) for name, each in values.items()}
 
 
-def read_relation(
-    fields: Fields, network: Network, *, names: Names, today: date
-) -> NetworkRecord:
-    """Return a network with everything that is said of it."""
-    contact = fields.day("last_contact_on")
-    form = Typed(
-        {name: fields.text(name) for name in _NETWORK_TEXTS}
-        | {"scope": fields.choice("scope", NetworkScope)}
-        | {"ended_on": _typed(fields.day("ended_on")), "day": _typed(contact)}
-    )
-    filled = networks.read_details(form, network)
-    _note(fields, form, (*_NETWORK_TEXTS, "ended_on"))
-    if contact:
-        networks.read_contact(form, network, today=today)
-        _note(fields, form, ("day",), field="last_contact_on")
-    said = (*_NETWORK_TEXTS, "scope", "ended_on")
-    values: dict[str, Any] = {name: getattr(filled, name) for name in said}
-    return NetworkRecord(
-        network=replace(network, **values, last_contact_on=contact),
-        liaison=names.one_of(fields, "liaison", names.people),
-    )
+def _said_in(form: Typed, names: Iterable[str]) -> list[tuple[str, str]]:
+    return [(name, form.problems[name]) for name in names if name in form.problems]
 
 
-def theme_json(theme: Theme) -> Json:
-    """Return a theme."""
-    value: Json = {"id": theme.slug, "label": theme.label}
-    if theme.description:
-        value["description"] = theme.description
-    return value | _said(theme, "merged_into")
+@checked.register
+def _theme(theme: Theme, given: Fields) -> Theme:
+    if theme.merged_into == theme.slug:
+        given.complain_of([("merged_into", "A theme cannot be merged with itself.")])
+    return theme
 
 
-def read_words(fields: Fields, theme: Theme, names: Names) -> Theme:
-    """Return a theme with its description and its successor."""
-    into = names.one_of(fields, "merged_into", names.themes)
-    if into and into == theme.slug:
-        fields.complain("merged_into", "A theme cannot be merged with itself.")
-    form = Typed({"description": fields.text("description", one_line=False)})
-    description = themes.read_words(form, theme).description
-    _note(fields, form, ("description",))
-    return replace(theme, description=description, merged_into=into)
-
-
-def with_relation(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
-    """Return a network whose last contact no older file hides."""
-    days = (new.network.last_contact_on, old.network.last_contact_on)
-    if None in days:
-        return new
-    latest = max(day for day in days if day)
-    return replace(new, network=replace(new.network, last_contact_on=latest))
-
-
-def with_successor(new: Theme, old: Theme) -> Theme:
-    """Return a theme that stays merged; only members undo that, not a file."""
+@completed.register
+def _completed_theme(new: Theme, old: Theme) -> Theme:
+    # Only members undo that, not a file.
     return replace(new, merged_into=old.merged_into or new.merged_into)
 
 
-def with_successors(document: Document, group: Document) -> Document:
-    """Return a document whose records name the themes that others went up in."""
-    known = {each.value.slug: each.value for each in (*group.themes, *document.themes)}
-    last = themes.successors(list(known.values()))
-    if all(slug == into for slug, into in last.items()):
-        return document
+@kept.register
+def _kept_theme(new: Theme, old: Theme, _name: str) -> Iterator[str]:
+    if old.merged_into not in {None, new.merged_into}:
+        yield f"theme {old.slug}: merged into {old.merged_into} here and stays so."
 
-    def renamed(slugs: tuple[str, ...]) -> tuple[str, ...]:
-        return tuple(dict.fromkeys(last.get(slug, slug) for slug in slugs))
 
-    def text(content: PracticeContent) -> PracticeContent:
-        return replace(content, themes=renamed(content.themes))
+@checked.register
+def _network(network: NetworkRecord, given: Fields) -> NetworkRecord:
+    contact = network.last_contact_on
+    form = Typed(_typed(network, _DETAILS) | {"day": str(contact or "")})
+    # What a form knows already it does not check.
+    read = read_form(form, replace(network, website=None))
+    if contact:
+        networks.read_contact(form, network, today=given.scene.today)
+        given.complain_of(
+            ("last_contact_on", each) for _, each in _said_in(form, ["day"])
+        )
+    given.complain_of(_said_in(form, _DETAILS))
+    return replace(network, **{name: getattr(read, name) for name in _DETAILS})
 
-    def practice(record: PracticeRecord) -> PracticeRecord:
-        changed = replace(record.practice, content=text(record.practice.content))
-        accepted = text(record.accepted) if record.accepted else None
-        return replace(record, practice=changed, accepted=accepted)
 
+@completed.register
+def _completed_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
+    # No older file hides the last contact.
+    days = [each.last_contact_on for each in (new, old) if each.last_contact_on]
+    return replace(new, last_contact_on=max(days)) if new.last_contact_on else new
+
+
+@checked.register
+def _scheme(scheme: Scheme, given: Fields) -> Scheme:
+    note_order(given, scheme, "starts_on", "ends_on")
+    return scheme
+
+
+@checked.register
+def _cluster(cluster: Cluster, given: Fields) -> Cluster:
+    hubs = (f"{hub.city},{hub.nuts}" if hub.nuts else hub.city for hub in cluster.hubs)
+    form = Typed(_typed(cluster, _PROFILE) | {"hubs": "\n".join(hubs)})
+    bare = replace(cluster, website=None, strategy_url=None)
+    read = clusters.read_profile(
+        form, clusters.read_basics(form, bare), networks=(), today=given.scene.today
+    )
+    given.complain_of(_said_in(form, _PROFILE))
+    edition = cluster.nuts_version if cluster.nuts else None
+    if edition and cluster.nuts:
+        problem = places.check_nuts(cluster.nuts, cluster.country, edition)
+        given.complain_of([("nuts_version", problem)] if problem else ())
+    profile = {name: getattr(read, name) for name in _PROFILE}
+    return replace(cluster, **profile, nuts_version=edition or None)
+
+
+@completed.register
+def _completed_cluster(new: Cluster, old: Cluster) -> Cluster:
+    # That it has ended outlives an older file.
+    is_said = new.status is not OrganisationStatus.ACTIVE
+    return replace(new, status=(new if is_said else old).status)
+
+
+@checked.register
+def _succession(succession: Succession, given: Fields) -> Succession:
+    """Return what became of clusters; with what is known it makes no circle."""
+    if not given.says("made_at"):
+        made_at = datetime.combine(succession.effective_on, time(), UTC)
+        succession = replace(succession, made_at=made_at)
+    nonce, known = succession.nonce, given.scene.known[SUCCESSION]
+    if (SUCCESSION, nonce) in given.scene.seen:
+        given.complain("id", f"{nonce} is there twice.")
+    elif nonce in known:
+        held = known[nonce]
+        if (succession.kind, _pairs(succession)) != (held.kind, _pairs(held)):
+            reason = "What became of which cluster cannot be changed by a file."
+            given.complain("parts", reason)
+    else:
+        lineage = Lineage(tuple(known.values()))
+        problem = shape_problem(succession.kind, _pairs(succession), lineage)
+        given.complain_of([("parts", problem)] if problem else ())
+    given.scene.seen.add((SUCCESSION, nonce))
+    known[nonce] = succession
+    return succession
+
+
+def _pairs(succession: Succession) -> dict[str, frozenset[str]]:
+    return {
+        key: frozenset(
+            part.successor for part in succession.parts if part.predecessor == key
+        )
+        for key in succession.predecessors
+    }
+
+
+@completed.register
+def _completed_succession(new: Succession, old: Succession) -> Succession:
+    return replace(old, effective_on=new.effective_on, note=new.note)
+
+
+@checked.register
+def _offer(offer: OfferRecord, given: Fields) -> OfferRecord:
+    today = given.scene.today
+    if (TWICE, offer.nonce) in given.scene.seen:
+        given.complain("id", f"{short(offer.nonce)} is there twice.")
+    if offer.stated_on > today:
+        given.complain_of([("stated_on", "That day is still to come.")])
+    elif not given.wrong:
+        # What is over is fine in a file; the form counts from the day it is sent.
+        day = max(offer.stated_on, min(offer.until, today))
+        statement = Statement(
+            kind=offer.kind, theme=offer.theme, text=offer.text, until=offer.until
+        )
+        given.complain_of(check_statement(statement, day=day, themes=()).items())
+    return offer
+
+
+@completed.register
+def _completed_offer(new: OfferRecord, old: OfferRecord) -> OfferRecord:
+    """Return what is stated; a file opens nothing that is closed, nor prints it.
+
+    Whose it is and since when is decided where it was stated.
+    """
     return replace(
-        document,
-        practices=tuple(
-            Entry(value=practice(each.value), extra=each.extra)
-            for each in document.practices
-        ),
-        recommendations=tuple(
-            Entry(
-                value=replace(
-                    each.value,
-                    recommendation=replace(
-                        each.value.recommendation,
-                        themes=renamed(each.value.recommendation.themes),
-                    ),
-                ),
-                extra=each.extra,
-            )
-            for each in document.recommendations
-        ),
-        offers=tuple(
-            Entry(
-                value=replace(
-                    each.value,
-                    offer=replace(
-                        each.value.offer, theme=last.get(each.value.offer.theme or "")
-                    ),
-                ),
-                extra=each.extra,
-            )
-            for each in document.offers
-        ),
+        new,
+        cluster=old.cluster,
+        stated_on=old.stated_on,
+        may_print=new.may_print and old.may_print,
+        state=(old if old.state is OfferState.CLOSED else new).state,
     )
 
 
-def _hubs(fields: Fields) -> list[str]:
-    """Read places as the form shows them, one a line."""
-    read = (
-        (hub.required_text("city"), hub.optional_text("nuts"))
-        for hub in fields.inners("hubs")
-    )
-    return [f"{city},{code}" if code else city for city, code in read]
+@followed.register
+def _followed_offer(offer: OfferRecord, voice: Voice) -> OfferRecord:
+    is_open = offer.state is OfferState.OPEN
+    return replace(offer, cluster=voice(offer.cluster)) if is_open else offer
 
 
-def _edition(fields: Fields, cluster: Cluster) -> str | None:
-    edition = fields.optional_text("nuts_version")
-    if not edition or not cluster.nuts:
-        return None
-    if problem := places.check_nuts(cluster.nuts, cluster.country, edition):
-        fields.complain("nuts_version", problem)
-    return edition
-
-
-def _typed(value: object) -> str:
-    return "" if value is None else str(value)
-
-
-def _note(
-    fields: Fields, form: Typed, names: tuple[str, ...], *, field: str | None = None
-) -> None:
-    for name in names:
-        if name in form.problems:
-            fields.complain(field or name, form.problems[name])
-
-
-def _said(value: Any, *names: str) -> Json:
-    given = {name: getattr(value, name) for name in names}
-    return {name: said for name, said in given.items() if said is not None}
+@kept.register
+def _kept_offer(new: OfferRecord, old: OfferRecord, _name: str) -> Iterator[str]:
+    if new.state is OfferState.OPEN is not old.state:
+        yield f"{old.kind.value} {old.nonce}: closed here and stays so."
+    if new.may_print and not old.may_print:
+        yield f"{old.kind.value} {old.nonce}: may not be printed; that stays so."

@@ -1,9 +1,8 @@
 """What a record of a file says beyond what the program knows, kept and given back."""
 
-from collections.abc import Mapping
 from typing import Any
 
-from bot.domain.exchange.values import Json
+from bot.domain.exchange.shapes import Json
 
 
 def surplus(raw: Any, known: Any) -> Json:
@@ -12,6 +11,8 @@ def surplus(raw: Any, known: Any) -> Json:
     Where both have a value the known one is the truth. Elements of lists are told
     apart by their ``id`` or ``key``, else by their place.
     """
+    if raw == known:
+        return {}
     if isinstance(raw, dict) and isinstance(known, dict):
         return _of_objects(raw, known)
     if isinstance(raw, list) and isinstance(known, list):
@@ -34,11 +35,6 @@ def merge(known: Any, extra: Any) -> Any:
             for place, item in enumerate(known)
         ]
     return known
-
-
-def without(extra: Mapping[str, Any], name: str) -> Json:
-    """Return a surplus that does not say this."""
-    return {each: item for each, item in extra.items() if each != name}
 
 
 def storable(value: Any) -> Any:

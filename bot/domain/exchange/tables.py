@@ -7,7 +7,8 @@ import re
 from collections.abc import Iterable, Mapping
 from typing import Any
 
-from bot.domain.exchange.values import Json
+from bot.domain.exchange import documents
+from bot.domain.exchange.shapes import Json
 
 # A spreadsheet takes a cell that begins with one of these for a formula
 # (https://owasp.org/www-community/attacks/CSV_Injection). Where the list separator is
@@ -18,23 +19,10 @@ _SPACE = r"[^\S\t\r\n]*"
 _FORMULA = re.compile(
     rf"(^|[,;\t\r\n])({_SPACE}(?:\"{_SPACE})?)(?=[=+\-@\t\r\uff1d\uff0b\uff0d\uff20])"
 )
-_LISTS = (
-    "themes",
-    "networks",
-    "clusters",
-    "successions",
-    "roles",
-    "external_stakeholders",
-    "members",
-    "practices",
-    "meetings",
-    "action_items",
-    "recommendations",
-    "offers",
-    "meeting_series",
-)
+_GUARDED = re.compile(_FORMULA.pattern.replace("(?=", "'(?="))
+LISTS = tuple(name for name in documents.LISTS if name not in {"sources", "decisions"})
 # Lists within records, written as tables of their own.
-_PARTS = {
+PARTS = {
     "successions": {"parts": "succession_parts"},
     "meetings": {
         "agenda": "agenda_items",
@@ -52,22 +40,22 @@ _PARTS = {
 }
 # Older texts of sections are for the program, not for a spreadsheet.
 _TEXTS = "revisions"
-_ATTENDANCE = "attendance"
+ATTENDANCE = "attendance"
 
 
 def csv_files(document: Json) -> dict[str, str]:
     """Return the text of each table by file name; the same tables for any group."""
     tables: dict[str, list[Json]] = {
-        name: list(document.get(name) or ()) for name in _LISTS
+        name: list(document.get(name) or ()) for name in LISTS
     }
     tables["sources"] = [
         {"id": key, **source} for key, source in (document.get("sources") or {}).items()
     ]
-    for parent, parts in _PARTS.items():
+    for parent, parts in PARTS.items():
         owners = [document.get(parent)] if parent == "white_paper" else tables[parent]
         for part, name in parts.items():
             tables[name] = [
-                {_owner_name(parent): owner.get("id"), **record}
+                {owner_name(parent): owner.get("id"), **record}
                 for owner in owners
                 if owner
                 for record in owner.get(part) or ()
@@ -78,21 +66,22 @@ def csv_files(document: Json) -> dict[str, str]:
         {name: value for name, value in each.items() if name != _TEXTS}
         for each in tables["sections"]
     ]
-    tables[_ATTENDANCE] = list(_attendance(tables["meetings"]))
-    hidden = {part for parts in _PARTS.values() for part in parts} | {_ATTENDANCE}
+    tables[ATTENDANCE] = list(_attendance(tables["meetings"]))
+    hidden = {part for parts in PARTS.values() for part in parts} | {ATTENDANCE}
     return {
-        f"{name}.csv": _csv(records, without=hidden if name in _PARTS else set())
+        f"{name}.csv": _csv(records, without=hidden if name in PARTS else set())
         for name, records in sorted(tables.items())
     }
 
 
-def _owner_name(parent: str) -> str:
+def owner_name(parent: str) -> str:
+    """Return the column that names whose part a record is."""
     return parent if parent == "white_paper" else parent.removesuffix("s")
 
 
 def _attendance(meetings: Iterable[Json]) -> Iterable[Json]:
     for meeting in meetings:
-        for state, keys in (meeting.get(_ATTENDANCE) or {}).items():
+        for state, keys in (meeting.get(ATTENDANCE) or {}).items():
             if isinstance(keys, list):
                 for key in keys:
                     yield {"meeting": meeting["id"], "who": key, "state": state}
@@ -122,3 +111,8 @@ def cell(value: Any) -> str:
     if isinstance(value, list | Mapping):
         value = json.dumps(value, ensure_ascii=False)
     return _FORMULA.sub(r"\1\2'", str(value))
+
+
+def unguarded(text: str) -> str:
+    """Return what a cell said before it was kept from being a formula."""
+    return _GUARDED.sub(r"\1\2", text)

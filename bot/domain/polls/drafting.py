@@ -2,12 +2,12 @@
 
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.domain.polls.forming import DURATIONS, MOST_SLOTS
+from bot.domain.polls.forming import DURATIONS, MOST_SLOTS, wall_time
 from bot.domain.polls.suggesting import suggested
-from bot.domain.polls.values import instant
+from bot.domain.polls.values import Poll
 from bot.domain.registers.typed import Typed, Values
 
 USUAL_MINUTES = 60
@@ -42,10 +42,15 @@ class Draft:
         typed = Typed(self.values).raw("minutes")
         return int(typed) if typed in map(str, DURATIONS) else USUAL_MINUTES
 
+    def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
+        """Return the wall time of two fields and its moment, where it is complete."""
+        typed = Typed(self.values)
+        return wall_time(typed, day, hour, zone=self.zone) if self.zone else None
+
     def times(self) -> Iterator[tuple[datetime, datetime]]:
         """Yield the wall times that are complete, each with its moment."""
         for number in range(1, self.shown + 1):
-            found = _moment(self, f"day_{number}", f"time_{number}")
+            found = self.moment(f"day_{number}", f"time_{number}")
             if found is not None:
                 yield found
 
@@ -65,9 +70,22 @@ def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> Draft:
     return Draft(values=values, zones=zones)
 
 
+def typed_of(poll: Poll) -> dict[str, str]:
+    """Return a poll as its form would say it, but for its times."""
+    return {
+        "title": poll.title,
+        "minutes": str(poll.duration_minutes),
+        "mode": poll.mode,
+        "join_url": poll.join_url,
+        "place": poll.place,
+        "zone": poll.zone,
+    }
+
+
 def with_more(draft: Draft) -> Draft:
     """Return the draft with fields for more times, as far as there is room."""
-    return replace(draft, shown=min(draft.shown + _MORE, MOST_SLOTS))
+    shown = draft.shown + _MORE if draft.shown else _SHOWN
+    return replace(draft, shown=min(shown, MOST_SLOTS))
 
 
 def with_suggestions(
@@ -82,7 +100,7 @@ def with_suggestions(
         draft = with_more(draft)
     empty, typed = _empty(draft), dict(draft.times())
     chosen = draft.zone or zone
-    deadline = _moment(draft, "deadline_day", "deadline_time")
+    deadline = draft.moment("deadline_day", "deadline_time")
     found = suggested(
         zone=chosen,
         minutes=draft.minutes,
@@ -108,19 +126,3 @@ def _empty(draft: Draft) -> list[int]:
         for number in range(1, draft.shown + 1)
         if not (typed.raw(f"day_{number}") or typed.raw(f"time_{number}"))
     ]
-
-
-def _moment(
-    draft: Draft, day_field: str, time_field: str
-) -> tuple[datetime, datetime] | None:
-    typed = Typed(draft.values)
-    day = typed.day(day_field)
-    try:
-        hour = time.fromisoformat(typed.raw(time_field))
-    except ValueError:
-        return None
-    if day is None or not draft.zone:
-        return None
-    local = datetime.combine(day, hour)
-    moment = instant(local, draft.zone)
-    return (local, moment) if moment else None

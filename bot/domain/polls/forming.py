@@ -3,7 +3,7 @@
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import replace
-from datetime import date, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.errors import InvalidInputError
@@ -117,7 +117,7 @@ def _zone(typed: Typed, zones: Collection[str]) -> str | None:
 def _deadline(
     typed: Typed, zone: str, now: datetime, *, slots: tuple[Slot, ...]
 ) -> datetime | None:
-    found = _moment(typed, "deadline_day", "deadline_time", zone=zone)
+    found = wall_time(typed, "deadline_day", "deadline_time", zone=zone)
     if found is None:
         typed.complain("deadline_day", "Until when can people answer?")
         return None
@@ -138,7 +138,7 @@ def _slots(typed: Typed, zone: str, now: datetime) -> tuple[Slot, ...]:
     seen: dict[datetime, datetime] = {}
     for number in _numbers(typed):
         day = f"day_{number}"
-        found = _moment(typed, day, f"time_{number}", zone=zone)
+        found = wall_time(typed, day, f"time_{number}", zone=zone)
         if found is None:
             continue
         local, moment = found
@@ -165,7 +165,7 @@ def _numbers(typed: Typed) -> Iterator[int]:
             yield number
 
 
-def _moment(
+def wall_time(
     typed: Typed, day_field: str, time_field: str, *, zone: str
 ) -> tuple[datetime, datetime] | None:
     """Return a wall time and its moment; None where there is none."""
@@ -177,16 +177,12 @@ def _moment(
     if not _CLOCK.fullmatch(hour):
         typed.complain(time_field, "Write a time like 14:00.")
         return None
-    local = _combined(day, hour)
+    local = datetime.combine(day, time.fromisoformat(hour))
     moment = instant(local, zone)
     if moment is None:
         typed.complain(time_field, _gap(local, zone))
         return None
     return local, moment
-
-
-def _combined(day: date, hour: str) -> datetime:
-    return datetime.combine(day, time.fromisoformat(hour))
 
 
 def _gap(local: datetime, zone: str) -> str:

@@ -3,69 +3,35 @@
 import re
 from collections.abc import Mapping
 from dataclasses import fields, replace
-from datetime import date
 from urllib.parse import urlsplit
 
 from bot.domain.countries import COUNTRIES
+from bot.domain.dates import partial
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices.formatting import (
-    FORMATTABLE,
-    readable_text,
-    tidy_formatted,
-)
-from bot.domain.practices.values import PracticeContent
+from bot.domain.practices.formatting import readable_text, tidy_formatted
+from bot.domain.practices.values import FIELDS, FORMATTABLE, PracticeContent
+from bot.domain.records import Line, Words
 from bot.domain.text import normalise, normalise_line
 
 # Characters as one reads them: after normalisation, before any escaping, without the
 # signs of formatting. The title's limit and the summary as a sub-title follow Interreg
 # Europe's good-practice form.
 LIMITS: Mapping[str, int] = {
-    "title": 100,
-    "title_original": 150,
-    "summary": 160,
-    "problem": 500,
-    "description": 12_000,
-    "organisation": 150,
-    "stakeholders": 500,
-    "resources": 300,
-    "evidence": 500,
-    "difficulties": 300,
-    "transfer": 1000,
-    "looking_for": 200,
-    "interest_disclosure": 200,
-    "submitter_role": 150,
+    name: getattr(each.kind, "rich", 0) or each.kind.limit
+    for name, each in FIELDS.items()
+    if each.label.hint and isinstance(each.kind, Line | Words) and not each.is_date
 }
 # What reads well; longer texts are taken too, as far as the limit.
 ADVISED: Mapping[str, int] = {"description": 1500}
-REQUIRED = (
-    "title",
-    "summary",
-    "problem",
-    "description",
-    "organisation",
-    "country",
-    "themes",
-    "evidence",
-    "transfer",
-)
+REQUIRED = tuple(name for name, each in FIELDS.items() if each.label.needed)
+DATES = tuple(name for name, each in FIELDS.items() if each.is_date)
 MAX_THEMES = 5
 MAX_LINKS = 5
 MAX_LINK_LENGTH = 500
 _SHOWN = 60
-_ONE_LINE = {"title", "title_original", "summary", "organisation", "submitter_role"}
-_ONE_LINE |= {"looking_for", "interest_disclosure"}
-_DATE = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)
-_LABELS = {
-    "title": "a title",
-    "summary": "a summary",
-    "problem": "the problem it solves",
-    "description": "a description",
-    "organisation": "the organisation in charge",
-    "country": "a country",
-    "themes": "at least one theme",
-    "evidence": "one sentence of evidence",
-    "transfer": "what others can take over",
-}
+_NAMED_LINK = re.compile(r"\[[^\]\n]*\]\((\S+?)\)(?=[\s,;.]|$)")  # [label](address)
+_BETWEEN_LINKS = re.compile(r"[,;]?\s+|[,;](?=https?://|www\.)", re.IGNORECASE)
+_NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
 
 
 def tidy(content: PracticeContent) -> PracticeContent:
@@ -75,14 +41,24 @@ def tidy(content: PracticeContent) -> PracticeContent:
         value = getattr(content, name)
         is_formatted = name in FORMATTABLE and name in content.formatted
         if value is not None and not is_formatted:
-            changes[name] = (
-                normalise_line(value) if name in _ONE_LINE else normalise(value)
-            )
+            is_line = isinstance(FIELDS[name].kind, Line)
+            changes[name] = normalise_line(value) if is_line else normalise(value)
+    changes |= {
+        name: _stored(value) for name in DATES if (value := getattr(content, name))
+    }
     changes["links"] = tuple(
         link for link in (normalise_line(raw) for raw in content.links) if link
     )
     changes["themes"] = tuple(dict.fromkeys(content.themes))
     return tidy_formatted(replace(content, **changes))  # type: ignore[arg-type]
+
+
+def _stored(typed: str | None) -> str | None:
+    """Return a date as it is stored; what is none stays as it was typed."""
+    try:
+        return typed and partial(typed)
+    except ValueError:
+        return typed
 
 
 def check_lengths(content: PracticeContent) -> dict[str, str]:
@@ -107,7 +83,7 @@ def check_limits(content: PracticeContent) -> dict[str, str]:
 def check_submission(content: PracticeContent) -> dict[str, str]:
     """Return everything that stands in the way of submitting it."""
     missing = {
-        name: f"Please give {_LABELS[name]}."
+        name: f"Please give {FIELDS[name].label.needed}."
         for name in REQUIRED
         if not getattr(content, name)
     }
@@ -125,27 +101,17 @@ def require_valid(problems: Mapping[str, str]) -> None:
 
 
 def _check_dates(content: PracticeContent) -> dict[str, str]:
-    problems = {
-        name: "Write a date like 2021, 2021-03 or 2021-03-15."
-        for name in ("start", "end", "valid_as_of")
-        if (value := getattr(content, name)) and not is_partial_date(value)
-    }
+    problems = {}
+    for name in DATES:
+        try:
+            partial(getattr(content, name) or "2021")
+        except ValueError as error:
+            problems[name] = str(error)
     if not problems and content.start and content.end:
         shorter = min(len(content.start), len(content.end))
         if content.end[:shorter] < content.start[:shorter]:
             problems["end"] = "The end lies before the start."
     return problems
-
-
-def is_partial_date(text: str) -> bool:
-    """Whether it is an ISO 8601 date, also with reduced precision."""
-    if not _DATE.fullmatch(text):
-        return False
-    try:
-        date.fromisoformat(text + "-01-01"[len(text) - 4 :])
-    except ValueError:
-        return False
-    return True
 
 
 def _check_links(content: PracticeContent) -> dict[str, str]:
@@ -154,8 +120,21 @@ def _check_links(content: PracticeContent) -> dict[str, str]:
     for link in content.links:
         if not is_web_link(link):
             shown = link if len(link) <= _SHOWN else link[: _SHOWN - 1] + "…"
+            if "." not in link or "@" in link:
+                return {"links": f"Only web addresses fit here, not “{shown}”."}
             return {"links": f"Not a web address: {shown}. Start it with https://."}
     return {}
+
+
+def read_links(typed: str) -> tuple[str, ...]:
+    """Return the web addresses that somebody typed, whatever stands between them."""
+    plain = _NAMED_LINK.sub(r"\1", typed)
+    found = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
+    return tuple(
+        f"https://{link}" if link.lower().startswith("www.") else link
+        for link in found
+        if link and link.lower() not in _NO_LINKS
+    )
 
 
 def is_web_link(link: str) -> bool:

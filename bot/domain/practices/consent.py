@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from bot.domain.practices.values import Attribution, PracticeContent, Visibility
+from bot.domain.practices.choices import Attribution, Visibility
+from bot.domain.practices.values import PracticeContent
 from bot.domain.text import normalise_line
 
 

@@ -1,57 +1,81 @@
 """The facts beside the text of a practice: money, places, dates; read and checked."""
 
-import re
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 
-from bot.domain import nuts
+from bot.domain import money, nuts
 from bot.domain.contact_details import contact_details
 from bot.domain.countries import to_nuts_prefix
 from bot.domain.currencies import CURRENCIES
-from bot.domain.practices.checks import LIMITS, check_lengths, is_partial_date
+from bot.domain.dates import first_day
+from bot.domain.practices.checks import LIMITS, check_lengths
 from bot.domain.practices.formatting import readable_text
-from bot.domain.practices.values import Funding, PracticeContent
+from bot.domain.practices.values import (
+    HIGHEST_TRL,
+    Funding,
+    PracticeContent,
+)
+from bot.domain.records import Line, declared
 from bot.domain.registers.places import check_nuts
 
-MAX_PROGRAMME = 300
-MAX_GRANT = 100
-HIGHEST_TRL = 9
-# Larger sums than any budget; above it JSON numbers lose digits (RFC 8259, section 6).
-_MOST_MONEY = 10**13
-# 1 200 000, 1.200.000, 1,200,000 or 1'200'000: in Europe all of these are in use.
-_AMOUNT = re.compile(
-    r"\d{1,20}|\d{1,3}(?:([ .,'\u2019])\d{3})(?:\1\d{3}){0,5}", re.ASCII
-)
-_SPACES = re.compile("[\u00a0\u2009\u202f]")
+
+def read_funding(
+    said: Mapping[str, str | None], country: str | None = None
+) -> tuple[Funding | None, dict[str, str]]:
+    """Return the money as it was typed, and what is wrong with its amounts.
+
+    ``said`` has the code of the currency; where it is missing, a sign at an amount
+    says it. ``country`` tells whose crowns are meant.
+    """
+    amounts: dict[str, int] = {}
+    problems: dict[str, str] = {}
+    currency = said.get("currency")
+    for name in ("total", "eu"):
+        typed = said.get(name)
+        if not typed:
+            continue
+        try:
+            amounts[name], possible = money.read(typed, country)
+        except ValueError as error:
+            problems[f"funding_{name}"] = str(error)
+            continue
+        if possible and currency not in {None, *possible}:
+            problems[f"funding_{name}"] = f"The currency is {currency}, not that here."
+        elif len(possible) > 1 and currency is None:
+            listed = ", ".join(possible)
+            problems[f"funding_{name}"] = f"Please say the currency, one of: {listed}."
+        elif possible and currency is None:
+            (currency,) = possible
+    if not any(said.values()):
+        return None, problems
+    return Funding(
+        **amounts,
+        currency=currency,
+        programme=said.get("programme") or None,
+        grant=said.get("grant") or None,
+    ), problems
 
 
-def read_amount(typed: str) -> int | None:
-    """Return an amount of money as a whole number; None where it is none."""
-    text = _SPACES.sub(" ", typed.strip())
-    if not _AMOUNT.fullmatch(text):
-        return None
-    amount = int(re.sub(r"\D", "", text))
-    return amount if amount <= _MOST_MONEY else None
-
-
-def check_funding(money: Funding | None) -> dict[str, str]:
+def check_funding(funding: Funding | None) -> dict[str, str]:
     """Return what is wrong with the money, by the names of its fields in the form."""
-    if money is None:
+    if funding is None:
         return {}
     problems = {}
-    has_amount = money.total is not None or money.eu is not None
-    if has_amount and money.currency is None:
+    has_amount = funding.total is not None or funding.eu is not None
+    if has_amount and funding.currency is None:
         problems["funding_currency"] = "Please choose the currency of the amounts."
-    elif money.currency is not None and money.currency not in CURRENCIES:
+    elif funding.currency is not None and funding.currency not in CURRENCIES:
         problems["funding_currency"] = "I do not know this currency (ISO 4217)."
-    if None not in {money.total, money.eu} and (money.eu or 0) > (money.total or 0):
+    if None not in {funding.total, funding.eu} and (funding.eu or 0) > (
+        funding.total or 0
+    ):
         problems["funding_eu"] = "The part from the EU is larger than the total."
-    limits = {"programme": MAX_PROGRAMME, "grant": MAX_GRANT}
-    for name, limit in limits.items():
-        length = len(getattr(money, name) or "")
-        if length > limit:
-            said = f"That is {length} characters; {limit} fit here."
-            problems[f"funding_{name}"] = said
+    for each in declared(Funding):
+        length = len(str(getattr(funding, each.attribute) or ""))
+        if isinstance(each.kind, Line) and length > each.kind.limit:
+            said = f"That is {length} characters; {each.kind.limit} fit here."
+            problems[f"funding_{each.attribute}"] = said
     return problems
 
 
@@ -61,7 +85,7 @@ def check_as_of(content: PracticeContent, day: date) -> dict[str, str]:
     Of a year or a month only the beginning has to be there.
     """
     said = content.valid_as_of
-    if said and is_partial_date(said) and said > day.isoformat()[: len(said)]:
+    if said and first_day(said) and said > day.isoformat()[: len(said)]:
         shown = f"{day.day}.{day.month}.{day.year}"
         sentence = f"Facts are of today ({shown}) at the latest, not of the future."
         return {"valid_as_of": sentence}

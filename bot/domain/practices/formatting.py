@@ -7,7 +7,7 @@ without formatting is stored as it was typed, so signs such as ``*`` stay signs.
 from collections.abc import Iterable
 from dataclasses import replace
 
-from bot.domain.practices.values import PracticeContent
+from bot.domain.practices.values import FORMATTABLE, PracticeContent
 from bot.domain.rich_text import (
     Block,
     BlockKind,
@@ -18,8 +18,6 @@ from bot.domain.rich_text import (
     tidy,
     to_markdown,
 )
-
-FORMATTABLE = ("problem", "description", "evidence", "transfer")
 
 
 def plain_document(text: str) -> Document:
@@ -48,6 +46,8 @@ def with_document(
 
 def tidy_formatted(content: PracticeContent) -> PracticeContent:
     """Return the content with its Markdown in one canonical form."""
+    if not content.formatted:
+        return content
     known = [name for name in FORMATTABLE if name in content.formatted]
     content = replace(content, formatted=tuple(known))
     for name in known:

@@ -6,15 +6,16 @@ filter twice means either, different filters mean all.
 """
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
+from datetime import UTC, datetime
 
 from bot.domain import names
 from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices.states import STATUS_WORDS, PracticeStatus
-from bot.domain.practices.values import Practice
+from bot.domain.practices.practice import Practice
+from bot.domain.practices.states import DECIDED, STATUS_WORDS, PracticeStatus
 from bot.domain.text import normalise_line
 
 MINE = "mine"
@@ -242,3 +243,33 @@ def _listed(found: Sequence[str]) -> str:
 
 def _refused(sentence: str) -> InvalidInputError:
     return InvalidInputError({"filters": sentence})
+
+
+_ALWAYS = datetime.min.replace(tzinfo=UTC)
+
+
+def waiting(
+    practices: Iterable[Practice], presented: Collection[int]
+) -> tuple[Practice, ...]:
+    """Return what could be presented, whoever waits longest first.
+
+    ``presented`` are the ids of practices that a meeting had on its agenda. One whose
+    day of acceptance is not known was accepted before the program kept it.
+    """
+    found = [
+        practice
+        for practice in practices
+        if practice.status in DECIDED and practice.id not in presented
+    ]
+    return tuple(sorted(found, key=_since))
+
+
+def suggest(
+    practices: Iterable[Practice], presented: Collection[int]
+) -> Practice | None:
+    """Return the practice of the month, or None when all were presented."""
+    return next(iter(waiting(practices, presented)), None)
+
+
+def _since(practice: Practice) -> tuple[datetime, int]:
+    return (practice.accepted_at or _ALWAYS, practice.number or 0)

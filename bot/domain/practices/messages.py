@@ -1,4 +1,4 @@
-"""A message of a channel as the beginning of a practice."""
+"""A practice that begins with a message of a channel, or a text from a file."""
 
 import hashlib
 import re
@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import accumulate
 from typing import Any
 
+from bot.domain.encodings import text_of
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices.checks import LIMITS, is_web_link
 from bot.domain.practices.formatting import plain_document, with_document
@@ -16,12 +17,13 @@ from bot.domain.rich_text import (
     BlockKind,
     Document,
     Span,
+    from_markdown,
     from_slack,
     readable,
     tidy,
 )
 from bot.domain.rich_text.slack import Names
-from bot.domain.text import decode_slack, normalise_line
+from bot.domain.text import decode_slack, normalise_line, shortened
 
 Json = Mapping[str, Any]
 # What people write; the others only tell that something happened in the channel
@@ -113,8 +115,7 @@ def _parted(document: Document) -> tuple[str, Document]:
     line = first.text.partition("\n")[0]
     title, limit = normalise_line(line), LIMITS["title"]
     if len(title) > limit:
-        start = title[:limit].rpartition(" ")[0] or title
-        return start[: limit - 1] + _MORE, document
+        return shortened(title, limit), document
     if first.kind is not BlockKind.PARAGRAPH:
         return title, document
     return title, tidy((_without(first, len(line)), *document[1:]))
@@ -139,3 +140,51 @@ def _fitting(document: Document, limit: int) -> tuple[Document, bool]:
     if not kept:
         return plain_document(document[0].text[:room] + _MORE), True
     return tidy([*document[:kept], *plain_document(_MORE)]), True
+
+
+# Four bytes for each character that fits, and as much again for signs and links.
+MAX_BYTES = 8 * LIMITS["description"]
+_MARKDOWN = {"md", "markdown"}
+_PLAIN = {"txt", "text"}
+_SAVE_AS = "Please save it as Markdown (.md) or as plain text (.txt)."
+
+
+def require_text_file(name: str, size: int) -> None:
+    """Let pass a file that may hold a text, judged by its name and size in bytes.
+
+    Raises:
+        InvalidInputError: it has another ending, or is too large.
+    """
+    if _ending(name) not in _MARKDOWN | _PLAIN:
+        raise _refused(f"I read texts that end in .md or .txt. {_SAVE_AS}")
+    if size > MAX_BYTES:
+        raise _refused(
+            f"This file has {size / 1000:,.0f} kB; up to {MAX_BYTES // 1000} kB fit. "
+            "Please shorten it."
+        )
+
+
+def read_text_file(name: str, data: bytes) -> Document:
+    """Return the text of a file, formatted where it is Markdown.
+
+    Raises:
+        InvalidInputError: it is no text, whatever its name says, or too long or empty.
+    """
+    require_text_file(name, len(data))
+    text = text_of(data, _SAVE_AS)
+    is_markdown = _ending(name) in _MARKDOWN
+    document = from_markdown(text) if is_markdown else plain_document(text)
+    length, limit = len(readable(document)), LIMITS["description"]
+    if not length:
+        raise _refused("There is no text in this file.")
+    if length > limit:
+        raise _refused(f"That is {length:,} characters; {limit:,} fit here.")
+    return document
+
+
+def _ending(name: str) -> str:
+    return name.rpartition(".")[2].lower() if "." in name else ""
+
+
+def _refused(sentence: str) -> InvalidInputError:
+    return InvalidInputError({"file": sentence})

@@ -3,8 +3,8 @@
 from dataclasses import fields, replace
 
 from bot.domain.clusters import Cluster
-from bot.domain.practices.formatting import FORMATTABLE
-from bot.domain.practices.values import PracticeContent, Scope
+from bot.domain.practices.choices import Scope
+from bot.domain.practices.values import FORMATTABLE, PracticeContent
 
 _EMPTY = PracticeContent()
 

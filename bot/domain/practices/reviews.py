@@ -12,7 +12,8 @@ from enum import StrEnum
 
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Role
-from bot.domain.practices.values import Label, Practice
+from bot.domain.practices.practice import Label, Practice
+from bot.domain.practices.values import STEP_1_FIELDS, STEP_2_FIELDS
 from bot.domain.text import normalise
 
 DEFAULT_REVIEWS = 2
@@ -20,24 +21,10 @@ MAX_REMARK = 300
 MAX_COMMENT = 1000
 NUDGE_DAYS = (7, 21)
 # Fields of the form that a reviewer can ask to change, in the form's order.
-REMARKABLE = (
-    "title",
-    "summary",
-    "problem",
-    "description",
-    "organisation",
-    "country",
-    "themes",
-    "stage",
-    "start",
-    "end",
-    "evidence",
-    "evidence_level",
-    "transfer",
-    "transfer_readiness",
-    "difficulties",
-    "resources",
-    "links",
+REMARKABLE = tuple(
+    name
+    for name in (*STEP_1_FIELDS, *STEP_2_FIELDS)
+    if name not in {"cluster", "valid_as_of"}
 )
 
 

@@ -17,8 +17,10 @@ from anyascii import anyascii
 
 from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
+from bot.domain.practices.checks import LIMITS
+from bot.domain.practices.choices import Visibility
+from bot.domain.practices.practice import Practice
 from bot.domain.practices.states import PracticeStatus
-from bot.domain.practices.values import Practice, Visibility
 from bot.domain.rich_text import from_markdown, readable
 from bot.domain.text import normalise_line
 
@@ -234,21 +236,14 @@ _PLACES = {
 }
 
 
-_TEXTS = (
-    "title",
-    "title_original",
-    "summary",
-    "problem",
-    "description",
-    "evidence",
-    "transfer",
-    "difficulties",
-    "resources",
-    "stakeholders",
-    "looking_for",
-    "organisation",
-    "nuts_name",
+# Where two texts say as much of what is looked for, the first is shown.
+_FIRST = (
+    *("title", "title_original", "summary", "problem", "description", "evidence"),
+    *("transfer", "difficulties", "resources", "stakeholders", "looking_for"),
+    *("organisation", "nuts_name"),
 )
+_OF_THE_AUTHOR = ("interest_disclosure", "submitter_role")
+_TEXTS = (*_FIRST, *(each for each in LIMITS if each not in _FIRST + _OF_THE_AUTHOR))
 
 
 def passages(practice: Practice, labels: Labels) -> Iterator[tuple[str, str]]:

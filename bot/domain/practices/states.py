@@ -2,7 +2,8 @@
 
 ::
 
-    draft --submit--> submitted --take up--> under review
+    draft --share--> idea --complete--> idea (it stays one, with more in its text)
+    draft, idea --submit--> submitted --take up--> under review
     under review --ask--> changes requested --resubmit--> submitted
     submitted, under review --accept, rule--> accepted --publish--> published
     submitted to published --edit--> submitted (the accepted text stays printed)
@@ -24,6 +25,7 @@ class PracticeStatus(StrEnum):
     """Where a practice stands."""
 
     DRAFT = "draft"
+    IDEA = "idea"
     SUBMITTED = "submitted"
     UNDER_REVIEW = "under_review"
     CHANGES_REQUESTED = "changes_requested"
@@ -37,6 +39,8 @@ class PracticeStatus(StrEnum):
 class PracticeEvent(StrEnum):
     """What can happen to a practice."""
 
+    SHARE = "share"
+    COMPLETE = "complete"
     SUBMIT = "submit"
     TAKE_UP = "take_up"
     ASK = "ask"
@@ -52,6 +56,7 @@ class PracticeEvent(StrEnum):
 
 STATUS_WORDS: Mapping[PracticeStatus, str] = {
     PracticeStatus.DRAFT: "a draft",
+    PracticeStatus.IDEA: "an idea",
     PracticeStatus.SUBMITTED: "waiting for acceptance",
     PracticeStatus.UNDER_REVIEW: "under review",
     PracticeStatus.CHANGES_REQUESTED: "back with its author for changes",
@@ -67,7 +72,7 @@ IN_REVIEW = frozenset({_S.SUBMITTED, _S.UNDER_REVIEW})
 # In these states a newer text waits; one that was accepted earlier is still printed.
 BEING_REVISED = IN_REVIEW | {_S.CHANGES_REQUESTED}
 DECIDED = frozenset({_S.ACCEPTED, _S.PUBLISHED})
-EDITABLE = BEING_REVISED | DECIDED
+EDITABLE = BEING_REVISED | DECIDED | {_S.IDEA}
 # What the group did not take, or no longer has: nobody is shown its title.
 GONE = frozenset({_S.WITHDRAWN, _S.REJECTED})
 
@@ -90,8 +95,23 @@ class Transition:
 
 
 TRANSITIONS: Mapping[PracticeEvent, Transition] = {
-    PracticeEvent.SUBMIT: Transition(
+    PracticeEvent.SHARE: Transition(
         sources=frozenset({_S.DRAFT}),
+        target=_S.IDEA,
+        done="shared as an idea",
+        verb="shared",
+        by_author=True,
+    ),
+    PracticeEvent.COMPLETE: Transition(
+        sources=frozenset({_S.IDEA}),
+        target=_S.IDEA,
+        done="completed",
+        verb="completed",
+        by_author=True,
+        permission=Permission.ACCEPT_PRACTICE,
+    ),
+    PracticeEvent.SUBMIT: Transition(
+        sources=frozenset({_S.DRAFT, _S.IDEA}),
         target=_S.SUBMITTED,
         done="submitted",
         verb="submitted",
@@ -195,5 +215,7 @@ def after(event: PracticeEvent, status: PracticeStatus, name: str) -> PracticeSt
 
 def change_of(status: PracticeStatus) -> PracticeEvent:
     """Return the event that a new text of a practice in this state is."""
+    if status is PracticeStatus.IDEA:
+        return PracticeEvent.COMPLETE
     is_asked = status is PracticeStatus.CHANGES_REQUESTED
     return PracticeEvent.RESUBMIT if is_asked else PracticeEvent.EDIT

@@ -1,139 +1,76 @@
-"""Practices: what they contain, and how a step of their life changes them."""
+"""What a practice contains: each field says here, once, what it is.
 
-from dataclasses import dataclass, field, replace
-from datetime import date, datetime
-from enum import StrEnum
+Its limit, its words in forms, cards and files, and when it is asked for follow.
+"""
 
-from bot.domain.errors import InvalidTransitionError
-from bot.domain.practices.states import (
-    DECIDED,
-    PracticeEvent,
-    PracticeStatus,
-    after,
-    change_of,
+from dataclasses import dataclass
+from typing import Annotated
+
+from bot.domain.practices.choices import (
+    TARGET_GROUPS,
+    Attribution,
+    EvidenceLevel,
+    PracticeType,
+    Scope,
+    Stage,
+    TransferReadiness,
+    TwinningRole,
+    Visibility,
 )
-from bot.domain.references import Kind, label
-
-
-class Stage(StrEnum):
-    """How far the practice itself has got."""
-
-    PILOT = "pilot"
-    RUNNING = "running"
-    SCALED = "scaled"
-    STOPPED = "stopped"
-
-
-class EvidenceLevel(StrEnum):
-    """How well the effect is known, weakest first."""
-
-    NONE = "none"
-    DESCRIPTIVE = "descriptive"
-    SURVEY = "survey"
-    MONITORING_DATA = "monitoring_data"
-    BEFORE_AFTER = "before_after"
-    CONTROLLED = "controlled"
-    PEER_REVIEWED = "peer_reviewed"
-
-
-class TransferReadiness(StrEnum):
-    """How ready others are to take it over."""
-
-    PILOT = "pilot"
-    LESSONS_ONLY = "lessons_only"
-    READY_FOR_TRANSFER = "ready_for_transfer"
-    ADAPTED_ELSEWHERE = "adapted_elsewhere"
-
-
-class Label(StrEnum):
-    """As what a practice was accepted, the most demanding first."""
-
-    GOOD = "good"
-    PROMISING = "promising"
-    LESSONS_LEARNT = "lessons_learnt"
-
-
-class Visibility(StrEnum):
-    """Who may read it: the group, or everybody through the paper."""
-
-    SIG_ONLY = "sig_only"
-    PUBLIC = "public"
-
-
-class Attribution(StrEnum):
-    """Whom the paper names as the source."""
-
-    ORGANISATION = "organisation"
-    NAME_AND_ORGANISATION = "name_and_organisation"
-    ANONYMOUS = "anonymous"
-
-
-class TwinningRole(StrEnum):
-    """Whether it offers its experience to others, looks for theirs, or both."""
-
-    OFFERS = "offers"
-    SEEKS = "seeks"
-    BOTH = "both"
-
-
-class Scope(StrEnum):
-    """How wide it reaches."""
-
-    LOCAL = "local"
-    REGIONAL = "regional"
-    NATIONAL = "national"
-    CROSS_BORDER = "cross_border"
-    EU = "eu"
-
-
-class PracticeType(StrEnum):
-    """What kind of thing it is."""
-
-    POLICY = "policy"
-    SERVICE = "service"
-    INFRASTRUCTURE = "infrastructure"
-    TOOL = "tool"
-    FUNDING_SCHEME = "funding_scheme"
-    GOVERNANCE_MODEL = "governance_model"
-    METHODOLOGY = "methodology"
-    TRAINING = "training"
-    NETWORK = "network"
-
-
-TARGET_GROUPS = (
-    "citizens_patients",
-    "informal_carers",
-    "health_professionals",
-    "care_providers",
-    "public_authorities",
-    "payers",
-    "smes",
-    "large_companies",
-    "researchers",
-    "digital_innovation_hubs",
-    "investors",
+from bot.domain.records import (
+    LANGUAGE,
+    NUTS,
+    SLUG,
+    Choice,
+    Choices,
+    Code,
+    Count,
+    Label,
+    Line,
+    Lines,
+    Record,
+    Records,
+    Refers,
+    RefersAll,
+    Words,
+    declared,
 )
+
+FORMATTABLE = ("problem", "description", "evidence", "transfer")
+HIGHEST_TRL = 9
+_MONEY = Count(0, 2**53)
+_CURRENCY = Code(r"[A-Z]{3}", "Write a currency code like EUR (ISO 4217).")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Funding:
     """Money of one currency (ISO 4217); amounts are never added across currencies."""
 
-    total: int | None = None
-    eu: int | None = None
-    currency: str | None = None
-    programme: str | None = None
-    grant: str | None = None
+    total: Annotated[
+        int | None,
+        _MONEY,
+        Label("Money in total", "A whole amount, for example 1 200 000."),
+    ] = None
+    eu: Annotated[
+        int | None, _MONEY, Label("Part of it from the EU", "In the same currency.")
+    ] = None
+    currency: Annotated[
+        str | None,
+        _CURRENCY,
+        Label("Currency", "Amounts of different currencies are never added up."),
+    ] = None
+    programme: Annotated[str | None, Line(300), Label("Programme that paid")] = None
+    grant: Annotated[str | None, Line(100), Label("Grant number")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Provenance:
     """Where a claim comes from: a source's key, or None for the author's own word."""
 
-    field: str | None = None
-    claim: str
-    status: str
-    source: str | None = None
+    field: Annotated[str | None, SLUG] = None
+    claim: Annotated[str, Line(500)]
+    status: Annotated[str, Line(40)]
+    source: Annotated[str | None, Refers("source")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -147,183 +84,241 @@ class PracticeContent:
     looks for.
     """
 
-    title: str = ""
-    title_original: str | None = None
-    language: str | None = None
-    summary: str = ""
-    problem: str = ""
-    description: str = ""
-    organisation: str = ""
-    country: str | None = None
-    nuts: str | None = None
-    nuts_name: str | None = None
-    nuts_version: str | None = None
-    scope: Scope | None = None
-    type: PracticeType | None = None
-    themes: tuple[str, ...] = ()
-    stage: Stage | None = None
-    start: str | None = None
-    end: str | None = None
-    stakeholders: str = ""
-    target_groups: tuple[str, ...] = ()
-    resources: str = ""
-    funding: Funding | None = None
-    evidence: str = ""
-    evidence_level: EvidenceLevel | None = None
-    difficulties: str = ""
-    transfer: str = ""
-    transfer_readiness: TransferReadiness | None = None
-    trl: int | None = None
-    twinning_role: TwinningRole | None = None
-    looking_for: str = ""
-    networks: tuple[str, ...] = ()
-    links: tuple[str, ...] = ()
-    interest_disclosure: str = ""
-    attribution: Attribution = Attribution.ORGANISATION
-    visibility: Visibility = Visibility.PUBLIC
-    valid_as_of: str | None = None
-    submitter_role: str = ""
-    provenance: tuple[Provenance, ...] = ()
-    formatted: tuple[str, ...] = ()
+    title: Annotated[
+        str,
+        Line(100),
+        Label(
+            "Title",
+            "One line that a stranger understands, for example: Digital prescriptions "
+            "in all pharmacies.",
+            needed="a title",
+        ),
+    ] = ""
+    title_original: Annotated[
+        str | None,
+        Line(150),
+        Label(
+            "Title in its own language",
+            "As people call it at home.",
+            heading="Original title",
+        ),
+    ] = None
+    language: Annotated[str | None, LANGUAGE, Label("Language of that title")] = None
+    summary: Annotated[
+        str,
+        Line(160),
+        Label("Summary", "One sentence: what is it and who gains?", needed="a summary"),
+    ] = ""
+    problem: Annotated[
+        str,
+        Words(rich=500),
+        Label(
+            "Which problem does it solve?",
+            "Two or three sentences.",
+            heading="Problem",
+            needed="the problem it solves",
+        ),
+    ] = ""
+    description: Annotated[
+        str,
+        Words(rich=12_000),
+        Label(
+            "What is done?",
+            "How it works, who takes part, what is new. No information about patients "
+            "who could be recognised.",
+            heading="What is done",
+            needed="a description",
+        ),
+    ] = ""
+    organisation: Annotated[
+        str,
+        Line(150),
+        Label(
+            "Organisation in charge",
+            "Who runs it? It may be another organisation than yours.",
+            needed="the organisation in charge",
+        ),
+    ] = ""
+    country: Annotated[str | None, Line(), Label("Country", needed="a country")] = None
+    nuts: Annotated[str | None, NUTS, Label("Region code")] = None
+    nuts_name: Annotated[str | None, Line(100), Label("Region")] = None
+    nuts_version: Annotated[
+        str | None, Line(10), Label("Version of the region code")
+    ] = None
+    scope: Annotated[Scope | None, Choice(Scope), Label("How wide it reaches")] = None
+    type: Annotated[
+        PracticeType | None, Choice(PracticeType), Label("Kind of practice")
+    ] = None
+    themes: Annotated[
+        tuple[str, ...],
+        RefersAll("theme"),
+        Label("Themes", needed="at least one theme"),
+    ] = ()
+    stage: Annotated[Stage | None, Choice(Stage), Label("How far is it?")] = None
+    start: Annotated[
+        str | None,
+        Line(when=True),
+        Label("Start", "As exact as you know: 2021, 2021-03 or 2021-03-15."),
+    ] = None
+    end: Annotated[
+        str | None, Line(when=True), Label("End", "Leave it empty when it goes on.")
+    ] = None
+    stakeholders: Annotated[
+        str,
+        Words(500),
+        Label(
+            "Who takes part",
+            "Kinds of organisations: hospitals, companies, patients' bodies.",
+            asks="Who takes part?",
+        ),
+    ] = ""
+    target_groups: Annotated[
+        tuple[str, ...],
+        Choices(TARGET_GROUPS),
+        Label("Whom it is for", heading="For whom"),
+    ] = ()
+    resources: Annotated[
+        str,
+        Words(300),
+        Label(
+            "Resources needed",
+            "Money with its currency, people, time.",
+            heading="Resources",
+        ),
+    ] = ""
+    funding: Annotated[Funding | None, Record(Funding), Label("Money")] = None
+    evidence: Annotated[
+        str,
+        Words(rich=500),
+        Label(
+            "How do you know that it works?",
+            "At least one sentence, best with a figure and its year.",
+            heading="Evidence",
+            needed="one sentence of evidence",
+        ),
+    ] = ""
+    evidence_level: Annotated[
+        EvidenceLevel | None, Choice(EvidenceLevel), Label("What is this based on?")
+    ] = None
+    difficulties: Annotated[
+        str,
+        Words(300),
+        Label(
+            "What was difficult?",
+            "Failures teach too; others will thank you.",
+            heading="Difficulties",
+        ),
+    ] = ""
+    transfer: Annotated[
+        str,
+        Words(rich=1000),
+        Label(
+            "What can others take over?",
+            "What would work elsewhere, what would not, and what they need first.",
+            heading="What others can take over",
+            needed="what others can take over",
+        ),
+    ] = ""
+    transfer_readiness: Annotated[
+        TransferReadiness | None,
+        Choice(TransferReadiness),
+        Label("How ready is it for others?"),
+    ] = None
+    trl: Annotated[
+        int | None, Count(1, HIGHEST_TRL), Label("Technology readiness level")
+    ] = None
+    twinning_role: Annotated[
+        TwinningRole | None,
+        Choice(TwinningRole, nothing="none"),
+        Label(
+            "Does it offer or look for experience?",
+            heading="Offers or looks for experience",
+        ),
+    ] = None
+    looking_for: Annotated[
+        str,
+        Line(200),
+        Label(
+            "What it looks for or offers",
+            "For example: a hospital that tries it for six months. No contact data: "
+            "people ask in the group.",
+            asks="What does it look for or offer?",
+            heading="Looks for or offers",
+        ),
+    ] = ""
+    networks: Annotated[tuple[str, ...], RefersAll("network"), Label("Networks")] = ()
+    links: Annotated[
+        tuple[str, ...],
+        Lines(),
+        Label(
+            "Links",
+            "Up to five web addresses, one per line, each starting with https://.",
+        ),
+    ] = ()
+    interest_disclosure: Annotated[
+        str,
+        Line(200),
+        Label(
+            "Disclosure of interest",
+            "Does anybody who wrote this earn money by it? Say who, and how.",
+        ),
+    ] = ""
+    attribution: Annotated[
+        Attribution, Choice(Attribution), Label("Whom may the paper name?")
+    ] = Attribution.ORGANISATION
+    visibility: Annotated[Visibility, Choice(Visibility), Label("Who may read it?")] = (
+        Visibility.PUBLIC
+    )
+    valid_as_of: Annotated[
+        str | None,
+        Line(when=True),
+        Label(
+            "Facts as of",
+            "When did you last know that all of this is true? 2021, 2021-03 or "
+            "2021-03-15.",
+        ),
+    ] = None
+    submitter_role: Annotated[
+        str,
+        Line(150),
+        Label(
+            "Role of who submitted it",
+            "Your role, for example project manager. No name.",
+        ),
+    ] = ""
+    provenance: Annotated[
+        tuple[Provenance, ...],
+        Records(Provenance),
+        Label("Where the claims come from"),
+    ] = ()
+    formatted: Annotated[tuple[str, ...], Choices(FORMATTABLE)] = ()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PublicationConsent:
-    """The author's word that the text may be printed under a licence.
-
-    ``policy_version`` is the privacy notice that was shown; ``given_on`` a date in
-    the group's zone. Withdrawing sets ``withdrawn_on``. ``names_no_patient`` is the
-    word that no patient can be recognised.
-    """
-
-    publish: bool
-    licence: str
-    attribution: Attribution
-    policy_version: str
-    given_on: date
-    withdrawn_on: date | None = None
-    names_no_patient: bool = False
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Practice:
-    """A practice with the text of one of its revisions.
-
-    ``number`` is None until the first submission; ``version`` rises with every
-    change of the row and guards against two editors (optimistic lock); ``revision``
-    counts the texts, ``accepted_revision`` is the one that is printed. ``nonce``
-    identifies the form it was started with. ``label`` and ``is_ruling`` speak of the
-    acceptance, ``reason`` of a refusal; ``superseded_by`` is another's number.
-    """
-
-    id: int = 0
-    sig_id: int
-    number: int | None = None
-    key: str | None = None
-    nonce: str | None = None
-    status: PracticeStatus = PracticeStatus.DRAFT
-    version: int = 1
-    revision: int = 1
-    accepted_revision: int | None = None
-    content: PracticeContent = field(default_factory=PracticeContent)
-    cluster_id: int | None = None
-    cluster_key: str | None = None
-    cluster_name: str | None = None
-    author_id: int | None = None
-    author_name: str | None = None
-    author_user_id: str | None = None
-    consent: PublicationConsent | None = None
-    submitted_at: datetime | None = None
-    accepted_at: datetime | None = None
-    label: Label | None = None
-    is_ruling: bool = False
-    reason: str = ""
-    superseded_by: int | None = None
-
-    @property
-    def ref(self) -> str:
-        """The name people say; ``draft`` before there is a number."""
-        return label(Kind.PRACTICE, self.number) if self.number else "draft"
-
-    @property
-    def is_printable(self) -> bool:
-        """Whether the white paper may contain it."""
-        return (
-            self.status in DECIDED
-            and self.content.visibility is Visibility.PUBLIC
-            and self.consent is not None
-            and self.consent.publish
-            and self.consent.withdrawn_on is None
-        )
-
-    @property
-    def has_newer_text(self) -> bool:
-        """Whether a text waits while an earlier one is printed."""
-        return self.accepted_revision not in {None, self.revision}
-
-    # Each step below raises InvalidTransitionError where the table in ``states``
-    # does not know it.
-
-    def submit(self, number: int, now: datetime) -> "Practice":
-        """Return it as submitted."""
-        status = self._after(PracticeEvent.SUBMIT)
-        return replace(self, number=number, status=status, submitted_at=now)
-
-    def take_up(self) -> "Practice":
-        """Return it as under review."""
-        return replace(self, status=self._after(PracticeEvent.TAKE_UP))
-
-    def ask_for_changes(self) -> "Practice":
-        """Return it as back with its author."""
-        return replace(self, status=self._after(PracticeEvent.ASK))
-
-    def accept(
-        self, now: datetime, *, label: Label | None = None, is_ruling: bool = True
-    ) -> "Practice":
-        """Return it as accepted, by its reviewers or by the ruling of one person."""
-        event = PracticeEvent.RULE if is_ruling else PracticeEvent.ACCEPT
-        status = self._after(event)
-        if not self.content.evidence.strip():
-            message = (
-                f"{self.ref} does not say yet how one knows that it works. Please ask "
-                "its author for one sentence of evidence."
-            )
-            raise InvalidTransitionError(message)
-        return replace(
-            self,
-            status=status,
-            accepted_at=now,
-            accepted_revision=self.revision,
-            label=label,
-            is_ruling=is_ruling,
-            reason="",
-        )
-
-    def reject(self, reason: str, accepted: PracticeContent | None) -> "Practice":
-        """Return it as rejected; where a text was accepted before, with that text."""
-        status = self._after(PracticeEvent.REJECT)
-        if accepted is None:
-            return replace(self, status=status, reason=reason)
-        back = PracticeStatus.ACCEPTED
-        return replace(self, status=back, reason=reason, content=accepted)
-
-    def publish(self) -> "Practice":
-        """Return it as part of a published edition."""
-        return replace(self, status=self._after(PracticeEvent.PUBLISH))
-
-    def revise(self, content: PracticeContent) -> "Practice":
-        """Return it with a new text, which waits for acceptance."""
-        status = self._after(change_of(self.status))
-        return replace(self, content=content, status=status, reason="")
-
-    def withdraw(self) -> "Practice":
-        """Return it as withdrawn; its number stays taken."""
-        return replace(self, status=self._after(PracticeEvent.WITHDRAW))
-
-    def supersede(self, newer: int) -> "Practice":
-        """Return it as replaced by the practice with the number ``newer``."""
-        status = self._after(PracticeEvent.SUPERSEDE)
-        return replace(self, status=status, superseded_by=newer)
-
-    def _after(self, event: PracticeEvent) -> PracticeStatus:
-        return after(event, self.status, self.ref)
+FIELDS = {each.attribute: each for each in declared(PracticeContent)}
+# What the form asks for: in its two steps, and in the details that few people give.
+STEP_1_FIELDS = (
+    *("title", "summary", "problem", "description", "organisation", "country"),
+    *("cluster", "themes", "stage", "start", "end"),
+)
+STEP_2_FIELDS = (
+    *("evidence", "evidence_level", "valid_as_of", "transfer", "transfer_readiness"),
+    *("difficulties", "resources", "links"),
+)
+DETAIL_FIELDS = (
+    *("title_original", "language", "type", "scope", "nuts", "stakeholders"),
+    *("target_groups", "trl", "funding", "twinning_role", "looking_for"),
+    "interest_disclosure",
+)
+# What an idea may lack, in the order in which the next edition needs it; only the money
+# may be missing there.
+ASKED_LATER = (
+    *("evidence", "resources", "transfer", "problem", "summary", "themes"),
+    *("country", "organisation", "description", "title"),
+)
+# What one reads below the summary, and what says how far two of these go.
+PARTS = (
+    *("problem", "description", "stakeholders", "target_groups", "resources"),
+    *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),
+    *("looking_for", "interest_disclosure"),
+)
+LEVELS = {"evidence": "evidence_level", "transfer": "transfer_readiness"}

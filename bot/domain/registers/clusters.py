@@ -4,65 +4,35 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date
-from enum import StrEnum
+from typing import Any
 
 from bot.domain import nuts
-from bot.domain.clusters import Cluster, Hub, Network, OrganisationStatus
-from bot.domain.languages import LANGUAGES
+from bot.domain.clusters import (
+    MAX_HUBS,
+    MAX_PRIORITIES,
+    Cluster,
+    Hub,
+    Network,
+    OrganisationStatus,
+)
+from bot.domain.dates import first_day
 from bot.domain.registers import places
-from bot.domain.registers.typed import Typed, first_day
+from bot.domain.registers.typed import Typed, read_form
 
-
-class OrganisationKind(StrEnum):
-    """What an organisation is."""
-
-    CLUSTER_ORGANISATION = "cluster_organisation"
-    COMPANY_STARTUP = "company_startup"
-    COMPANY_SME = "company_sme"
-    COMPANY_LARGE = "company_large"
-    UNIVERSITY = "university"
-    TECHNOLOGY_CENTRE = "technology_centre"
-    RESEARCH_INFRASTRUCTURE = "research_infrastructure"
-    CARE_PROVIDER = "care_provider"
-    PATIENT_BODY = "patient_body"
-    PUBLIC_AUTHORITY = "public_authority"
-    PAYER = "payer"
-    INVESTOR = "investor"
-    DIGITAL_INNOVATION_HUB = "digital_innovation_hub"
-    NETWORK = "network"
-    OTHER = "other"
-
-
-class ClusterScope(StrEnum):
-    """How far a cluster reaches."""
-
-    REGIONAL = "regional"
-    NATIONAL = "national"
-    CROSS_BORDER = "cross_border"
-
-
-class ExcellenceLabel(StrEnum):
-    """The label of the European cluster excellence initiative."""
-
-    NONE = "none"
-    BRONZE = "bronze"
-    SILVER = "silver"
-    GOLD = "gold"
-
-
-LIMITS = {
-    "name": 150,
-    "name_original": 150,
-    "acronym": 30,
-    "city": 80,
-    "nuts_name": 100,
-    "s3_priorities": 150,
-    "membership_criteria": 500,
-}
 COUNTS = ("members_companies", "members_research", "members_care", "members_public")
-MAX_PRIORITIES = 10
-MAX_HUBS = 30
-_MAX_STAFF = 1000
+# What each step of the form asks.
+BASICS = (
+    *("name", "name_original", "language", "acronym", "kind", "country", "nuts"),
+    *("nuts_version", "city", "zone", "website", "scope"),
+)
+PROFILE = (
+    *("members_total", *COUNTS, "members_as_of", "staff_fte", "established"),
+    *("networks", "s3_priorities", "membership_criteria", "strategy_period"),
+    *("strategy_url", "excellence_label", "hubs"),
+)
+_REGION_NAME = 100
+_PRIORITY = 150
+_PERIOD_LIMIT = 30
 _HUB = 100
 _PERIOD = re.compile(r"(\d{4})(?: ?[-–—] ?(\d{4}))?")  # noqa: RUF001 - dashes are typed
 _HUB_CODE = re.compile(r"(.*\S)\s*,\s*([A-Za-z]{2}[0-9A-Za-z]{0,3})")
@@ -97,22 +67,11 @@ class ClusterCard:
 
 def read_basics(typed: Typed, cluster: Cluster) -> Cluster:
     """Return the cluster with what the first step of the form says."""
-    country = typed.raw("country")
-    if problem := places.check_country(country):
+    plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
+    changed = read_form(typed, cluster, *plain)
+    if problem := places.check_country(typed.raw("country")):
         typed.complain("country", problem)
-    changed = replace(
-        cluster,
-        name=typed.title("name", LIMITS["name"]),
-        name_original=typed.line("name_original", LIMITS["name_original"]),
-        language=typed.choice("language", {*LANGUAGES, cluster.language or ""}),
-        acronym=typed.line("acronym", LIMITS["acronym"]),
-        kind=typed.choice("kind", {*OrganisationKind, cluster.kind}) or cluster.kind,
-        country=country,
-        city=typed.line("city", LIMITS["city"]),
-        zone=_zone(typed, cluster.zone),
-        website=typed.address("website", cluster.website),
-        scope=typed.choice("scope", {*ClusterScope, cluster.scope or ""}),
-    )
+    changed = replace(changed, zone=_zone(typed, cluster.zone))
     return _with_region(typed, changed, cluster)
 
 
@@ -120,29 +79,18 @@ def read_profile(
     typed: Typed, cluster: Cluster, *, networks: Collection[str], today: date
 ) -> Cluster:
     """Return the cluster with what the second step of the form says."""
-    label = typed.choice("excellence_label", {*ExcellenceLabel})
-    return replace(
-        cluster,
-        established=typed.year("established", today=today),
-        members_total=typed.count("members_total"),
-        members_companies=typed.count("members_companies"),
-        members_research=typed.count("members_research"),
-        members_care=typed.count("members_care"),
-        members_public=typed.count("members_public"),
-        members_as_of=typed.partial_date("members_as_of", today=today),
-        staff_fte=typed.number("staff_fte", _MAX_STAFF),
-        s3_priorities=typed.lines(
-            "s3_priorities", most=MAX_PRIORITIES, limit=LIMITS["s3_priorities"]
+    own: dict[str, Any] = {
+        "established": typed.year("established", today=today),
+        "members_as_of": typed.partial_date("members_as_of", today=today),
+        "s3_priorities": typed.lines(
+            "s3_priorities", most=MAX_PRIORITIES, limit=_PRIORITY
         ),
-        membership_criteria=typed.text(
-            "membership_criteria", LIMITS["membership_criteria"]
-        ),
-        strategy_period=_period(typed),
-        strategy_url=typed.address("strategy_url", cluster.strategy_url),
-        excellence_label=label,
-        hubs=_hubs(typed),
-        networks=typed.choices("networks", {*networks, *cluster.networks}),
-    )
+        "strategy_period": _period(typed),
+        "hubs": _hubs(typed),
+        "networks": typed.choices("networks", {*networks, *cluster.networks}),
+    }
+    changed = read_form(typed, cluster, *({*PROFILE} - own.keys()))
+    return replace(changed, **own)
 
 
 def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
@@ -212,7 +160,7 @@ def _zone(typed: Typed, known: str | None) -> str | None:
 
 def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
     """Read "DK03 Syddanmark": a code, and the region's name if one likes."""
-    code, _, name = (typed.line("nuts", LIMITS["nuts_name"] + 10) or "").partition(" ")
+    code, _, name = (typed.line("nuts", _REGION_NAME + 10) or "").partition(" ")
     code, edition = code.upper(), typed.choice("nuts_version", nuts.EDITIONS)
     if not code:
         return replace(cluster, nuts=None, nuts_name=None, nuts_version=None)
@@ -221,8 +169,8 @@ def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
     problem = places.check_nuts(code, cluster.country, edition)
     if problem and not is_known:
         typed.complain("nuts", problem)
-    if len(name) > LIMITS["nuts_name"]:
-        said = f"The region's name fits in {LIMITS['nuts_name']} characters."
+    if len(name) > _REGION_NAME:
+        said = f"The region's name fits in {_REGION_NAME} characters."
         typed.complain("nuts", said)
     edition = edition or nuts.edition_of(code)
     named = name.strip() or None
@@ -230,7 +178,7 @@ def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
 
 
 def _period(typed: Typed) -> str | None:
-    given = typed.line("strategy_period", LIMITS["acronym"])
+    given = typed.line("strategy_period", _PERIOD_LIMIT)
     if not given:
         return None
     match = _PERIOD.fullmatch(given)

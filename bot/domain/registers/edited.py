@@ -1,9 +1,17 @@
-"""What became of a form that two people may have had open at once."""
+"""What a register shows, and what became of a form that two people had open."""
 
 from dataclasses import dataclass
 from typing import Generic, TypeVar
 
 T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shelf(Generic[T]):
+    """Records of a register, or one of them, and whether one may change them."""
+
+    records: tuple[T, ...]
+    may_manage: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,47 +3,11 @@
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
-from enum import StrEnum
 
 from bot.domain.clusters import Network
-from bot.domain.registers.typed import Typed
+from bot.domain.registers.typed import Typed, read_form
 
-
-class NetworkKind(StrEnum):
-    """What a network is."""
-
-    NETWORK = "network"
-    ALLIANCE = "alliance"
-    ASSOCIATION = "association"
-    PARTNERSHIP = "partnership"
-    PLATFORM = "platform"
-    PROJECT = "project"
-    RESEARCH_INFRASTRUCTURE = "research_infrastructure"
-    OTHER = "other"
-
-
-class Relation(StrEnum):
-    """What the group has to do with it."""
-
-    MEMBER_OF = "member_of"
-    LIAISON = "liaison"
-    OBSERVER = "observer"
-    FUNDER = "funder"
-    ADDRESSEE = "addressee"
-    HOST = "host"
-
-
-class NetworkScope(StrEnum):
-    """How far it reaches."""
-
-    REGIONAL = "regional"
-    NATIONAL = "national"
-    CROSS_BORDER = "cross_border"
-    EU = "eu"
-    GLOBAL = "global"
-
-
-LIMITS = {"name": 150, "acronym": 30, "next_step": 200}
+BLANK = Network(slug="", name="", kind="network", relation="liaison")
 SILENT_AFTER = timedelta(days=90)
 _FUTURE = "That day is still to come. Note the contact when it has happened."
 
@@ -69,22 +33,6 @@ class NetworkList:
     may_record: bool
 
 
-def read_details(typed: Typed, network: Network) -> Network:
-    """Return the network with what the form says, except for its liaison."""
-    kinds, relations = {*NetworkKind, network.kind}, {*Relation, network.relation}
-    return replace(
-        network,
-        name=typed.title("name", LIMITS["name"]),
-        acronym=typed.line("acronym", LIMITS["acronym"]),
-        kind=typed.choice("kind", kinds) or network.kind,
-        relation=typed.choice("relation", relations) or network.relation,
-        scope=typed.choice("scope", {*NetworkScope, network.scope or ""}),
-        website=typed.address("website", network.website),
-        next_step=typed.line("next_step", LIMITS["next_step"]),
-        ended_on=typed.day("ended_on"),
-    )
-
-
 def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
     """Return the network after a contact; an older day never hides a later one."""
     day = typed.day("day")
@@ -93,9 +41,8 @@ def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
         return network
     if day > today:
         typed.complain("day", _FUTURE)
-    step = typed.line("next_step", LIMITS["next_step"])
     latest = max(day, network.last_contact_on or day)
-    return replace(network, last_contact_on=latest, next_step=step)
+    return replace(read_form(typed, network, "next_step"), last_contact_on=latest)
 
 
 def is_ended(network: Network, today: date) -> bool:

@@ -1,12 +1,12 @@
 """Themes: their words, their order, and what happens when two become one."""
 
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from bot.domain.clusters import Theme
 from bot.domain.registers.typed import Typed
 
-LIMITS = {"label": 75, "description": 500}
+BLANK = Theme(slug="", label="", position=0)
 FIRST = "first"
 
 
@@ -28,11 +28,15 @@ class ThemeUse:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ThemeCard:
-    """A theme and what hangs on it; ``successor`` where it was merged."""
+    """A theme and what hangs on it; ``successor`` where it was merged.
+
+    ``may_manage`` says whether the reader may change it.
+    """
 
     theme: Theme
     use: ThemeUse
     successor: Theme | None = None
+    may_manage: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,13 +51,6 @@ class ThemeList:
     def themes(self) -> tuple[Theme, ...]:
         """The themes alone."""
         return tuple(card.theme for card in self.cards)
-
-
-def read_words(typed: Typed, theme: Theme) -> Theme:
-    """Return the theme with the name and the description of the form."""
-    label = typed.title("label", LIMITS["label"])
-    description = typed.text("description", LIMITS["description"])
-    return replace(theme, label=label, description=description or "")
 
 
 def read_place(typed: Typed, themes: Sequence[Theme], slug: str) -> tuple[str, ...]:
@@ -83,3 +80,26 @@ def successors(themes: Collection[Theme]) -> dict[str, str]:
             passed.add(last := following)
         found[slug] = last
     return found
+
+
+_LABELS = {
+    "eprescription": "ePrescription and medication",
+    "ehr_access": "Access to health records",
+    "data_sharing": "Sharing of health data",
+    "ai": "Artificial intelligence",
+    "telehealth": "Telehealth and remote care",
+    "personalised_medicine": "Personalised medicine and diagnostics",
+    "robotics_iot": "Robotics, drones and Internet of Things",
+    "prevention": "Prevention and healthy living",
+    "procurement": "Procurement of innovation",
+    "funding": "Funding of small companies",
+    "regulation_hta": "Regulation and health technology assessment",
+    "skills": "Skills and workforce",
+    "internationalisation": "Internationalisation",
+    "cluster_governance": "Governance of clusters",
+}
+
+DEFAULT_THEMES: tuple[Theme, ...] = tuple(
+    Theme(slug=slug, label=label, position=position)
+    for position, (slug, label) in enumerate(_LABELS.items(), start=1)
+)

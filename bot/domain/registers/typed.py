@@ -2,17 +2,35 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
+from typing import Any, TypeVar
 from urllib.parse import urlsplit
 
 from bot.domain import names
+from bot.domain.countries import COUNTRIES
+from bot.domain.dates import first_day, partial
 from bot.domain.errors import InvalidInputError
+from bot.domain.languages import LANGUAGES
+from bot.domain.records import (
+    LANGUAGE,
+    Address,
+    Amount,
+    Count,
+    Country,
+    Day,
+    Declared,
+    Line,
+    Words,
+    asked,
+)
 from bot.domain.text import normalise, normalise_line
 
+R = TypeVar("R")
 Values = Mapping[str, str | Sequence[str] | None]
 ADDRESS_LIMIT = 300
+ENDS_FIRST = "It cannot end before it begins."
 _HIGHEST = 1_000_000
-_PARTIAL_DATE = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
 _HTTPS = "Write an address that starts with https://, for example https://example.org."
 
@@ -105,10 +123,11 @@ class Typed:
         typed = normalise_line(self.raw(name))
         if not typed:
             return None
-        first = first_day(typed)
-        if first is None:
-            self.complain(name, "Write a date like 2021, 2021-03 or 2021-03-15.")
-        elif first > today:
+        try:
+            typed = partial(typed)
+        except ValueError as error:
+            self.complain(name, str(error))
+        if (first := first_day(typed)) and first > today:
             self.complain(name, "That day is still to come.")
         return typed
 
@@ -160,14 +179,37 @@ class Typed:
         return value or None
 
 
-def first_day(partial: str) -> date | None:
-    """Return the first day of a year, month or day (ISO 8601), or None."""
-    if not _PARTIAL_DATE.fullmatch(partial):
-        return None
-    try:
-        return date.fromisoformat(f"{partial}-01-01"[:10])
-    except ValueError:
-        return None
+def read_form(typed: Typed, record: R, *names: str) -> R:
+    """Return a record with what its form says, or only with the fields of these names.
+
+    What is known already stays acceptable, though no menu offers it.
+    """
+    said: Any = {}
+    for each in asked(type(record), names):
+        known = getattr(record, each.attribute)
+        found = _read(typed, each, known)
+        empty = known if each.is_needed else each.default
+        said[each.attribute] = empty if found is None else found
+    return replace(record, **said)  # type: ignore[type-var]
+
+
+def _read(typed: Typed, field: Declared, known: Any) -> Any:
+    name, kind = field.attribute, field.kind
+    offered = COUNTRIES if isinstance(kind, Country) else field.words
+    offered = LANGUAGES if kind == LANGUAGE else offered
+    if offered:
+        return typed.choice(name, {*offered, known or ""})
+    match kind:
+        case Day():
+            return typed.day(name)
+        case Address() | Line(link=True):
+            return typed.address(name, known)
+        case Count():
+            return typed.count(name)
+        case Amount():
+            return typed.number(name, kind.high)
+    read = typed.text if isinstance(kind, Words) else typed.line
+    return (typed.title if field.is_needed else read)(name, kind.limit)
 
 
 def is_address(url: str) -> bool:

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
 
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
@@ -13,12 +14,14 @@ _INDENT = 4
 _PLAIN_ADDRESS = re.compile(r"https?://[^\s<>\\]+")
 
 
+@cache
 def _reader() -> MarkdownIt:
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
     # Addresses are checked when the text is tidied, and shown as they were written.
     reader.validateLink = lambda url: True  # type: ignore[method-assign]  # noqa: ARG005
     reader.normalizeLink = lambda url: url  # type: ignore[method-assign]
     reader.normalizeLinkText = lambda link: link  # type: ignore[method-assign]
+    reader.parse("")  # it gets its rules ready, before threads share it
     return reader
 
 

@@ -8,7 +8,7 @@ from bot.domain.successions.checks import (
     shape_problem,
     tidied,
 )
-from bot.domain.successions.lineage import Lineage
+from bot.domain.successions.lineage import Lineage, Part, Succession, SuccessionKind
 from bot.domain.successions.plans import (
     OpenAction,
     Plan,
@@ -19,25 +19,3 @@ from bot.domain.successions.plans import (
     joined_hubs,
     joined_networks,
 )
-from bot.domain.successions.values import Part, Succession, SuccessionKind
-
-__all__ = [
-    "MAX_NOTE",
-    "MAX_PREDECESSORS",
-    "Lineage",
-    "OpenAction",
-    "Part",
-    "Parties",
-    "Plan",
-    "Preview",
-    "Stock",
-    "Succession",
-    "SuccessionKind",
-    "check",
-    "founded",
-    "heir",
-    "joined_hubs",
-    "joined_networks",
-    "shape_problem",
-    "tidied",
-]

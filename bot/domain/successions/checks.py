@@ -8,9 +8,8 @@ from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
 from bot.domain.names import are_same, keys, same_as
-from bot.domain.successions.lineage import Lineage
+from bot.domain.successions.lineage import Lineage, SuccessionKind
 from bot.domain.successions.plans import Plan
-from bot.domain.successions.values import SuccessionKind
 from bot.domain.text import normalise, normalise_line
 
 MAX_NAME = 150

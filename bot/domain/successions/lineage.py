@@ -1,10 +1,85 @@
-"""Who follows whom: the graph of clusters that all successions together make."""
+"""Successions: which clusters ended on a day, who follows them, and whom."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, datetime
+from enum import StrEnum
+from typing import Annotated
 
-from bot.domain.successions.values import Succession, SuccessionKind
+from bot.domain.records import (
+    CLUSTER,
+    KEY,
+    Choice,
+    Day,
+    Line,
+    Moment,
+    Named,
+    Records,
+    Words,
+)
+
+
+class SuccessionKind(StrEnum):
+    """How clusters went up in others."""
+
+    MERGER = "merger"
+    SPLIT = "split"
+    RENAME = "rename"
+    REPLACEMENT = "replacement"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Part:
+    """One cluster that ended and one that follows it, by keys; names as they were.
+
+    A key is empty when its cluster is gone from the group: only a succession that was
+    undone can have such a part.
+    """
+
+    predecessor: Annotated[str, CLUSTER]
+    successor: Annotated[str, CLUSTER]
+    predecessor_name: Annotated[str, Line(150)]
+    successor_name: Annotated[str, Line(150)]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Succession:
+    """A change of the graph of clusters: every predecessor to every successor.
+
+    ``effective_on`` is a day of the group's home zone; ``nonce`` makes a repeated
+    submission the same change; ``undone_at`` is set once it was taken back.
+    """
+
+    id: int = 0
+    kind: Annotated[SuccessionKind, Choice(SuccessionKind)]
+    effective_on: Annotated[date, Day()]
+    note: Annotated[str, Words(300)] = ""
+    parts: Annotated[tuple[Part, ...], Records(Part)]
+    nonce: Annotated[str, KEY, Named("id")] = ""
+    made_by: int | None = None
+    made_at: Annotated[datetime, Moment()]
+    undone_at: datetime | None = None
+
+    @property
+    def predecessors(self) -> Mapping[str, str]:
+        """The names of the clusters that ended, by key."""
+        return {part.predecessor: part.predecessor_name for part in self.parts}
+
+    @property
+    def successors(self) -> Mapping[str, str]:
+        """The names of the clusters that follow, by key."""
+        return {part.successor: part.successor_name for part in self.parts}
+
+    @property
+    def old_names(self) -> tuple[str, ...]:
+        """The names of the clusters that ended, each once."""
+        return tuple(dict.fromkeys(part.predecessor_name for part in self.parts))
+
+    @property
+    def new_names(self) -> tuple[str, ...]:
+        """The names of the clusters that follow, each once."""
+        return tuple(dict.fromkeys(part.successor_name for part in self.parts))
+
 
 _REMARKS: Mapping[SuccessionKind, str] = {
     SuccessionKind.MERGER: "since {year} part of {names}",

@@ -1,14 +1,17 @@
-"""Which parts of two long lists are the same, in time that a long paper allows.
+"""Long texts compared, in time: what is the same, and both merged.
 
 `difflib` compares everything with everything: a draft with thousands of practices of
 which each was edited took minutes. So long lists are first parted at what stands in
 both just once (patience diff), and only the short pieces between are left to it.
 """
 
+import re
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence
+from dataclasses import dataclass
 from difflib import SequenceMatcher
+from enum import StrEnum
 from typing import NamedTuple
 
 # As many pairs are compared in well under a second; longer pieces without anything
@@ -136,3 +139,109 @@ def _rising(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
         found.append(pairs[index_now])
         index_now = before[index_now]
     return found[::-1]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _Hunk:
+    """Lines ``start`` to ``end`` of the base are replaced by ``lines``."""
+
+    start: int
+    end: int
+    lines: tuple[str, ...]
+
+    def touches(self, other: "_Hunk") -> bool:
+        """Whether both change the same line or lines next to each other."""
+        return self.start <= other.end and other.start <= self.end
+
+
+def merge(base: str, ours: str, theirs: str) -> str | None:
+    """Return the base with the changes of both, or None where they collide.
+
+    Compared line by line, as editors and version control do. Changes of lines next to
+    each other collide too: whether they still fit together only a person can tell.
+    The same change on both sides is made once.
+    """
+    if theirs in {ours, base}:
+        return ours
+    if ours == base:
+        return theirs
+    lines = _lines(base)
+    mine, yours = _hunks(lines, _lines(ours)), _hunks(lines, _lines(theirs))
+    if any(a.touches(b) and a != b for a in mine for b in yours):
+        return None
+    return "".join(_applied(lines, sorted({*mine, *yours}, key=_place)))
+
+
+def _lines(text: str) -> list[str]:
+    # Not splitlines(): that would also part a line at U+2028 and a form feed.
+    return text.replace("\n", "\n\0").split("\0")
+
+
+def _place(hunk: _Hunk) -> tuple[int, int]:
+    return hunk.start, hunk.end
+
+
+def _hunks(base: Sequence[str], text: Sequence[str]) -> list[_Hunk]:
+    return [
+        _Hunk(start=start, end=end, lines=tuple(text[new_start:new_end]))
+        for start, end, new_start, new_end in changed(base, text)
+    ]
+
+
+def _applied(base: Sequence[str], hunks: Sequence[_Hunk]) -> Iterator[str]:
+    done = 0
+    for hunk in hunks:
+        yield from base[done : hunk.start]
+        yield from hunk.lines
+        done = hunk.end
+    yield from base[done:]
+
+
+_WORD = re.compile(r"\s+|\w+|[^\w\s]")
+# Longer texts are compared line by line: word by word would take minutes.
+_MOST_WORDS = 6000
+
+
+class Change(StrEnum):
+    """What became of a piece of text."""
+
+    SAME = "same"
+    ADDED = "added"
+    REMOVED = "removed"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Piece:
+    """A piece of one of the two texts, and whether the other has it too."""
+
+    change: Change
+    text: str
+
+
+def compared(before: str, after: str) -> tuple[Piece, ...]:
+    """Return both texts as one row of pieces.
+
+    Those that are not added are ``before``, those not removed ``after``, byte for
+    byte.
+    """
+    old, new = _parts(before, after)
+    found: list[Piece] = []
+    at = 0
+    for i, j, k, m in changed(old, new):
+        found += _pieces(Change.SAME, old[at:i])
+        found += _pieces(Change.REMOVED, old[i:j])
+        found += _pieces(Change.ADDED, new[k:m])
+        at = j
+    return (*found, *_pieces(Change.SAME, old[at:]))
+
+
+def _parts(before: str, after: str) -> tuple[list[str], list[str]]:
+    old, new = _WORD.findall(before), _WORD.findall(after)
+    if len(old) + len(new) <= _MOST_WORDS:
+        return old, new
+    return before.splitlines(keepends=True), after.splitlines(keepends=True)
+
+
+def _pieces(change: Change, words: Sequence[str]) -> Iterator[Piece]:
+    if words:
+        yield Piece(change=change, text="".join(words))

@@ -7,10 +7,16 @@ from datetime import date
 from bot.domain.meetings import MeetingStatus
 from bot.domain.practices import Practice
 from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.whitepaper.advice import addressee_groups, adopted
-from bot.domain.whitepaper.annex import offer_entries, with_annex
-from bot.domain.whitepaper.boxes import Numbering, overview, theme_groups
-from bot.domain.whitepaper.coverage import contributions, credit_entries
+from bot.domain.whitepaper.boxes import (
+    Numbering,
+    addressee_groups,
+    adopted,
+    offer_entries,
+    overview,
+    theme_groups,
+    with_annex,
+)
+from bot.domain.whitepaper.coverage import contributions, credit_entries, missing
 from bot.domain.whitepaper.document import (
     CaseBox,
     Counts,
@@ -18,7 +24,6 @@ from bot.domain.whitepaper.document import (
     Document,
     ThemeGroup,
 )
-from bot.domain.whitepaper.gaps import missing
 from bot.domain.whitepaper.group import (
     cluster_profiles,
     decision_log,
@@ -63,7 +68,8 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         snapshot, groups, printed=printed, advice=recommendations, decisions=decisions
     )
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
-    sections = with_annex(_sections(snapshot), offers)
+    sections = with_annex(_sections(snapshot), "annex_offers", offers)
+    sections = with_annex(sections, "annex_schemes", snapshot.schemes)
     clusters = cluster_profiles(snapshot, printed)
     paper = snapshot.paper
     return Document(
@@ -96,6 +102,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         ),
         former_clusters=former_clusters(snapshot, printed),
         offers=offers,
+        schemes=snapshot.schemes,
         contributions=contributions(snapshot, clusters, recommendations),
         credits=credit_entries(snapshot, clusters),
     )

@@ -1,21 +1,27 @@
-"""Case boxes, themes and references: the practices in the order of the paper."""
+"""What the paper prints in order: practices, recommendations, needs and offers."""
 
-from collections.abc import Iterable
+import re
+from collections.abc import Iterable, Mapping, Sized
 from dataclasses import dataclass, field, replace
+from datetime import date
 
-from bot.domain.clusters import Source, Theme
+from bot.domain.clusters import OrganisationStatus, Source, Theme
+from bot.domain.matching import Offer, OfferKind
 from bot.domain.practices import Practice, Provenance, is_slack_message
-from bot.domain.recommendations import Recommendation
+from bot.domain.recommendations import ADDRESSEES, Recommendation, RecommendationStatus
 from bot.domain.whitepaper.document import (
+    AddresseeGroup,
+    Advice,
     CaseBox,
+    OfferEntry,
     Overview,
     OverviewRow,
     Reference,
     ThemeGroup,
 )
-from bot.domain.whitepaper.history import cluster_remark
+from bot.domain.whitepaper.history import cluster_remark, lineage_of
 from bot.domain.whitepaper.selection import submitted_by
-from bot.domain.whitepaper.values import Snapshot
+from bot.domain.whitepaper.values import Section, SectionMode, Snapshot
 
 
 @dataclass(slots=True)
@@ -157,3 +163,168 @@ def _row(
         cells=tuple(of_boxes.count(country) for country in countries),
         total=len(boxes),
     )
+
+
+NOBODY = ""
+
+
+def adopted(snapshot: Snapshot) -> tuple[Recommendation, ...]:
+    """Return the adopted recommendations by number."""
+    chosen = (
+        item
+        for item in snapshot.recommendations
+        if item.status is RecommendationStatus.ADOPTED
+    )
+    return tuple(sorted(chosen, key=lambda item: item.number))
+
+
+def addressee_groups(
+    recommendations: Iterable[Recommendation],
+    *,
+    printed: set[int],
+    decisions: Mapping[int, int | None],
+    names: Mapping[str, str],
+    numbering: Numbering,
+) -> tuple[AddresseeGroup, ...]:
+    """Print each recommendation under its first addressee; others point to it.
+
+    ``decisions`` are those that are printed, each with the number of its meeting;
+    ``names`` the clusters by key.
+    """
+    items = tuple(recommendations)
+    order = _addressees(items)
+    homes = {
+        item.number: min(item.addressees or (NOBODY,), key=order.index)
+        for item in items
+    }
+    advice: dict[int, Advice] = {}
+    for addressee in order:
+        for item in items:
+            if homes[item.number] == addressee:
+                advice[item.number] = _advice(
+                    item,
+                    printed=printed,
+                    decisions=decisions,
+                    names=names,
+                    numbering=numbering,
+                )
+    return tuple(
+        AddresseeGroup(
+            addressee=addressee,
+            advice=tuple(
+                advice[item.number] for item in items if homes[item.number] == addressee
+            ),
+            elsewhere=tuple(
+                advice[item.number]
+                for item in items
+                if addressee in item.addressees and homes[item.number] != addressee
+            ),
+        )
+        for addressee in order
+    )
+
+
+def _addressees(items: tuple[Recommendation, ...]) -> list[str]:
+    named = {addressee for item in items for addressee in item.addressees or (NOBODY,)}
+    unknown = sorted(named - set(ADDRESSEES))
+    return [slug for slug in ADDRESSEES if slug in named] + unknown
+
+
+def _advice(
+    item: Recommendation,
+    *,
+    printed: set[int],
+    decisions: Mapping[int, int | None],
+    names: Mapping[str, str],
+    numbering: Numbering,
+) -> Advice:
+    return Advice(
+        recommendation=item,
+        evidence=tuple(sorted(printed.intersection(item.evidence))),
+        decision=item.decision if item.decision in decisions else None,
+        references=numbering.cite(item.ref, links=(), provenance=item.provenance),
+        meeting=decisions.get(item.decision or 0),
+        endorsed_by=tuple(
+            sorted(names[key] for key in item.endorsed_by if key in names)
+        ),
+    )
+
+
+_TITLES = {"annex_offers": "needs and offers", "annex_schemes": "funding schemes"}
+_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
+
+
+def offer_entries(
+    snapshot: Snapshot, *, printed: set[int], as_of: date
+) -> tuple[OfferEntry, ...]:
+    """Return what may be listed on the paper's day: needs first, then by theme.
+
+    The organisation is named as it was, with what became of it, never a person. A
+    practice is named only where the paper has it.
+    """
+    lineage = lineage_of(snapshot)
+    names = {
+        cluster.id: lineage.historic_name(cluster.key)
+        for cluster in snapshot.clusters
+        if cluster.status is not OrganisationStatus.DISSOLVED
+        or lineage.has_ended(cluster.key)
+    }
+    places = {theme.slug: theme.position for theme in snapshot.themes}
+    shown = (
+        offer
+        for offer in snapshot.offers
+        if offer.may_print
+        and offer.is_open(as_of)
+        and offer.stated_on <= as_of
+        and offer.cluster_id in names
+    )
+
+    def place(offer: Offer) -> tuple[bool, int, str, date, str, int]:
+        return (
+            offer.kind is not OfferKind.NEED,
+            places.get(offer.theme or "", len(places) + 1),
+            names[offer.cluster_id].casefold(),
+            offer.until,
+            offer.text,
+            offer.id,
+        )
+
+    return tuple(
+        OfferEntry(
+            kind=offer.kind,
+            cluster=names[offer.cluster_id],
+            theme=offer.theme_label,
+            text=offer.text,
+            until=offer.until,
+            practice=offer.practice_number
+            if offer.practice_number in printed
+            else None,
+        )
+        for offer in sorted(shown, key=place)
+    )
+
+
+def with_annex(
+    sections: tuple[Section, ...], key: str, entries: Sized
+) -> tuple[Section, ...]:
+    """Return the outline with a place for entries of a kind, where there are any.
+
+    It comes last, with the letter after those of the other annexes; an outline that
+    has the section already keeps it where it stands.
+    """
+    if not entries or any(section.key == key for section in sections):
+        return sections
+    letters = [
+        match[1].upper()
+        for section in sections
+        if (match := _LETTER.match(section.title))
+    ]
+    name = f"Annex {chr(ord(max(letters)) + 1)}" if letters else "Annex"
+    last = max((section.position for section in sections), default=0)
+    annex = Section(
+        key=key,
+        title=f"{name}: {_TITLES[key]}",
+        position=last + 1,
+        mode=SectionMode.GENERATED,
+    )
+    return (*sections, annex)

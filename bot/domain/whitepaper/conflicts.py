@@ -1,11 +1,17 @@
-"""Edited drafts that wait for a yes, and texts between which somebody has to choose."""
+"""What an edited draft leaves over: a wait for a yes, two texts, remarks."""
 
 import hashlib
+import re
 from dataclasses import dataclass
 from enum import StrEnum
+from hashlib import sha256
+from typing import Annotated
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.whitepaper.roundtrip import Fate, Plan
+from bot.domain.records import Column, Records
+from bot.domain.text import normalise
+from bot.domain.whitepaper.comments import COMMENT_LIMIT
+from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import Kept
 
 _WOULD_BE_LOST = (
@@ -32,7 +38,11 @@ class ConflictState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperImport:
-    """An edited draft as it came, with what its sender was shown of it."""
+    """An edited draft as it came, with what its sender was shown of it.
+
+    ``notes`` are what a Word file says beside its text: edits in assembled parts,
+    tracked changes and comments.
+    """
 
     id: int
     person_id: int | None
@@ -40,6 +50,7 @@ class PaperImport:
     text: str
     preview: str
     state: ImportState
+    notes: Annotated[tuple[GeneratedEdit, ...], Records(GeneratedEdit)] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -52,7 +63,7 @@ class Conflict:
 
     id: int
     section_id: int | None
-    key: str
+    key: Annotated[str, Column("section_key")]
     title: str
     fate: Fate
     base: str
@@ -135,3 +146,41 @@ def preview_of(plan: Plan) -> str:
     ]
     text = "\0".join([plan.version, *said, plan.unplaced])
     return hashlib.sha256(text.encode()).hexdigest()
+
+
+# More in one file is a search and replace; that is done in the records themselves.
+MOST_REMARKS = 50
+_RECORD = re.compile(r"[PRDM]-\d+")
+_CUT = "\n… (the whole text is in the file)"
+
+
+def remark(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
+    """Return what a comment says of an edit, and the text it proposes."""
+    if edit.said:
+        about = f"\nAbout: {edit.before}" if edit.before else ""
+        return _fitting(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{about}"), ""
+    name = edit.anchor.upper()
+    about = f", {name}" if _RECORD.fullmatch(name) else ""
+    line = f", line {edit.line}" if edit.line else ""
+    head = f"Edited in {file_name}{line}{about}."
+    if edit.by:
+        head = f"{edit.by} suggests in “{file_name}”{about}."
+    if not edit.after.strip():
+        head += " This was taken out:"
+    elif edit.before.strip():
+        head += " Instead of:"
+    return _fitting(f"{head}\n{edit.before}"), _fitting(edit.after)
+
+
+def nonce(edit: GeneratedEdit, *, version: str) -> str:
+    """Return what makes the same edit of the same edition one comment."""
+    said = [version, edit.section, edit.anchor, edit.before, edit.after]
+    said += filter(None, [edit.by, edit.said])
+    return f"edit:{sha256(repr(tuple(said)).encode()).hexdigest()}"
+
+
+def _fitting(text: str) -> str:
+    text = normalise(text)
+    if len(text) <= COMMENT_LIMIT:
+        return text
+    return text[: COMMENT_LIMIT - len(_CUT)] + _CUT

@@ -85,3 +85,20 @@ class Contributor:
 def in_order(roles: Collection[CreditRole]) -> tuple[CreditRole, ...]:
     """Return roles in the order of the standard."""
     return tuple(role for role in CreditRole if role in roles)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Crediting:
+    """One person's roles: as they are counted, and as they stand now.
+
+    ``refused`` are roles that were chosen and not kept, because somebody else had
+    chosen others meanwhile; ``version`` is that of the choice, 0 for none.
+    """
+
+    person_id: int
+    user_id: str
+    counted: tuple[CreditRole, ...]
+    roles: tuple[CreditRole, ...]
+    is_own: bool
+    version: int = 0
+    refused: tuple[CreditRole, ...] | None = None

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from bot.domain.clusters import Cluster
+from bot.domain.whitepaper.aligning import Piece
 from bot.domain.whitepaper.comments import Comment, Said, Window
 from bot.domain.whitepaper.document import Gap
 from bot.domain.whitepaper.sections import Kept, Revision, Unsaved
 from bot.domain.whitepaper.values import Section
-from bot.domain.whitepaper.wording import Piece
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,6 +13,7 @@ from bot.domain.meetings import Decision, Meeting
 from bot.domain.practices import Label, PracticeContent
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
+from bot.domain.schemes import Scheme
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.values import Section
 
@@ -278,6 +279,7 @@ class GapKind(StrEnum):
     CONTRADICTION = "contradiction"
     HEADING_TOO_HIGH = "heading_too_high"
     OPEN_FENCE = "open_fence"
+    PICTURE_LINKED = "picture_linked"
     NO_EVIDENCE = "no_evidence"
     NO_ADDRESSEE = "no_addressee"
     FEW_PRACTICES = "few_practices"
@@ -332,5 +334,6 @@ class Document:
     missing: tuple[Gap, ...]
     former_clusters: tuple[FormerCluster, ...] = ()
     offers: tuple[OfferEntry, ...] = ()
+    schemes: tuple[Scheme, ...] = ()
     contributions: tuple[Contribution, ...] = ()
     credits: tuple[CreditEntry, ...] = ()

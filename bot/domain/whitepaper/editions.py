@@ -1,12 +1,31 @@
-"""Editions: the number and date printed on a draft, decided from what is stored."""
+"""Editions: the number and date printed on a draft, its pictures and its formats."""
 
 import hashlib
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
+from enum import StrEnum
 
+from bot.domain.errors import InvalidInputError
+from bot.domain.text import normalise_line
 from bot.domain.whitepaper.values import Edition, EditionState
+
+# What the paper draws itself, by the names that its Markdown has for them.
+OWN_PICTURES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Picture:
+    """One PNG picture; ``name`` is what the Markdown writes: ``![alt](coverage.png)``.
+
+    ``alt`` says in words what it shows (WCAG 2.2, 1.1.1).
+    """
+
+    name: str
+    alt: str
+    content: bytes
+
 
 SNAPSHOT_DIGITS = 16
 _NUMBERED = re.compile(r"(\d+)\.(\d+)", re.ASCII)
@@ -64,6 +83,11 @@ def stamp(
     )
 
 
+def before(editions: Sequence[Edition], version: str) -> tuple[Edition, ...]:
+    """Return the editions that there were when this one was drafted."""
+    return tuple(each for each in editions if _rank(each.version) < _rank(version))
+
+
 def _rank(version: str) -> tuple[int, ...]:
     """Order numbers as numbers: 0.10 comes after 0.9, and words before both."""
     match = _NUMBERED.fullmatch(version)
@@ -81,3 +105,62 @@ def next_version(version: str) -> str:
     if match is None:
         return f"{version}.1"
     return f"{match[1]}.{int(match[2]) + 1}"
+
+
+_LONGEST_VERSION = 20
+
+
+class Format(StrEnum):
+    """A form that an edition can be given in; the value is what people type."""
+
+    MARKDOWN = "md"
+    HTML = "html"
+    PDF = "pdf"
+    DOCX = "docx"
+    CANVAS = "canvas"
+
+
+_ALSO = {
+    "markdown": Format.MARKDOWN,
+    "htm": Format.HTML,
+    "web": Format.HTML,
+    "word": Format.DOCX,
+    "doc": Format.DOCX,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Request:
+    """What somebody asked for; version "" is the newest edition."""
+
+    form: Format
+    version: str = ""
+
+
+def read_request(text: str) -> Request:
+    """Read `pdf`, `pdf 0.3` or `0.3 as pdf`.
+
+    Raises:
+        InvalidInputError: there is no format in it, or more than one or two words.
+    """
+    words = [
+        word
+        for word in normalise_line(text).lower().replace(",", " ").split()
+        if word not in {"as", "edition", "version", "the", "newest"}
+    ]
+    forms = [form for word in words if (form := _form(word))]
+    others = [word.removeprefix("v") for word in words if _form(word) is None]
+    if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _LONGEST_VERSION:
+        known = ", ".join(form.value for form in Format)
+        raise InvalidInputError(
+            {
+                "form": f"Say one format: {known}; and an edition if it is not the "
+                "newest. For example: /whitepaper export pdf 0.3"
+            }
+        )
+    return Request(form=forms[0], version=others[0] if others else "")
+
+
+def _form(word: str) -> Format | None:
+    word = word.removeprefix(".")
+    return Format(word) if word in set(Format) else _ALSO.get(word)

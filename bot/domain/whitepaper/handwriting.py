@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 
 from bot.domain.whitepaper.document import Counts, Gap, GapKind
+from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.values import Section
 
 # Sections are headings of level two, so those inside must be lower.
@@ -11,6 +12,7 @@ _LOWEST_SECTION_LEVEL = 2
 _FENCE = re.compile(r" {0,3}(?P<fence>`{3,}|~{3,})(?P<info>.*)")
 _HEADING = re.compile(r" {0,3}(?P<level>#{1,6})(?:\s|$)")
 _UNDERLINE = re.compile(r" {0,3}(?:=+|-+)\s*")
+_PICTURE = re.compile(r"!\[(?P<words>[^\]\n]*)\](?:\(<?(?P<source>[^\s)>]+))?")
 _ONES = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
 _TENS = ("twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety")
 _WORDS = (
@@ -48,12 +50,21 @@ def remarks(section: Section, counts: Counts) -> Iterator[Gap]:
 
 
 def structure_remarks(section: Section) -> Iterator[Gap]:
-    """Yield what is wrong with the headings and fences of the body alone."""
-    top, is_open = _structure(section.body or "")
-    if top <= _LOWEST_SECTION_LEVEL:
+    """Yield what readers will not see as it is meant: headings, fences, pictures."""
+    body = section.body or ""
+    if _highest_heading(body) <= _LOWEST_SECTION_LEVEL:
         yield Gap(kind=GapKind.HEADING_TOO_HIGH, subject=section.title)
-    if is_open:
+    if open_fence(body):
         yield Gap(kind=GapKind.OPEN_FENCE, subject=section.title)
+    linked = [
+        match["words"] or match["source"] or "?"
+        for match in _PICTURE.finditer(body)
+        if match["source"] not in OWN_PICTURES
+    ]
+    if linked:
+        yield Gap(
+            kind=GapKind.PICTURE_LINKED, subject=section.title, names=tuple(linked)
+        )
 
 
 def open_fence(body: str) -> str | None:
@@ -75,8 +86,8 @@ def _fence_after(line: str, fence: str | None) -> str | None:
     return None if closes else fence
 
 
-def _structure(body: str) -> tuple[int, bool]:
-    """Return the highest heading's level (7 without any) and if a fence is open."""
+def _highest_heading(body: str) -> int:
+    """Return the level of the highest heading, 7 without any."""
     top, fence, before = 7, None, ""
     for line in body.split("\n"):
         inside = fence is not None
@@ -87,7 +98,7 @@ def _structure(body: str) -> tuple[int, bool]:
             elif before.strip() and "|" not in before and _UNDERLINE.fullmatch(line):
                 top = min(top, 1 if "=" in line else _LOWEST_SECTION_LEVEL)
         before = line
-    return top, fence is not None
+    return top
 
 
 def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:

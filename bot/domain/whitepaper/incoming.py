@@ -9,7 +9,8 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from bot.domain.errors import ImportRejectedError
+from bot.domain.encodings import text_of
+from bot.domain.errors import ImportRejectedError, InvalidInputError
 from bot.domain.whitepaper.markers import KEY
 
 # The sample paper of 21 practices has 70 kB; some two thousand practices fit.
@@ -70,16 +71,16 @@ def decoded(data: bytes) -> str:
     """Return the file's text with one kind of line ending.
 
     Raises:
-        ImportRejectedError: it is too large, or no UTF-8 text.
+        ImportRejectedError: it is too large, or no text.
     """
     require_size(len(data))
     try:
-        text = data.decode("utf-8-sig")
-    except UnicodeDecodeError:
-        raise rejected("It is no text in UTF-8. Save it as Markdown.") from None
+        text = text_of(data, "Please save it as Markdown in UTF-8.")
+    except InvalidInputError as error:
+        raise rejected(str(error)) from None
     if "\0" in text:
         raise rejected("It is no text. Save it as Markdown.")
-    return text.replace("\r\n", "\n").replace("\r", "\n")
+    return text
 
 
 def require_size(size: int) -> None:

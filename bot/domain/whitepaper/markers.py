@@ -8,6 +8,7 @@
 """
 
 import re
+from collections.abc import Mapping
 from dataclasses import dataclass
 
 from bot.domain.whitepaper.editions import digest
@@ -54,6 +55,17 @@ def holds_marker(body: str) -> bool:
 def is_section_key(key: str) -> bool:
     """Whether a key can stand in a marker."""
     return re.fullmatch(KEY, key, re.ASCII) is not None
+
+
+def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
+    """Return the file with other bodies in its regions, by key; the marks stay."""
+
+    def region(match: re.Match[str]) -> str:
+        start, end = (place - match.start() for place in match.span("body"))
+        body = bodies.get(match["key"], match["body"])
+        return match[0][:start] + body + match[0][end:]
+
+    return _REGION.sub(region, markdown)
 
 
 def split(markdown: str) -> tuple[str | Region, ...]:

@@ -9,10 +9,9 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
-from bot.domain.whitepaper.aligning import changed, unchanged
+from bot.domain.whitepaper.aligning import changed, merge, unchanged
 from bot.domain.whitepaper.incoming import Incoming, Text, rejected
 from bot.domain.whitepaper.markers import Region, split
-from bot.domain.whitepaper.merging import merge
 from bot.domain.whitepaper.values import Edition, Section
 
 UNPLACED = "unplaced"
@@ -66,7 +65,8 @@ class GeneratedEdit:
 
     ``anchor`` is the id of the heading above them, for example ``p-7`` or
     ``sec-methodology``: from it follows what to edit instead. ``section`` is the key of
-    the section they stand in.
+    the section they stand in. A Word file has no lines, but names: ``by`` is who
+    tracked the change or wrote the comment ``said``, in any part of the paper.
     """
 
     line: int
@@ -74,6 +74,8 @@ class GeneratedEdit:
     after: str
     anchor: str
     section: str
+    by: str = ""
+    said: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,8 +132,17 @@ class _Habits:
         return "\n".join(new)
 
 
-def plan(incoming: Incoming, edition: Edition, sections: Sequence[Section]) -> Plan:
+def plan(
+    incoming: Incoming,
+    edition: Edition,
+    sections: Sequence[Section],
+    *,
+    is_exact: bool = True,
+) -> Plan:
     """Return what the import of a file would change; ``sections`` are today's.
+
+    Where the edition is not the very one that went out (``is_exact``), a paragraph
+    that it does not have may be an old record: it is told, and not taken as new text.
 
     Raises:
         ImportRejectedError: its regions are not those of the edition.
@@ -149,6 +160,8 @@ def plan(incoming: Incoming, edition: Edition, sections: Sequence[Section]) -> P
         if not habits.same(region.body, body.body)
     ]
     outside = list(_outside(incoming.texts, texts, habits))
+    if not is_exact:
+        outside = [_told(each) for each in outside]
     unplaced = today.get(UNPLACED)
     return Plan(
         version=edition.version,
@@ -291,6 +304,14 @@ def _outside(
         if not habits.same(exported, text.text):
             yield from _changes(old, _blocks(text.text, text.line), above)
         above = above.after(old)
+
+
+def _told(found: GeneratedEdit | _Block) -> GeneratedEdit | _Block:
+    if isinstance(found, GeneratedEdit):
+        return found
+    return GeneratedEdit(
+        line=found.line, before="", after=found.text, anchor="", section="title_page"
+    )
 
 
 def _changes(

@@ -16,6 +16,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Annotated
 
 from bot.domain import names
 from bot.domain.errors import (
@@ -25,6 +26,7 @@ from bot.domain.errors import (
     StaleVersionError,
 )
 from bot.domain.permissions import Actor, Role
+from bot.domain.records import Column
 from bot.domain.whitepaper.markers import holds_marker
 from bot.domain.whitepaper.values import Section, SectionMode, SectionState
 
@@ -103,11 +105,11 @@ class Revision:
     """One text of a section, byte for byte, and why it was written."""
 
     section_id: int
-    number: int
+    number: Annotated[int, Column("revision")]
     body: str
     author_id: int | None = None
     reason: str = ""
-    written_at: datetime
+    written_at: Annotated[datetime, Column("created_at")]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
+from typing import Annotated
 
 from bot.domain.actions import ActionItem
 from bot.domain.clusters import Cluster, ExternalStakeholder, Network, Source, Theme
@@ -10,6 +11,23 @@ from bot.domain.matching import Offer
 from bot.domain.meetings import Decision, Meeting
 from bot.domain.practices import Practice
 from bot.domain.recommendations import Recommendation
+from bot.domain.records import (
+    KEY,
+    LANGUAGE,
+    PARTY,
+    REVISION,
+    SLUG,
+    Choice,
+    Column,
+    Day,
+    Flag,
+    Line,
+    Moment,
+    Named,
+    Records,
+    Verbatim,
+)
+from bot.domain.schemes import Scheme
 from bot.domain.successions import Succession
 from bot.domain.whitepaper.credit import Contributor
 
@@ -51,19 +69,19 @@ class Section:
     """
 
     id: int = 0
-    key: str
-    title: str
+    key: Annotated[str, Line(80)]
+    title: Annotated[str, Line(150)]
     position: int
-    mode: SectionMode
-    owner: str | None = None
+    mode: Annotated[SectionMode, Choice(SectionMode)]
+    owner: Annotated[str | None, PARTY] = None
     owner_name: str | None = None
-    due_on: date | None = None
-    locked: bool = False
-    body: str | None = None
-    revision: int = 1
-    state: SectionState = SectionState.EMPTY
-    template: str | None = None
-    is_removed: bool = False
+    due_on: Annotated[date | None, Day(), Named("due")] = None
+    locked: Annotated[bool, Flag()] = False
+    body: Annotated[str | None, Verbatim(), Named("body_md")] = None
+    revision: Annotated[int, REVISION] = 1
+    state: Annotated[SectionState, Choice(SectionState)] = SectionState.EMPTY
+    template: Annotated[str | None, SLUG] = None
+    is_removed: Annotated[bool, Flag(), Named("removed")] = False
 
     @property
     def is_protected(self) -> bool:
@@ -91,14 +109,14 @@ class Paper:
     """The paper's own record: title page facts and its sections in order."""
 
     id: int = 0
-    key: str | None = None
-    title: str
-    subtitle: str = ""
-    language: str = "en"
-    licence: str = "CC-BY-4.0"
-    status: str = "drafting"
-    version: str = "0.1"
-    sections: tuple[Section, ...] = ()
+    key: Annotated[str | None, KEY, Named("id")] = None
+    title: Annotated[str, Line(200)]
+    subtitle: Annotated[str, Line(200)] = ""
+    language: Annotated[str, LANGUAGE] = "en"
+    licence: Annotated[str, Line(40)] = "CC-BY-4.0"
+    status: Annotated[str, SLUG] = "drafting"
+    version: Annotated[str, Line(20), Column("label")] = "0.1"
+    sections: Annotated[tuple[Section, ...], Records(Section)] = ()
 
     @property
     def is_published(self) -> bool:
@@ -124,15 +142,15 @@ class Edition:
     """
 
     id: int = 0
-    version: str
-    as_of: date
-    sha256: str
-    fingerprint: str
-    summary: str = ""
-    markdown: str = ""
-    state: EditionState = EditionState.DRAFT
-    said: str = ""
-    settled_at: datetime | None = None
+    version: Annotated[str, Line(20), Column("label")]
+    as_of: Annotated[date, Day()]
+    sha256: Annotated[str, Line(64)]
+    fingerprint: Annotated[str, Line(64)]
+    summary: Annotated[str, Verbatim(None)] = ""
+    markdown: Annotated[str, Verbatim(None)] = ""
+    state: Annotated[EditionState, Choice(EditionState)] = EditionState.DRAFT
+    said: Annotated[str, Verbatim()] = ""
+    settled_at: Annotated[datetime | None, Moment()] = None
 
     @property
     def is_published(self) -> bool:
@@ -164,5 +182,6 @@ class Snapshot:
     editions: tuple[Edition, ...]
     successions: tuple[Succession, ...] = ()
     offers: tuple[Offer, ...] = ()
+    schemes: tuple[Scheme, ...] = ()
     decisions: tuple[Decision, ...] = ()
     contributors: tuple[Contributor, ...] = ()

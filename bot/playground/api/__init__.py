@@ -1,33 +1,41 @@
-"""Slack's Web API: one function per method, refusals with Slack's names."""
+"""Slack's Web API: what its methods do, and refusals with Slack's names."""
 
-from bot.playground.api import (
-    apps,
-    canvases,
-    chat,
-    conversations,
-    files,
-    reactions,
-    users,
-    views,
-)
-from bot.playground.api.args import Args
-from bot.playground.api.registry import METHODS
+from collections.abc import Callable, Mapping, Sequence
+
+from bot.playground.api import chat, conversations, files, views
+from bot.playground.api.chat import Args
 from bot.playground.errors import SlackError
+from bot.playground.methods import METHODS
 from bot.playground.records import Json
 from bot.playground.site import Installation, Site
 
-__all__ = [
-    "Args",
-    "apps",
-    "call",
-    "canvases",
-    "chat",
-    "conversations",
-    "files",
-    "reactions",
-    "users",
-    "views",
-]
+__all__ = ["Args", "call"]
+_KINDS = ("channels", "groups", "im", "mpim")
+_APP_LEVEL = "apps.connections.open"
+_DOES: Mapping[str, Callable[[Site, Args], Json]] = {
+    _APP_LEVEL: conversations.open_connection,
+    "auth.test": conversations.auth_test,
+    "canvases.access.set": files.set_access,
+    "canvases.create": files.create,
+    "canvases.edit": files.edit,
+    "chat.getPermalink": chat.get_permalink,
+    "chat.postEphemeral": chat.post_ephemeral,
+    "chat.postMessage": chat.post_message,
+    "chat.update": chat.update,
+    "conversations.canvases.create": files.create_in_channel,
+    "conversations.history": conversations.history,
+    "conversations.info": conversations.info,
+    "conversations.open": conversations.open_direct,
+    "conversations.replies": conversations.replies,
+    "files.completeUploadExternal": files.complete_upload,
+    "files.getUploadURLExternal": files.get_upload_url,
+    "files.info": files.info,
+    "users.info": conversations.user_info,
+    "views.open": views.open_view,
+    "views.publish": views.publish,
+    "views.push": views.push,
+    "views.update": views.update,
+}
 
 
 def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
@@ -36,21 +44,30 @@ def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
     Raises:
         SlackError: with Slack's name for the reason.
     """
-    entry = METHODS.get(name)
-    if entry is None or name in site.installation.methods_off:
+    if name not in METHODS or name in site.installation.methods_off:
         raise SlackError("unknown_method", req_method=name)
-    if entry.caller != "anyone":
-        _check_token(site.installation, token, caller=entry.caller)
-    site.require(*entry.scopes)
+    _check_token(site.installation, token, is_app_level=name == _APP_LEVEL)
+    method = METHODS[name]
+    site.require(*_scopes(site, method.scope, args))
+    args.require(*method.needs)
     with site.workspace.look():
-        return {"ok": True, **entry.run(site, args)}
+        return {"ok": True, **_DOES[name](site, args)}
 
 
-def _check_token(app: Installation, token: str | None, *, caller: str) -> None:
+def _scopes(site: Site, scope: str, args: Args) -> Sequence[str]:
+    """Return what is needed; of a channel that is not there, that of any kind."""
+    if "*" not in scope:
+        return [scope] if scope else []
+    channel = site.workspace.channels.get(args.text("channel"))
+    kinds = [channel.kind] if channel else _KINDS
+    return [scope.replace("*", kind) for kind in kinds]
+
+
+def _check_token(app: Installation, token: str | None, *, is_app_level: bool) -> None:
     if not token:
         raise SlackError("not_authed")
     wanted, other = app.bot_token, app.app_token
-    if caller == "app":
+    if is_app_level:
         wanted, other = other, wanted
     if token == other:
         raise SlackError("not_allowed_token_type")

@@ -1,13 +1,75 @@
-"""Web API: chat.*, everything the bot says."""
+"""The arguments of a Web API call, from a form or from JSON."""
 
+import json
 from typing import Any
 
 from bot.playground import checks
-from bot.playground.api.args import Args
-from bot.playground.api.registry import method
 from bot.playground.errors import SlackError
 from bot.playground.records import Channel, Json, Message
 from bot.playground.site import Site
+
+_TRUE = {"1", "true", "True"}
+
+
+class Args(Json):
+    """Arguments by name; JSON null counts as absent, as it does for Slack."""
+
+    def __init__(self, given: Json) -> None:
+        super().__init__({k: v for k, v in given.items() if v is not None})
+
+    def require(self, *names: str) -> None:
+        """Let pass a call in which these arguments stand.
+
+        Raises:
+            SlackError: `invalid_arguments`.
+        """
+        if missing := [name for name in names if self.get(name) in (None, "")]:
+            said = f"missing required field: {', '.join(missing)}"
+            raise SlackError("invalid_arguments", said)
+
+    def text(self, name: str) -> str:
+        """Return a text, empty when absent."""
+        return str(self.get(name) or "")
+
+    def flag(self, name: str) -> bool:
+        """Return a truth value; forms write it as 1 or true."""
+        value = self.get(name, False)
+        return value if isinstance(value, bool) else str(value) in _TRUE
+
+    def number(self, name: str, default: int, *, most: int) -> int:
+        """Return a whole number between 1 and `most`.
+
+        Raises:
+            SlackError: `invalid_limit`.
+        """
+        try:
+            value = int(self.get(name, default))
+        except (TypeError, ValueError):
+            raise SlackError("invalid_limit") from None
+        if not 0 <= value <= most:
+            raise SlackError("invalid_limit")
+        return value or default
+
+    def ids(self, name: str) -> list[str]:
+        """Return several ids, from a list or from text with commas."""
+        value = self.get(name) or []
+        listed = value.split(",") if isinstance(value, str) else value
+        return [item.strip(' []"') for item in listed if item.strip(' []"')]
+
+    def json(self, name: str, *, error: str = "invalid_arguments") -> Any:
+        """Return a structure; forms carry it as a JSON text.
+
+        Raises:
+            SlackError: with `error`.
+        """
+        value = self.get(name)
+        if not isinstance(value, str):
+            return value
+        try:
+            return json.loads(value)
+        except ValueError:
+            raise SlackError(error, f"{name} is not valid JSON") from None
+
 
 _STRUCTURES = {
     "blocks": "invalid_blocks_format",
@@ -16,10 +78,9 @@ _STRUCTURES = {
 }
 
 
-@method("chat.postMessage", "chat:write")
 def post_message(site: Site, args: Args) -> Json:
     """Post to a channel, or to a person's direct messages by user id."""
-    channel = writable_channel(site, args.need("channel"))
+    channel = writable_channel(site, args.text("channel"))
     content = checked_content(args)
     message = site.workspace.post(
         channel,
@@ -37,11 +98,10 @@ def post_message(site: Site, args: Args) -> Json:
     }
 
 
-@method("chat.postEphemeral", "chat:write")
 def post_ephemeral(site: Site, args: Args) -> Json:
     """Show something to one person in a channel."""
-    channel = find_channel(site, args.need("channel"))
-    user = args.need("user")
+    channel = find_channel(site, args.text("channel"))
+    user = args.text("user")
     if channel.archived:
         raise SlackError("is_archived")
     if site.workspace.bot.id not in channel.members:
@@ -49,25 +109,28 @@ def post_ephemeral(site: Site, args: Args) -> Json:
     if user not in site.workspace.users or user not in channel.members:
         raise SlackError("user_not_in_channel")
     content = checked_content(args)
+    thread_ts = args.get("thread_ts")
+    if thread_ts and all(m.thread_ts != thread_ts for m in channel.messages.values()):
+        # In a thread that nobody has begun Slack shows it to nobody, and says ok.
+        return {"message_ts": site.workspace.new_ts(), **_warnings(content)}
     message = site.workspace.post(
         channel,
         user=site.workspace.bot.id,
         bot_id=site.workspace.bot_id,
         ephemeral_to=user,
-        thread_ts=args.get("thread_ts"),
+        thread_ts=thread_ts,
         **content,
     )
     return {"message_ts": message.ts, **_warnings(content)}
 
 
-@method("chat.update", "chat:write")
 def update(site: Site, args: Args) -> Json:
     """Change one of the bot's own messages."""
-    channel = find_channel(site, args.need("channel"))
-    message = _own_message(site, channel, args.need("ts"), error="cant_update_message")
+    channel = find_channel(site, args.text("channel"))
+    message = _own_message(site, channel, args.text("ts"), error="cant_update_message")
     if channel.archived:
-        raise SlackError("is_archived")
-    content = checked_content(args, text_limit=checks.UPDATE_TEXT_LIMIT)
+        raise SlackError("is_inactive")
+    content = checked_content(args, is_change=True)
     # What is not given stays; blocks go away only by an empty list.
     site.workspace.edit(message, **content)
     shown = message.to_json(full_metadata=True)
@@ -79,20 +142,10 @@ def update(site: Site, args: Args) -> Json:
     }
 
 
-@method("chat.delete", "chat:write")
-def delete(site: Site, args: Args) -> Json:
-    """Delete one of the bot's own messages."""
-    channel = find_channel(site, args.need("channel"))
-    message = _own_message(site, channel, args.need("ts"), error="cant_delete_message")
-    site.workspace.remove(message)
-    return {"channel": channel.id, "ts": message.ts}
-
-
-@method("chat.getPermalink")
 def get_permalink(site: Site, args: Args) -> Json:
     """Return the address of a message."""
-    channel = find_channel(site, args.need("channel"))
-    ts = args.need("message_ts")
+    channel = find_channel(site, args.text("channel"))
+    ts = args.text("message_ts")
     if ts not in channel.messages:
         raise SlackError("message_not_found")
     link = f"{site.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
@@ -134,7 +187,7 @@ def writable_channel(site: Site, given: str) -> Channel:
     return channel
 
 
-def checked_content(args: Args, *, text_limit: int = checks.TEXT_LIMIT) -> Json:
+def checked_content(args: Args, *, is_change: bool = False) -> Json:
     """Return text, blocks, attachments and metadata, or refuse them."""
     content: dict[str, Any] = {}
     for name in ("text", "markdown_text"):
@@ -143,7 +196,7 @@ def checked_content(args: Args, *, text_limit: int = checks.TEXT_LIMIT) -> Json:
     for name, error in _STRUCTURES.items():
         if name in args:
             content[name] = args.json(name, error=error)
-    checks.check_message(content, text_limit=text_limit)
+    checks.check_message(content, is_change=is_change)
     markdown = content.pop("markdown_text", "")
     return content | {"text": markdown} if markdown else content
 

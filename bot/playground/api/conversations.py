@@ -1,73 +1,68 @@
-"""Web API: conversations.*, channels and what was said in them."""
+"""Cursor pagination, as https://docs.slack.dev/apis/web-api/pagination has it."""
 
-from bot.playground.api.args import Args
-from bot.playground.api.chat import find_channel
-from bot.playground.api.pages import page
-from bot.playground.api.registry import method
+import base64
+import binascii
+from collections.abc import Sequence
+from typing import TypeVar
+
+from bot.playground.api.chat import Args, find_channel
 from bot.playground.errors import SlackError
 from bot.playground.records import Channel, Json, Message
 from bot.playground.site import Site
 
-_TYPES = {
-    "public_channel": "channels",
-    "private_channel": "groups",
-    "im": "im",
-    "mpim": "mpim",
-}
+Item = TypeVar("Item")
+
+
+def page(
+    items: Sequence[Item], args: Args, *, default: int = 100
+) -> tuple[list[Item], Json]:
+    """Return one page and the metadata that leads to the next.
+
+    Raises:
+        SlackError: `invalid_cursor` or `invalid_limit`.
+    """
+    limit = args.number("limit", default, most=1000)
+    start = _offset(args.text("cursor"))
+    rest = start + limit
+    cursor = _cursor(rest) if rest < len(items) else ""
+    return list(items[start:rest]), {"response_metadata": {"next_cursor": cursor}}
+
+
+def _cursor(offset: int) -> str:
+    return base64.b64encode(f"next:{offset}".encode()).decode()
+
+
+def _offset(cursor: str) -> int:
+    if not cursor:
+        return 0
+    try:
+        return int(base64.b64decode(cursor, validate=True).decode().split(":")[1])
+    except (binascii.Error, ValueError, IndexError):
+        raise SlackError("invalid_cursor") from None
+
+
 _MOST_PEOPLE = 8  # in one group message, beside the app
 
 
-@method("conversations.info")
 def info(site: Site, args: Args) -> Json:
     """Return one channel."""
-    channel = _channel(site, args, "read")
+    channel = find_channel(site, args.text("channel"))
     return {"channel": _shown(site, channel)}
 
 
-@method("conversations.list")
-def list_channels(site: Site, args: Args) -> Json:
-    """Return the public channels, and the private ones the bot is in."""
-    types = (args.text("types") or "public_channel").replace(" ", "").split(",")
-    if not set(types) <= set(_TYPES):
-        raise SlackError("invalid_types")
-    kinds = [_TYPES[name] for name in types]
-    for kind in kinds:
-        site.require(f"{kind}:read")
-    bot, hide_old = site.workspace.bot.id, args.flag("exclude_archived")
-    known = [
-        channel
-        for channel in site.workspace.channels.values()
-        if channel.kind in kinds
-        and (channel.kind == "channels" or bot in channel.members)
-        and not (hide_old and channel.archived)
-    ]
-    channels, more = page(known, args)
-    return {"channels": [_shown(site, channel) for channel in channels], **more}
-
-
-@method("conversations.members")
-def members(site: Site, args: Args) -> Json:
-    """Return the ids of who is in a channel."""
-    channel = _channel(site, args, "read")
-    ids, more = page(channel.members, args)
-    return {"members": ids, **more}
-
-
-@method("conversations.history")
 def history(site: Site, args: Args) -> Json:
     """Return a channel's messages, the latest first; replies are not among them."""
-    channel = _channel(site, args, "history")
+    channel = find_channel(site, args.text("channel"))
     _need_membership(site, channel)
     own = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
     return _messages(channel, _between(own[::-1], args), args)
 
 
-@method("conversations.replies")
 def replies(site: Site, args: Args) -> Json:
     """Return a thread, its parent first."""
-    channel = _channel(site, args, "history")
+    channel = find_channel(site, args.text("channel"))
     _need_membership(site, channel)
-    parent = channel.messages.get(args.need("ts"))
+    parent = channel.messages.get(args.text("ts"))
     if parent is None:
         raise SlackError("thread_not_found")
     answers = [m for m in channel.messages.values() if m.thread_ts == parent.ts]
@@ -75,25 +70,6 @@ def replies(site: Site, args: Args) -> Json:
     return _messages(channel, [parent, *_between(own[1:], args)], args)
 
 
-@method("conversations.join", "channels:join")
-def join(site: Site, args: Args) -> Json:
-    """Join a public channel."""
-    channel = find_channel(site, args.need("channel"))
-    if channel.is_im or channel.private:
-        raise SlackError("method_not_supported_for_channel_type")
-    if channel.archived:
-        raise SlackError("is_archived")
-    bot = site.workspace.bot.id
-    if bot in channel.members:
-        return {"channel": _shown(site, channel), "warning": "already_in_channel"}
-    with site.workspace.change():
-        channel.members.append(bot)
-    event = {"type": "member_joined_channel", "user": bot, "channel": channel.id}
-    site.emit(event | {"channel_type": "C", "team": site.workspace.team_id})
-    return {"channel": _shown(site, channel)}
-
-
-@method("conversations.open")
 def open_direct(site: Site, args: Args) -> Json:
     """Open the direct message with one person, or with several together.
 
@@ -140,16 +116,6 @@ def _need_reachable(site: Site, user_id: str) -> None:
         raise SlackError("user_disabled")
 
 
-def _channel(site: Site, args: Args, right: str) -> Channel:
-    # Which scope is needed depends on the channel; an unknown one needs any.
-    given = site.workspace.channels.get(args.need("channel"))
-    if given is None:
-        site.require(*(f"{kind}:{right}" for kind in _TYPES.values()))
-        raise SlackError("channel_not_found")
-    site.require(f"{given.kind}:{right}")
-    return find_channel(site, given.id)
-
-
 def _need_membership(site: Site, channel: Channel) -> None:
     if site.workspace.bot.id not in channel.members:
         raise SlackError("not_in_channel")
@@ -189,3 +155,31 @@ def _with_replies(channel: Channel, message: Message, *, whole: bool) -> Json:
 def _shown(site: Site, channel: Channel) -> Json:
     space = site.workspace
     return channel.to_json(member=space.bot.id, team=space.team_id)
+
+
+def auth_test(site: Site, _args: Args) -> Json:
+    """Say whose token this is."""
+    space = site.workspace
+    return {
+        "url": f"https://{space.domain}.slack.com/",
+        "team": space.domain.title(),
+        "user": space.bot.name,
+        "team_id": space.team_id,
+        "user_id": space.bot.id,
+        "bot_id": space.bot_id,
+        "is_enterprise_install": False,
+    }
+
+
+def open_connection(site: Site, _args: Args) -> Json:
+    """Give out a WebSocket address that works once."""
+    return {"url": site.open_socket()}
+
+
+def user_info(site: Site, args: Args) -> Json:
+    """Return one person."""
+    user = site.workspace.users.get(args["user"])
+    if user is None:
+        raise SlackError("user_not_found")
+    email = "users:read.email" in site.installation.scopes
+    return {"user": user.to_json(home_team=site.workspace.team_id, with_email=email)}

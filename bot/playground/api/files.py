@@ -1,15 +1,16 @@
 """Web API: uploads in three steps, and looking at files.
 
 https://docs.slack.dev/messaging/working-with-files
+
+https://docs.slack.dev/surfaces/canvases
 """
 
 import mimetypes
+import re
 from typing import Any
 
-from bot.playground import checks
-from bot.playground.api.args import Args
-from bot.playground.api.chat import find_channel
-from bot.playground.api.registry import method
+from bot.playground import checks, schema
+from bot.playground.api.chat import Args, find_channel
 from bot.playground.errors import SlackError
 from bot.playground.records import Channel, File, Json
 from bot.playground.site import Site, Upload
@@ -17,16 +18,15 @@ from bot.playground.site import Site, Upload
 _CHANNELS = 100
 
 
-@method("files.getUploadURLExternal", "files:write")
 def get_upload_url(site: Site, args: Args) -> Json:
     """Give out an address for the bytes of one file."""
-    name = args.need("filename")
+    name = args.text("filename")
     try:
-        length = int(args.need("length"))
+        length = int(args.text("length"))
     except ValueError:
         length = 0
     if length <= 0:
-        raise SlackError("invalid_arguments", "missing required field: length")
+        raise SlackError("missing_argument")
     space = site.workspace
     file = File(
         id=space.new_id("F"), name=name, user=space.bot.id, base_url=site.base_url
@@ -37,7 +37,6 @@ def get_upload_url(site: Site, args: Args) -> Json:
     return {"upload_url": url, "file_id": file.id}
 
 
-@method("files.completeUploadExternal", "files:write")
 def complete_upload(site: Site, args: Args) -> Json:
     """Keep the uploaded files and share them; works once for each file."""
     wanted = args.json("files")
@@ -60,10 +59,9 @@ def complete_upload(site: Site, args: Args) -> Json:
     return {"files": [file.to_json() for file in files]}
 
 
-@method("files.info", "files:read")
 def info(site: Site, args: Args) -> Json:
     """Return one file."""
-    file = site.workspace.files.get(args.need("file"))
+    file = site.workspace.files.get(args.text("file"))
     if file is None:
         raise SlackError("file_not_found")
     return {"file": file.to_json(), "comments": [], "response_metadata": {}}
@@ -113,7 +111,7 @@ def _targets(args: Args) -> list[str]:
     if args.get("channel_id"):
         listed.append(args.text("channel_id"))
     if len(listed) > _CHANNELS:
-        raise SlackError("invalid_arguments", "no more than 100 channels")
+        raise SlackError("channels_limit_exceeded")
     return listed
 
 
@@ -128,3 +126,132 @@ def _shareable(site: Site, given: str) -> Channel:
     if channel.archived:
         raise SlackError("is_archived")
     return channel
+
+
+_TABLE_CELLS = 300
+_LEVELS = {"read", "write", "owner"}
+_AT_SECTION = {"insert_after", "insert_before", "delete"}
+_WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename"}
+
+
+def create(site: Site, args: Args) -> Json:
+    """Make a canvas of the bot's own; nobody sees it before access is given."""
+    channel = args.get("channel_id")
+    if channel is not None:
+        if find_channel(site, channel).canvas and site.workspace.is_free:
+            raise SlackError("free_team_canvas_tab_already_exists")
+    elif site.workspace.is_free:
+        raise SlackError("free_teams_cannot_create_standalone_canvases")
+    canvas = _new(site, args)
+    if channel is not None:
+        canvas["access"][channel] = "write"
+    return {"canvas_id": canvas["id"]}
+
+
+def create_in_channel(site: Site, args: Args) -> Json:
+    """Make the canvas of a channel; a channel has one."""
+    channel = find_channel(site, args.text("channel_id"))
+    if channel.canvas is not None:
+        raise SlackError("channel_canvas_already_exists")
+    if site.workspace.bot.id not in channel.members:
+        raise SlackError("not_in_channel")
+    canvas = _new(site, args)
+    with site.workspace.change():
+        canvas["access"][channel.id] = "write"
+        channel.canvas = canvas["id"]
+    return {"canvas_id": canvas["id"]}
+
+
+def edit(site: Site, args: Args) -> Json:
+    """Change a canvas by one operation a call."""
+    canvas = _canvas(site, args)
+    changes = args.json("changes")
+    if not _is_one_change(changes):
+        raise SlackError("invalid_arguments", "exactly one change a call")
+    change = changes[0]
+    operation = change.get("operation")
+    if operation in _AT_SECTION:
+        # Sections are not kept apart here, so none can be found.
+        raise SlackError("canvas_editing_failed", detail="section not found")
+    if operation not in _WITHOUT_SECTION | {"replace"}:
+        raise SlackError("invalid_arguments", f"unsupported operation: {operation}")
+    name = "title_content" if operation == "rename" else "document_content"
+    text = _markdown(change.get(name), error="canvas_editing_failed")
+    with site.workspace.change():
+        _apply(canvas, operation, text)
+    return {}
+
+
+def set_access(site: Site, args: Args) -> Json:
+    """Let channels or people, not both, see a canvas."""
+    canvas = _canvas(site, args)
+    level = args.text("access_level")
+    channels, users = args.ids("channel_ids"), args.ids("user_ids")
+    if level not in _LEVELS or bool(channels) == bool(users):
+        raise SlackError("invalid_arguments", "either channel_ids or user_ids")
+    for channel in channels:
+        find_channel(site, channel)
+    if any(user not in site.workspace.users for user in users):
+        raise SlackError("user_not_found")
+    with site.workspace.change():
+        canvas["access"] |= dict.fromkeys(channels or users, level)
+    return {}
+
+
+def _new(site: Site, args: Args) -> Json:
+    document = args.json("document_content")
+    text = ""
+    if document is not None:
+        text = _markdown(document, error="canvas_creation_failed")
+    canvas: Json = {
+        "id": site.workspace.new_id("F"),
+        "title": args.text("title"),
+        "markdown": text,
+        "access": {},
+    }
+    with site.workspace.change():
+        site.workspace.canvases[canvas["id"]] = canvas
+    return canvas
+
+
+def _canvas(site: Site, args: Args) -> Json:
+    canvas = site.workspace.canvases.get(args.text("canvas_id"))
+    if canvas is None:
+        raise SlackError("canvas_not_found")
+    return canvas
+
+
+def _is_one_change(changes: Any) -> bool:
+    return isinstance(changes, list) and [type(c) for c in changes] == [dict]
+
+
+def _apply(canvas: Json, operation: str, text: str) -> None:
+    if operation == "rename":
+        canvas["title"] = text
+    elif operation == "replace":
+        canvas["markdown"] = text
+    else:
+        parts = [text, canvas["markdown"]]
+        if operation == "insert_at_end":
+            parts.reverse()
+        canvas["markdown"] = "\n".join(filter(None, parts))
+
+
+def _markdown(document: Any, *, error: str) -> str:
+    if problem := schema.problem("document_content", document):
+        raise SlackError("invalid_arguments", problem)
+    text: str = document["markdown"]
+    cells = 0
+    for number, line in enumerate(text.splitlines(), 1):
+        cells = cells + line.count("|") - 1 if line.startswith("|") else 0
+        if reason := _unsupported(line, cells):
+            raise SlackError(error, detail=f"'content' error: line {number}: {reason}")
+    return text
+
+
+def _unsupported(line: str, cells: int) -> str | None:
+    if re.match(r"#{4,6} ", line):
+        return "Unsupported heading depth"
+    if re.match(r">\s*([-*+]|\d+[.)]) ", line):
+        return "Unsupported block type (List) within block quote"
+    return "Table is too large" if cells > _TABLE_CELLS else None

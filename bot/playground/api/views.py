@@ -1,39 +1,35 @@
 """Web API: views.*, modals and Home tabs."""
 
 from bot.playground import checks
-from bot.playground.api.args import Args
-from bot.playground.api.registry import method
+from bot.playground.api.chat import Args
 from bot.playground.errors import SlackError
 from bot.playground.records import Json, View
 from bot.playground.site import Site
 from bot.playground.workspace import MODAL_STACK
 
 
-@method("views.open")
 def open_view(site: Site, args: Args) -> Json:
     """Open a modal for the person behind a trigger id."""
     body = _view(args, kind="modal")
     _refuse_taken_external_id(site, body)
-    trigger = site.triggers.use(args.need("trigger_id"))
+    trigger = site.triggers.use(args.text("trigger_id"))
     view = site.workspace.new_view(trigger.user, body)
     with site.workspace.change():
         site.workspace.stack(trigger.user)[:] = [view]
     return _shown(site, view)
 
 
-@method("views.push")
 def push(site: Site, args: Args) -> Json:
     """Put a modal on top of the one the trigger id comes from."""
     body = _view(args, kind="modal")
     _refuse_taken_external_id(site, body)
-    trigger = site.triggers.use(args.need("trigger_id"))
+    trigger = site.triggers.use(args.text("trigger_id"))
     stack = site.workspace.stack(trigger.user)
     if not stack or stack[0].root_view_id != trigger.root_view_id:
         raise SlackError("not_found")
     return _shown(site, push_on(site, stack, body))
 
 
-@method("views.update")
 def update(site: Site, args: Args) -> Json:
     """Change an open modal."""
     view = site.workspace.find_view(
@@ -50,10 +46,9 @@ def update(site: Site, args: Args) -> Json:
     return _shown(site, view)
 
 
-@method("views.publish")
 def publish(site: Site, args: Args) -> Json:
     """Publish a person's Home tab."""
-    user = args.need("user_id")
+    user = args.text("user_id")
     if not site.installation.home_tab:
         raise SlackError("not_enabled")
     if user not in site.workspace.users:
@@ -89,8 +84,6 @@ def push_on(site: Site, stack: list[View], body: Json) -> View:
 
 def _view(args: Args, *, kind: str) -> Json:
     body: Json = args.json("view")
-    if body is None:
-        raise SlackError("invalid_arguments", "missing required field: view")
     checks.check_view(body, kind=kind)
     return body
 

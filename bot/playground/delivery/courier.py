@@ -15,10 +15,14 @@ RETRY_DELAYS = (0.0, 60.0, 300.0)
 class Courier:
     """Hands payloads to a carrier and keeps a record of each attempt."""
 
+    # How many seconds Slack waits for an acknowledgement.
+    timeout = 3.0
+
     def __init__(
-        self, *, carrier: Carrier, wire: Wire, faults: Faults, timeout: float
+        self, *, carrier: Carrier, wire: Wire, faults: Faults, timeout: float | None
     ) -> None:
-        self.timeout = timeout
+        if timeout is not None:
+            self.timeout = timeout
         self.retry_delays: tuple[float, ...] = RETRY_DELAYS
         self.deliveries: list[Delivery] = []
         self.changed: Callable[[], None] = lambda: None

@@ -202,6 +202,6 @@ def _response_urls(site: Site, user: User, view: View) -> list[Json]:
 def _channel_name(channel: Channel, *, in_command: bool = False) -> str:
     if channel.is_im:
         return "directmessage"
-    if channel.private and in_command:
+    if channel.private and in_command and not channel.is_mpim:
         return "privategroup"
     return channel.name

@@ -50,7 +50,7 @@ class Delivery:
         self.state = "timed_out" if failure == TIMEOUT else "failed"
         self._settled.set()
 
-    def wait(self, timeout: float = 5.0) -> bool:
+    def wait(self, timeout: float | None = None) -> bool:
         """Wait until this attempt has ended; say whether it was acknowledged."""
         self._settled.wait(timeout)
         return self.acked

@@ -160,7 +160,7 @@ class Sockets:
 
     # Breaking
 
-    def drop(self, *, reset: bool) -> None:
+    def drop(self, *, reset: bool = False) -> None:
         """Close every connection, or reset it without a word."""
         self._wire.run(self._drop(reset=reset))
 

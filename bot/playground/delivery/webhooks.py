@@ -22,6 +22,7 @@ from bot.playground.delivery.records import (
     Delivery,
 )
 from bot.playground.records import Json
+from bot.playground.site import Site
 from bot.playground.wire import Wire
 
 # How long an answer is still listened for, to tell a late one from none.
@@ -50,11 +51,11 @@ class Reply(NamedTuple):
 class Webhooks:
     """Posts every payload to the bot's request URL."""
 
-    def __init__(self, *, url: str, secret: str, wire: Wire) -> None:
+    def __init__(self, *, url: str, site: Site, wire: Wire) -> None:
         self.url = url
         self.late: list[Delivery] = []
         self.changed: Callable[[], None] = lambda: None
-        self._secret = secret
+        self._site = site
         self._wire = wire
 
     async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
@@ -119,9 +120,10 @@ class Webhooks:
             connection.close()
 
     def _signed(self, body: bytes) -> dict[str, str]:
-        timestamp = str(int(time.time()))
+        timestamp = str(int(self._site.workspace.now()))
         base = b"v0:" + timestamp.encode() + b":" + body
-        digest = hmac.new(self._secret.encode(), base, hashlib.sha256).hexdigest()
+        secret = self._site.installation.signing_secret.encode()
+        digest = hmac.new(secret, base, hashlib.sha256).hexdigest()
         return {
             "X-Slack-Request-Timestamp": timestamp,
             "X-Slack-Signature": f"v0={digest}",

@@ -6,7 +6,6 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-from bot.playground.blocks import elements
 from bot.playground.page.fields import changed, given, suggestions
 from bot.playground.page.messages import SLACKBOT
 from bot.playground.page.reader import zone_named
@@ -20,11 +19,12 @@ from bot.playground.page.screen import (
     reader_of,
 )
 from bot.playground.page.surface import Entry, Surface
-from bot.playground.people import CannotError, Outcome, Person, editor
+from bot.playground.people import CannotError, Outcome, Person, typing
 from bot.playground.people.forms import find_field
 from bot.playground.people.hands import Target
 from bot.playground.people.typing import escaped
 from bot.playground.records import File, Json, Message
+from bot.playground.schema import elements
 from bot.playground.server import Playground
 
 
@@ -137,9 +137,9 @@ class Act:
         else:
             values = target["state"]["values"]
         before = values.get(ids[0], {}).get(ids[1], {}).get("rich_text_value")
-        if text == (editor.shown(before) or None):
+        if text == (typing.shown(before) or None):
             return before
-        return editor.written(self.slack.workspace, text) if text else None
+        return typing.written(self.slack.workspace, text) if text else None
 
 
 def do(slack: Playground, asked: Asked, verb: str, *, body: Json) -> Json:

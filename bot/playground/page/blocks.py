@@ -7,8 +7,16 @@ from collections.abc import Callable, Iterable
 
 from bot.playground.page import fields
 from bot.playground.page.surface import Entry, Surface
-from bot.playground.page.text import link, plain, rich_text, text
-from bot.playground.page.tree import Child, Element, Tree, el
+from bot.playground.page.text import (
+    Child,
+    Element,
+    Tree,
+    el,
+    link,
+    plain,
+    rich_text,
+    text,
+)
 from bot.playground.records import Json
 
 

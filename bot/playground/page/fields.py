@@ -6,12 +6,11 @@ from dataclasses import dataclass
 from datetime import datetime, tzinfo
 from typing import Any
 
-from bot.playground.blocks import choices
 from bot.playground.page.surface import Attributes, Entry
-from bot.playground.page.text import plain, text
-from bot.playground.page.tree import Child, Tree, el
-from bot.playground.people import CannotError, editor
+from bot.playground.page.text import Child, Tree, el, plain, text
+from bot.playground.people import CannotError, typing
 from bot.playground.records import Json
+from bot.playground.schema import choices
 
 _FEW = 8  # longer lists get a field to search in
 _FILES = 10  # that a file_input takes when it says nothing
@@ -124,7 +123,7 @@ def _plain_text(entry: Entry) -> Iterable[Tree]:
 
 
 def _rich_text(entry: Entry) -> Iterable[Tree]:
-    text = editor.shown(entry.value) or None
+    text = typing.shown(entry.value) or None
     return [el("textarea", text, rows=4, dir="auto", **entry.alone())]
 
 

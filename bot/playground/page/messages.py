@@ -10,8 +10,7 @@ from urllib.parse import quote
 from bot.playground.page import blocks, reader
 from bot.playground.page.reader import Reader
 from bot.playground.page.surface import Surface
-from bot.playground.page.text import link, mrkdwn
-from bot.playground.page.tree import Child, Tree, el
+from bot.playground.page.text import Child, Tree, el, link, mrkdwn
 from bot.playground.people import Person
 from bot.playground.records import File, Json, Message
 
@@ -104,8 +103,6 @@ class Drawing:
             yield el("p", "(edited)", class_="quiet")
         yield from (self._attachment(part, surface) for part in message.attachments)
         yield from (self._file(file) for file in message.files)
-        if message.reactions:
-            yield el("p", self._reactions(message), class_="reactions")
 
     def _attachment(self, part: Json, surface: Surface) -> Tree:
         title = part.get("title")
@@ -125,11 +122,6 @@ class Drawing:
         size = el("span", about, class_="quiet")
         named = el("bdi", name)
         return el("a", named, size, class_="file", href=href, download=file.name)
-
-    def _reactions(self, message: Message) -> Iterator[Tree]:
-        for name, who in message.reactions.items():
-            sign = mrkdwn(f":{name}:", self.reader)
-            yield el("span", sign, f" {len(who)}", class_="badge")
 
     def _thread_of(self, message: Message) -> str:
         thread = message.thread_ts or message.ts

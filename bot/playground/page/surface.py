@@ -6,11 +6,10 @@ from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote
 
-from bot.playground.blocks import SLOTS
 from bot.playground.page.reader import Reader
-from bot.playground.page.text import plain, text
-from bot.playground.page.tree import words
+from bot.playground.page.text import plain, text, words
 from bot.playground.records import Json
+from bot.playground.schema import SLOTS
 
 Attributes = dict[str, str | int | bool | None]
 

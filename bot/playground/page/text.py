@@ -1,4 +1,7 @@
-"""Slack's mrkdwn, plain text and rich text as pieces of a page.
+"""The emoji codes that bots use most; others stay codes.
+
+Nothing is ever written or read as HTML, so text that people typed cannot become
+markup, whatever is in it.
 
 https://docs.slack.dev/messaging/formatting-message-text
 """
@@ -6,11 +9,123 @@ https://docs.slack.dev/messaging/formatting-message-text
 import itertools
 import re
 from collections.abc import Callable, Iterable
+from typing import NamedTuple, Union
 
-from bot.playground.page.emoji import EMOJI
 from bot.playground.page.reader import Reader
-from bot.playground.page.tree import Element, Tree, el
 from bot.playground.records import Json
+
+EMOJI = {
+    "+1": "👍",
+    "-1": "👎",
+    "alarm_clock": "⏰",
+    "arrow_left": "⬅️",
+    "arrow_right": "➡️",
+    "arrows_counterclockwise": "🔄",
+    "ballot_box_with_check": "☑️",
+    "bar_chart": "📊",
+    "bell": "🔔",
+    "book": "📖",
+    "books": "📚",
+    "bulb": "💡",
+    "bust_in_silhouette": "👤",
+    "busts_in_silhouette": "👥",
+    "calendar": "📅",
+    "clap": "👏",
+    "clipboard": "📋",
+    "construction": "🚧",
+    "date": "📅",
+    "exclamation": "❗",
+    "eyes": "👀",
+    "file_folder": "📁",
+    "globe_with_meridians": "🌐",
+    "heart": "❤️",
+    "heavy_check_mark": "✔️",
+    "heavy_minus_sign": "➖",  # noqa: RUF001 - the sign is meant
+    "hourglass": "⌛",
+    "hourglass_flowing_sand": "⏳",
+    "inbox_tray": "📥",
+    "information_source": "ℹ️",  # noqa: RUF001 - the sign is meant
+    "large_blue_circle": "🔵",
+    "large_green_circle": "🟢",
+    "large_yellow_circle": "🟡",
+    "link": "🔗",
+    "lock": "🔒",
+    "mag": "🔍",
+    "mailbox": "📫",
+    "mega": "📣",
+    "memo": "📝",
+    "no_entry": "⛔",
+    "no_entry_sign": "🚫",
+    "package": "📦",
+    "page_facing_up": "📄",
+    "paperclip": "📎",
+    "pencil": "📝",
+    "pencil2": "✏️",
+    "pray": "🙏",
+    "pushpin": "📌",
+    "question": "❓",
+    "raised_hands": "🙌",
+    "red_circle": "🔴",
+    "rocket": "🚀",
+    "rotating_light": "🚨",
+    "seedling": "🌱",
+    "slightly_smiling_face": "🙂",
+    "smile": "😄",
+    "sparkles": "✨",
+    "speech_balloon": "💬",
+    "star": "⭐",
+    "tada": "🎉",
+    "thumbsdown": "👎",
+    "thumbsup": "👍",
+    "trophy": "🏆",
+    "twisted_rightwards_arrows": "🔀",
+    "warning": "⚠️",
+    "wave": "👋",
+    "white_check_mark": "✅",
+    "white_circle": "⚪",
+    "x": "❌",
+    "zzz": "💤",
+}
+
+
+class Element(NamedTuple):
+    """An element; in JSON an array of its three parts."""
+
+    tag: str
+    attributes: dict[str, str]
+    children: list["Tree"]
+
+
+Tree = Union[str, Element]  # noqa: UP007 - `|` cannot name a type that comes later
+Child = Tree | Iterable[Tree] | None
+
+
+def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Element:
+    """Return an element; children and attributes that are None or False are left out.
+
+    `_` in the name of an attribute stands for `-`; one at its end is dropped, as in
+    `class_` and `for_`.
+    """
+    given = {
+        name.rstrip("_").replace("_", "-"): "" if value is True else str(value)
+        for name, value in attributes.items()
+        if value is not None and value is not False
+    }
+    return Element(tag, given, list(_flat(children)))
+
+
+def words(trees: Iterable[Tree]) -> str:
+    """Return the text that a reader of the pieces sees."""
+    return "".join(t if isinstance(t, str) else words(t.children) for t in trees)
+
+
+def _flat(children: Iterable[Child]) -> Iterable[Tree]:
+    for child in children:
+        if isinstance(child, str | Element):
+            yield child
+        elif child is not None:
+            yield from child
+
 
 _PRE = re.compile(r"```\n?([\s\S]+?)```\n?")
 _QUOTE = re.compile(r"(?:&gt;|>) ?")

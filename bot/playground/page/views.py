@@ -5,8 +5,7 @@ import json
 from bot.playground.page import blocks
 from bot.playground.page.reader import Reader
 from bot.playground.page.surface import Entry, Surface
-from bot.playground.page.text import plain
-from bot.playground.page.tree import Tree, el
+from bot.playground.page.text import Tree, el, plain
 from bot.playground.records import Json
 
 

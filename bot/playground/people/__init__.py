@@ -3,11 +3,11 @@
 import mimetypes
 import uuid
 
-from bot.playground.answers import show_answer
 from bot.playground.api.files import share
 from bot.playground.delivery import payloads
 from bot.playground.delivery.records import COMMAND, Delivery
 from bot.playground.errors import SlackError
+from bot.playground.events import show_answer
 from bot.playground.people.hands import Hands
 from bot.playground.people.outcome import CannotError, Outcome, outcome
 from bot.playground.people.typing import encoded, rich_text
@@ -100,15 +100,6 @@ class Person(Hands):
         with self._space.change():
             self._space.files[file.id] = file
         return file
-
-    def react(self, channel: str, ts: str, name: str) -> None:
-        """React to a message."""
-        message = self._message(self._place(channel).id, ts)
-        with self._space.change():
-            message.reactions.setdefault(name, []).append(self.id)
-        item = {"type": "message", "channel": channel, "ts": ts}
-        event = {"type": "reaction_added", "user": self.id, "reaction": name}
-        self._emit(event | {"item": item, "item_user": message.user})
 
     def join(self, channel: str) -> None:
         """Join a channel, or be invited to a private one."""

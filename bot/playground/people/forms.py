@@ -5,10 +5,10 @@ from collections.abc import Callable, Iterable
 from datetime import date, datetime, time
 from typing import Any
 
-from bot.playground.blocks import SLOTS, choices, elements
 from bot.playground.people.outcome import CannotError
 from bot.playground.people.typing import rich_text
 from bot.playground.records import File, Json, View
+from bot.playground.schema import SLOTS, choices, elements
 from bot.playground.workspace import Workspace
 
 Name = str | tuple[str, str]  # a label or an id; or block id and action id, exactly

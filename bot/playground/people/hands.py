@@ -1,21 +1,156 @@
-"""What somebody does with buttons, menus, forms and modals."""
+"""What an answer to `view_submission` does to the stack of modals.
+
+https://docs.slack.dev/surfaces/modals#handling_submissions
+"""
 
 import copy
 from collections.abc import Iterator, Mapping
 from typing import Any
 
 from bot.playground import checks
-from bot.playground.blocks import SLOTS, choices, elements, state_of
+from bot.playground.api.views import push_on
 from bot.playground.delivery import payloads
 from bot.playground.delivery.courier import Courier
 from bot.playground.delivery.records import INTERACTIVE
 from bot.playground.errors import SlackError
 from bot.playground.people import forms
-from bot.playground.people.modals import apply_answer, close
 from bot.playground.people.outcome import TROUBLE, CannotError, Outcome, outcome
-from bot.playground.people.viewer import Viewer
-from bot.playground.records import Json, Message, View
+from bot.playground.records import Channel, File, Json, Message, User, View
+from bot.playground.schema import SLOTS, choices, elements, state_of
 from bot.playground.site import Site
+
+
+def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
+    """Close, keep, update or push as the answer says; return the errors to show.
+
+    Raises:
+        SlackError: when the answer is none that Slack takes.
+    """
+    action = answer.get("response_action")
+    if not answer:
+        close(site, view)
+    elif action == "errors":
+        return _show_errors(site, view, answer.get("errors"))
+    elif action == "clear":
+        with site.workspace.change():
+            site.workspace.stack(view.user).clear()
+    elif action == "update":
+        checks.check_view(answer.get("view"), kind="modal")
+        site.workspace.show(view, answer["view"])
+    elif action == "push":
+        checks.check_view(answer.get("view"), kind="modal")
+        push_on(site, site.workspace.stack(view.user), answer["view"])
+    else:
+        raise SlackError("invalid_arguments", f"no `response_action` in {answer}")
+    return {}
+
+
+def close(site: Site, view: View) -> None:
+    """Take a modal off its stack."""
+    stack = site.workspace.stack(view.user)
+    with site.workspace.change():
+        if view in stack:
+            stack.remove(view)
+
+
+def _show_errors(site: Site, view: View, errors: object) -> dict[str, str]:
+    inputs = {b["block_id"] for b in view.body["blocks"] if b["type"] == "input"}
+    if not isinstance(errors, dict) or not errors:
+        raise SlackError("invalid_arguments", "`errors` must name a block")
+    for block_id, text in errors.items():
+        if block_id not in inputs:
+            raise SlackError("invalid_arguments", f"{block_id!r} is no input block")
+        if not isinstance(text, str) or not text:
+            raise SlackError("invalid_arguments", f"no text for {block_id!r}")
+    with site.workspace.change():
+        view.errors = dict(errors)
+    return dict(errors)
+
+
+class Viewer:
+    """One person's screen."""
+
+    def __init__(self, user_id: str, site: Site, courier: Courier) -> None:
+        self.id = user_id
+        self._site = site
+        self._space = site.workspace
+        self._courier = courier
+
+    @property
+    def user(self) -> User:
+        """Return who this is."""
+        return self._space.users[self.id]
+
+    def messages(self, channel: str) -> list[Message]:
+        """Return what this person sees in a channel, in time order."""
+        return self._space.visible_to(self.id, channel)
+
+    def direct_messages(self) -> list[Message]:
+        """Return the direct messages with the bot."""
+        return self.messages(self._space.direct_channel(self.id).id)
+
+    @property
+    def view(self) -> Json | None:
+        """Return the modal on top, with what is filled in, or None."""
+        with self._space.look():
+            stack = self._space.stack(self.id)
+            return self._space.view_json(stack[-1]) if stack else None
+
+    @property
+    def view_errors(self) -> dict[str, str]:
+        """Return the errors shown in the modal on top, by block id."""
+        with self._space.look():
+            stack = self._space.stack(self.id)
+            return dict(stack[-1].errors) if stack else {}
+
+    @property
+    def home(self) -> Json | None:
+        """Return the Home tab, or None before the bot published one."""
+        with self._space.look():
+            home = self._space.homes.get(self.id)
+            return self._space.view_json(home) if home else None
+
+    def channels(self) -> list[Channel]:
+        """Return the channels this person is in, without direct messages."""
+        with self._space.look():
+            known = self._space.channels.values()
+            return [c for c in known if self.id in c.members and not c.is_im]
+
+    def canvases(self) -> list[Json]:
+        """Return the canvases this person has access to."""
+        with self._space.look():
+            mine = {c.id for c in self.channels()} | {self.id}
+            every = self._space.canvases.values()
+            return [dict(c) for c in every if c["access"].keys() & mine]
+
+    def download(self, file: File) -> bytes:
+        """Return the bytes of a file shared with this person.
+
+        Raises:
+            CannotError: when it is not.
+        """
+        with self._space.look():
+            places = [self._space.channels[c] for c in file.channels]
+            if not any(self.id in place.members for place in places):
+                raise CannotError(f"{file.name} is not shared with {self.user.name}")
+            return file.data
+
+    def _place(self, channel: str | None) -> Channel:
+        if channel is None:
+            return self._space.direct_channel(self.id)
+        place = self._space.channels.get(channel)
+        if place is None or self.id not in place.members:
+            raise CannotError(f"{self.user.name} is not in channel {channel}")
+        if place.archived:
+            raise CannotError(f"channel {channel} is archived")
+        return place
+
+    def _message(self, channel: str, ts: str) -> Message:
+        found = self._space.find_message(channel, ts, reader=self.id)
+        if found is None:
+            raise CannotError(f"there is no message {ts} in {channel} any more")
+        return found
+
 
 Target = Message | Json  # a message, or a modal or Home tab as its JSON
 Pressable = tuple[Json, Json, Json | None]  # block, element, entry of a menu
@@ -112,9 +247,10 @@ class Hands(Viewer):
         view = self._top()
         if view.body.get("submit") is None:
             raise CannotError("this modal has no submit button")
-        if missing := forms.unfinished(view):
-            with self._space.change():
-                view.errors = missing
+        missing = forms.unfinished(view)
+        with self._space.change():
+            view.errors = missing
+        if missing:
             return Outcome(ok=False, error="unfinished_form", errors=missing)
         payload = payloads.view_submission(self._site, self.user, view)
         delivery = self._courier.interact(INTERACTIVE, payload)
@@ -179,8 +315,10 @@ class Hands(Viewer):
                 self._state(target)[block_id][action_id] = state
             else:
                 view = self._live(target)
-                view.values[block_id][action_id] = state
-                view.errors.pop(block_id, None)
+                # The page sends the whole form each time: only a change is an answer.
+                if view.values[block_id][action_id] != state:
+                    view.values[block_id][action_id] = state
+                    view.errors.pop(block_id, None)
         return state
 
     def _state(self, message: Message) -> dict[str, dict[str, Json]]:

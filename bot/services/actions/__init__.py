@@ -7,5 +7,3 @@ from bot.services.actions.recording import (
     to_record,
 )
 from bot.services.actions.understanding import understand
-
-__all__ = ["for_message", "record", "require_recordable", "to_record", "understand"]

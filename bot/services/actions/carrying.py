@@ -3,33 +3,28 @@
 from zoneinfo import ZoneInfo
 
 from bot.domain.actions.carrying import RAISED_AFTER, Raised, ToAssign
+from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message
 from bot.services.actions import common
+from bot.services.meetings.common import told
+from bot.services.work import Work
 from storage import actions as rows
-from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import sigs as sig_rows
 from storage.database import Database
 
 
-def for_message(db: Database, message: Message) -> Raised | None:
+@told
+def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
     """Return what a meeting left open for the second time and is open still."""
-    with db.read() as session:
-        found = meeting_rows.find_by_id(session, message.object_id)
-        if found is None or found[0] != message.sig_id:
-            return None
-        sig = sig_rows.get(session, message.sig_id)
-        ids = rows.carry_rows(session, message.object_id)
-        raised = [
-            each
-            for each in rows.all_actions(session, sig.id)
-            if each.id in ids and each.is_open and each.carried == RAISED_AFTER
-        ]
-        shown = common.shown(session, sig.id, raised)
-    if not shown:
-        return None
-    day = message.due_at.astimezone(ZoneInfo(sig.zone)).date()
-    return Raised(meeting=found[1], actions=shown, today=day)
+    ids = rows.carry_rows(work.session, meeting.id)
+    raised = [
+        each
+        for each in rows.all_actions(work.session, work.sig.id)
+        if each.id in ids and each.is_open and each.carried == RAISED_AFTER
+    ]
+    shown = common.shown(work.session, work.sig.id, raised)
+    return Raised(meeting=meeting, actions=shown, today=work.today) if shown else None
 
 
 def to_assign_for_message(db: Database, message: Message) -> ToAssign | None:

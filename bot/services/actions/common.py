@@ -1,30 +1,30 @@
 """What all steps of an action item share: who may, what is stored, who hears of it."""
 
-from collections.abc import Collection, Iterable, Mapping
-from datetime import datetime, timedelta
+from collections.abc import Iterable, Mapping
+from datetime import date, timedelta
 
 from sqlmodel import Session
 
 from bot.domain.actions import ActionItem, Shown
 from bot.domain.actions.telling import Verb
-from bot.domain.clock import Clock
+from bot.domain.dates import today_in
 from bot.domain.errors import NotAllowedError, StaleVersionError
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import CLUSTER_VOICES, Permission, Role, may
+from bot.domain.permissions import CLUSTER_VOICES, Permission, Role
 from bot.domain.references import Kind, label, parse
-from bot.domain.sigs import Sig
 from bot.services.actions import reminding
-from bot.services.members import Caller, require_permission, today
+from bot.services.members import Caller
+from bot.services.work import Asked
 from storage import actions as rows
-from storage import audit, outbox
 from storage import members as member_rows
+from storage import outbox
 from storage.database import Database
 from storage.directory import Directory, directory
 
 _USEFUL = timedelta(days=7)
 
 
-def asked(session: Session, caller: Caller, named: str | int) -> ActionItem:
+def asked(work: Asked, named: str | int) -> ActionItem:
     """Return the action item that somebody names; externals see their own only.
 
     Raises:
@@ -33,15 +33,26 @@ def asked(session: Session, caller: Caller, named: str | int) -> ActionItem:
         NotFoundError: the group has none with this number.
     """
     number = named if isinstance(named, int) else parse(named, Kind.ACTION)
-    action = rows.find(session, caller.sig.id, number)
-    if caller.actor.role is Role.EXTERNAL:
-        (found,) = shown(session, caller.sig.id, [action])
-        if not is_theirs(found, caller):
-            name = label(Kind.ACTION, number)
-            raise NotAllowedError(
-                f"There is no action {name} of yours. /action mine shows yours."
-            )
+    action = rows.find(work.session, work.sig.id, number)
+    is_external = work.caller.actor.role is Role.EXTERNAL
+    found = one(work.session, work.sig.id, action)
+    if is_external and not is_theirs(found, work.caller):
+        name = label(Kind.ACTION, number)
+        raise NotAllowedError(
+            f"There is no action {name} of yours. /action mine shows yours."
+        )
     return action
+
+
+def locked(work: Asked, number: int) -> Shown:
+    """Return an action item that nobody else changes until the commit."""
+    rows.lock(work.session, work.sig.id, number)
+    return one(work.session, work.sig.id, asked(work, number))
+
+
+def day_of(work: Asked) -> date:
+    """Return the day that the caller has now."""
+    return today_in(work.now, work.caller.person.zone or work.sig.zone)
 
 
 def one(
@@ -114,23 +125,20 @@ def is_theirs(found: Shown, caller: Caller) -> bool:
     return speaks and caller.actor.cluster_id in found.clusters
 
 
-def may_work(clock: Clock, caller: Caller, found: Shown) -> bool:
+def may_work(work: Asked, found: Shown) -> bool:
     """Whether the caller may say how an action item goes on."""
-    day = today(clock, caller.sig)
-    if may(caller.actor, Permission.MANAGE_ACTIONS, today=day):
+    if work.may(Permission.MANAGE_ACTIONS):
         return True
-    allowed = may(caller.actor, Permission.WORK_ACTION, today=day)
-    return allowed and is_theirs(found, caller)
+    return work.may(Permission.WORK_ACTION) and is_theirs(found, work.caller)
 
 
-def require_work(clock: Clock, caller: Caller, found: Shown) -> None:
+def require_work(work: Asked, found: Shown) -> None:
     """Let pass whoever may say how an action item goes on.
 
     Raises:
         NotAllowedError: it belongs to others; the message says who can.
     """
-    require_permission(clock, caller, Permission.WORK_ACTION)
-    if may_work(clock, caller, found):
+    if may_work(work, found):
         return
     ref = found.action.ref
     if not found.owner:
@@ -164,52 +172,28 @@ def require_version(action: ActionItem, version: int | None) -> None:
         )
 
 
-def store(
-    session: Session,
-    caller: Caller,
-    changed: ActionItem,
-    *,
-    verb: Verb,
-    now: datetime,
-) -> Shown:
+def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
     """Save a changed action item, with everything that follows from its change.
+
+    The message that shows it says then what is true now.
 
     Raises:
         StaleVersionError: somebody saved it since it was read.
     """
-    sig = caller.sig
-    saved = rows.change(session, sig.id, changed)
-    audit.record(
-        session,
-        sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="action",
-        object_id=saved.id,
-        now=now,
-    )
-    reminding.replan(session, sig.id, numbers=[saved.number], now=now)
-    refresh(session, sig, saved, now=now)
-    return one(session, sig.id, saved)
-
-
-def refresh(session: Session, sig: Sig, action: ActionItem, *, now: datetime) -> None:
-    """Let the message that shows a new action item say what is true now."""
-    posted = outbox.by_key(session, recorded_key(action.id))
-    if posted is None or sig.channel_id is None:
-        return
-    outbox.enqueue(
-        session,
-        Message(
-            key=f"action:{action.id}:refresh:v{action.version}",
-            kind=MessageKind.ACTION_REFRESH,
-            sig_id=sig.id,
-            object_id=action.id,
-            recipient=posted.recipient,
-            due_at=now,
-            not_after=now + _USEFUL,
-        ),
-    )
+    session, sig_id = work.session, work.sig.id
+    saved = rows.change(session, sig_id, changed)
+    work.log(verb, "action", saved.id)
+    reminding.replan(work, [saved.number])
+    posted = outbox.by_key(session, recorded_key(saved.id))
+    if posted is not None and work.sig.channel_id is not None:
+        work.send(
+            MessageKind.ACTION_REFRESH,
+            saved.id,
+            to=posted.recipient,
+            key=f"action:{saved.id}:refresh:v{saved.version}",
+            until=work.now + _USEFUL,
+        )
+    return one(session, sig_id, saved)
 
 
 def recorded_key(action_id: int) -> str:
@@ -223,38 +207,18 @@ def recorded_message(db: Database, message: Message) -> Message | None:
         return outbox.by_key(session, recorded_key(message.object_id))
 
 
-def tell(
-    session: Session,
-    caller: Caller,
-    found: Shown,
-    *,
-    verb: Verb,
-    to: Collection[int | None],
-    now: datetime,
-) -> None:
+def tell(work: Asked, found: Shown, verb: Verb, to: Iterable[int | None]) -> None:
     """Tell persons, by their ids, each alone and once, what became of it.
 
     Whoever did it knows; who has left hears nothing.
     """
-    known = accounts(session, caller.sig.id)
-    for person_id in sorted({each for each in to if each} - {caller.person.id}):
-        if user_id := known.get(person_id):
-            _enqueue(session, found, verb=verb, user_id=user_id, now=now)
-
-
-def _enqueue(
-    session: Session, found: Shown, *, verb: Verb, user_id: str, now: datetime
-) -> None:
-    action = found.action
-    outbox.enqueue(
-        session,
-        Message(
+    known, action = accounts(work.session, work.sig.id), found.action
+    for person_id in sorted({each for each in to if each} - {work.caller.person.id}):
+        user_id = known.get(person_id)
+        work.send(
+            MessageKind.ACTION_CHANGED,
+            action.id,
+            to=user_id,
             key=f"action:{action.id}:{verb}:v{action.version}:{user_id}",
-            kind=MessageKind.ACTION_CHANGED,
-            sig_id=found.sig_id,
-            object_id=action.id,
-            recipient=user_id,
-            due_at=now,
-            not_after=now + _USEFUL,
-        ),
-    )
+            until=work.now + _USEFUL,
+        )

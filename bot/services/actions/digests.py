@@ -1,14 +1,10 @@
 """The weekly summary of everything that waits for one person, and who wants none."""
 
 from collections.abc import Iterator
-from datetime import date, datetime
-
-from sqlmodel import Session
 
 from bot.domain.actions import Shown, reminders
-from bot.domain.actions import digests as rules
-from bot.domain.actions.digests import Digest, Setting
-from bot.domain.clock import Clock
+from bot.domain.actions import reminders as rules
+from bot.domain.actions.reminders import Digest, Setting
 from bot.domain.consensus import Proposed
 from bot.domain.meetings import Meeting
 from bot.domain.members import Member
@@ -17,14 +13,14 @@ from bot.domain.permissions import CLUSTER_VOICES, TABLE, Permission, Role
 from bot.domain.polls import Poll, PollState
 from bot.domain.practices import Practice
 from bot.domain.rsvps import is_open
-from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Section
 from bot.services.actions import common, reminding
-from bot.services.actions.nudging import reader_of, today_in
-from bot.services.members import Caller, require_permission, today
+from bot.services.actions.nudging import reader_of
+from bot.services.calls import planning as calls
 from bot.services.polls import planning as polls
-from bot.services.polls.common import asked_in_private
+from bot.services.polls.planning import asked_in_private
 from bot.services.recommendations import waiting
+from bot.services.work import Asked, Work, reads, saves
 from storage import action_reminders as rows
 from storage import actions as action_rows
 from storage import meetings as meeting_rows
@@ -35,7 +31,7 @@ from storage import rsvps as rsvp_rows
 from storage import sections as section_rows
 from storage import sigs as sig_rows
 from storage.database import Database
-from storage.directory import Directory, directory
+from storage.directory import directory
 
 
 def for_message(db: Database, message: Message) -> Digest | None:
@@ -45,183 +41,144 @@ def for_message(db: Database, message: Message) -> Digest | None:
     """
     with db.read() as session:
         sig = sig_rows.get(session, message.sig_id)
+        work = Work(session=session, sig=sig, now=message.due_at)
         reader = reader_of(session, message)
-        if reader is None or not _is_wanted(session, sig, reader, message):
+        if reader is None or not _is_wanted(work, reader, message):
             return None
-        found = of_person(session, sig, reader, now=message.due_at)
+        found = _of_person(work, reader)
     is_new = message.kind is MessageKind.ACTION_DIGEST
     return None if is_new and found.is_empty else found
 
 
-def of_person(session: Session, sig: Sig, reader: Member, *, now: datetime) -> Digest:
+def _of_person(work: Work, reader: Member) -> Digest:
     """Return everything that waits for somebody in a group."""
-    day, who = today_in(sig, now), directory(session, sig.id)
-    actions, more = _actions(session, sig, reader, day, who=who)
-    asked = _asked(session, sig, reader)
+    actions, more = _actions(work, reader)
+    asked = _asked(work, reader)
     return Digest(
-        sig=sig,
-        today=day,
+        sig=work.sig,
+        today=work.today,
         actions=actions,
         more=more,
-        reviews=_reviews(session, sig, reader),
-        polls=tuple(_polls(session, sig, reader, now, members=asked)),
-        rounds=_rounds(session, sig, reader, now, members=asked),
-        meeting=_meeting(session, sig, reader, now),
-        sections=_sections(session, sig, reader, day),
+        reviews=_reviews(work, reader),
+        polls=tuple(_polls(work, reader, asked)),
+        rounds=_rounds(work, reader, asked),
+        calls=calls.waiting_for(work, reader, asked),
+        meeting=_meeting(work, reader),
+        sections=_sections(work, reader),
     )
 
 
-def setting(db: Database, clock: Clock, *, caller: Caller) -> Setting:
-    """Return whether the caller gets the weekly summary.
-
-    Raises:
-        NotAllowedError: only people of the group may ask.
-    """
-    require_permission(clock, caller, Permission.READ_ACTIONS)
-    with db.read() as session:
-        return _setting(session, clock, caller)
+@reads(Permission.READ_ACTIONS)
+def setting(work: Asked) -> Setting:
+    """Return whether the caller gets the weekly summary."""
+    return _setting(work)
 
 
-def pause(
-    db: Database, clock: Clock, *, caller: Caller, for_good: bool = False
-) -> Setting:
-    """Send the caller no weekly summary for four weeks, or until they want it again.
-
-    Raises:
-        NotAllowedError: only people of the group may.
-    """
-    require_permission(clock, caller, Permission.READ_ACTIONS)
-    until = None if for_good else today(clock, caller.sig) + reminders.PAUSE
-    with db.begin() as session:
-        rows.pause(session, caller.sig.id, caller.person.id, until=until)
-        reminding.replan_digests(session, caller.sig.id, now=clock())
-        return _setting(session, clock, caller)
+@saves(Permission.READ_ACTIONS)
+def pause(work: Asked, *, for_good: bool = False) -> Setting:
+    """Send the caller no weekly summary for four weeks, or until they want it again."""
+    until = None if for_good else work.today + reminders.PAUSE
+    rows.pause(work.session, work.sig.id, work.caller.person.id, until=until)
+    reminding.replan_digests(work)
+    return _setting(work)
 
 
-def resume(db: Database, clock: Clock, *, caller: Caller) -> Setting:
-    """Send the caller the weekly summary again.
-
-    Raises:
-        NotAllowedError: only people of the group may.
-    """
-    require_permission(clock, caller, Permission.READ_ACTIONS)
-    with db.begin() as session:
-        rows.resume(session, caller.sig.id, caller.person.id)
-        reminding.replan_digests(session, caller.sig.id, now=clock())
-        return _setting(session, clock, caller)
+@saves(Permission.READ_ACTIONS)
+def resume(work: Asked) -> Setting:
+    """Send the caller the weekly summary again."""
+    rows.resume(work.session, work.sig.id, work.caller.person.id)
+    reminding.replan_digests(work)
+    return _setting(work)
 
 
-def _setting(session: Session, clock: Clock, caller: Caller) -> Setting:
-    paused = rows.pauses(session, caller.sig.id)
-    until = paused.get(caller.person.id)
-    is_over = until is not None and until <= today(clock, caller.sig)
-    is_paused = caller.person.id in paused and not is_over
-    return Setting(
-        sig=caller.sig, is_paused=is_paused, until=until if is_paused else None
-    )
+def _setting(work: Asked) -> Setting:
+    paused, person_id = rows.pauses(work.session, work.sig.id), work.caller.person.id
+    until = paused.get(person_id)
+    is_over = until is not None and until <= work.today
+    is_paused = person_id in paused and not is_over
+    until = until if is_paused else None
+    return Setting(sig=work.sig, is_paused=is_paused, until=until)
 
 
-def _is_wanted(session: Session, sig: Sig, reader: Member, message: Message) -> bool:
+def _is_wanted(work: Work, reader: Member, message: Message) -> bool:
     """Whether somebody still gets it: one that was read is not taken away."""
     if message.kind is not MessageKind.ACTION_DIGEST:
         return True
-    day, paused = today_in(sig, message.due_at), rows.pauses(session, sig.id)
-    is_paused = reminders.is_paused(paused, reader, sig, message.due_at)
-    return reminders.is_reachable(reader, sig, day) and not is_paused
+    paused = rows.pauses(work.session, work.sig.id)
+    is_paused = reminders.is_paused(paused, reader, work.sig, work.now)
+    return reminders.is_reachable(reader, work.sig, work.today) and not is_paused
 
 
-def _actions(
-    session: Session, sig: Sig, reader: Member, day: date, *, who: Directory
-) -> tuple[tuple[Shown, ...], int]:
-    tasks = rows.tasks(session, sig.id, owner=reader)
+def _actions(work: Work, reader: Member) -> tuple[tuple[Shown, ...], int]:
+    session, sig_id = work.session, work.sig.id
+    tasks = rows.tasks(session, sig_id, owner=reader)
     mine = [each for each in tasks if reminders.owns(each, reader)]
-    first, more = rules.to_do(mine, day)
+    first, more = rules.to_do(mine, work.today)
     if not first:
         return (), more
-    numbers = {each.number: place for place, each in enumerate(first)}
-    found = [
-        each
-        for each in action_rows.all_actions(session, sig.id, who=who)
-        if each.number in numbers
-    ]
-    found.sort(key=lambda each: numbers[each.number])
-    return common.shown(session, sig.id, found, who=who), more
+    who = directory(session, sig_id)
+    places = {each.number: place for place, each in enumerate(first)}
+    known = action_rows.all_actions(session, sig_id, who=who)
+    found = [each for each in known if each.number in places]
+    found.sort(key=lambda each: places[each.number])
+    return common.shown(session, sig_id, found, who=who), more
 
 
-def _reviews(session: Session, sig: Sig, reader: Member) -> tuple[Practice, ...]:
+def _reviews(work: Work, reader: Member) -> tuple[Practice, ...]:
     if reader.place.role not in TABLE[Permission.REVIEW_PRACTICE]:
         return ()
-    queue = review_rows.queue(session, sig.id, reader.person.id)
+    queue = review_rows.queue(work.session, work.sig.id, reader.person.id)
     return tuple(practice for _, practice in queue)
 
 
-def _asked(session: Session, sig: Sig, reader: Member) -> tuple[Member, ...]:
+def _asked(work: Work, reader: Member) -> tuple[Member, ...]:
     """Return among whom this person may be the one who is asked; nobody for most."""
     if reader.place.role not in CLUSTER_VOICES or reader.place.cluster_id is None:
         return ()
-    return member_rows.roster(session, sig.id)
+    return member_rows.roster(work.session, work.sig.id)
 
 
-def _polls(
-    session: Session,
-    sig: Sig,
-    reader: Member,
-    now: datetime,
-    *,
-    members: tuple[Member, ...],
-) -> Iterator[Poll]:
+def _polls(work: Work, reader: Member, members: tuple[Member, ...]) -> Iterator[Poll]:
     """Yield the open polls that wait for this person to answer for their cluster."""
-    if not members:
-        return
-    for poll in poll_rows.polls(session, sig.id):
-        if poll.at(now).state is not PollState.OPEN:
-            continue
-        asked = polls.to_remind(session, sig, poll, members)
-        if reader.person.id in {each.person.id for each in asked}:
-            yield poll
+    for poll in poll_rows.polls(work.session, work.sig.id) if members else ():
+        if poll.at(work.now).state is PollState.OPEN:
+            asked = polls.to_remind(work, poll, members)
+            if reader.person.id in {each.person.id for each in asked}:
+                yield poll
 
 
 def _rounds(
-    session: Session,
-    sig: Sig,
-    reader: Member,
-    now: datetime,
-    *,
-    members: tuple[Member, ...],
+    work: Work, reader: Member, members: tuple[Member, ...]
 ) -> tuple[Proposed, ...]:
     """Return what waits for the word of the cluster for which this person votes."""
     cluster_id = reader.place.cluster_id or 0
     voter = asked_in_private(members).get(cluster_id)
     if voter is None or voter.person.id != reader.person.id:
         return ()
-    return waiting.for_cluster(session, sig, cluster_id, now=now)
+    return waiting.for_cluster(work.session, work.sig, cluster_id, now=work.now)
 
 
-def _meeting(
-    session: Session, sig: Sig, reader: Member, now: datetime
-) -> Meeting | None:
+def _meeting(work: Work, reader: Member) -> Meeting | None:
     """Return the next meeting, if it is near and this person has not answered."""
     invited = reader.place.meetings if reader.place.role is Role.EXTERNAL else None
     ahead = [
         each
-        for each in meeting_rows.all_meetings(session, sig.id)
-        if is_open(each, now=now) and (invited is None or each.number in invited)
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if is_open(each, now=work.now) and (invited is None or each.number in invited)
     ]
     meeting = min(ahead, key=lambda each: (each.starts_at, each.number), default=None)
-    if meeting is None or meeting.starts_at > now + rules.MEETING_NEAR:
+    if meeting is None or meeting.starts_at > work.now + rules.MEETING_NEAR:
         return None
-    answer = rsvp_rows.of_person(session, meeting.id, reader.person.id)
+    answer = rsvp_rows.of_person(work.session, meeting.id, reader.person.id)
     return meeting if answer is None else None
 
 
-def _sections(
-    session: Session, sig: Sig, reader: Member, day: date
-) -> tuple[Section, ...]:
+def _sections(work: Work, reader: Member) -> tuple[Section, ...]:
     is_voice = reader.place.role in CLUSTER_VOICES
     owned = section_rows.owned_by(
-        session,
-        sig.id,
+        work.session,
+        work.sig.id,
         reader.person.id,
         cluster_id=reader.place.cluster_id if is_voice else None,
     )
-    return rules.unwritten(owned, day)
+    return rules.unwritten(owned, work.today)

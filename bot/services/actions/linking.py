@@ -4,22 +4,18 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
-from sqlmodel import Session
-
 from bot.domain.actions import ActionItem
 from bot.domain.actions.telling import Verb, Worked
-from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, is_reference, label, parse
 from bot.services.actions import common, working
-from bot.services.members import Caller, require_permission
 from bot.services.practices.reading import may_read
+from bot.services.work import Asked, saves
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
 from storage import practices as practice_rows
 from storage.actions.loading import section_keys
-from storage.database import Database
 
 _FIELDS = {
     Kind.MEETING: "meeting",
@@ -33,144 +29,86 @@ _WHAT = (
 )
 
 
-def link(db: Database, clock: Clock, *, caller: Caller, number: int, to: str) -> Worked:
-    """Let an action item belong to what somebody names; both ends show it.
-
-    Raises:
-        InvalidInputError: it is no name of a thing that actions belong to.
-        NotAllowedError: it belongs to others; the message says who can.
-        NotFoundError: the group has no such action item, or no such thing.
-    """
-    require_permission(clock, caller, Permission.WORK_ACTION)
-    with db.read() as session:
-        field, wanted = _meant(session, clock, caller, text=to)
-
-    def change(action: ActionItem) -> ActionItem:
-        if field == "meeting" and action.meeting != wanted:
-            action = replace(action, agenda_item=None)
-        return _with(action, field, wanted)
-
+@saves(Permission.WORK_ACTION)
+def link(work: Asked, *, number: int, to: str) -> Worked:
+    """Let an action item belong to what somebody names; both ends show it."""
+    field, wanted = _meant(work, to)
     return working.changed(
-        db, clock, caller=caller, number=number, change=change, verb=Verb.LINKED
+        work, number, lambda action: _with(action, {field: wanted}), Verb.LINKED
     )
 
 
-def unlink(
-    db: Database, clock: Clock, *, caller: Caller, number: int, to: str
-) -> Worked:
-    """Take a link away again; one that it does not have changes nothing.
-
-    Raises:
-        InvalidInputError: it is no name of a thing that actions belong to.
-        NotAllowedError: it belongs to others; the message says who can.
-        NotFoundError: the group has no such action item.
-    """
-    require_permission(clock, caller, Permission.WORK_ACTION)
+@saves(Permission.WORK_ACTION)
+def unlink(work: Asked, *, number: int, to: str) -> Worked:
+    """Take a link away again; one that it does not have changes nothing."""
 
     def change(action: ActionItem) -> ActionItem:
         field, named = _named(to)
-        held = getattr(action, field)
-        if held != named:
-            return action
-        gone = _with(action, field, None)
-        return replace(gone, agenda_item=None) if field == "meeting" else gone
+        is_held = getattr(action, field) == named
+        return _with(action, {field: None}) if is_held else action
 
-    return working.changed(
-        db, clock, caller=caller, number=number, change=change, verb=Verb.UNLINKED
-    )
+    return working.changed(work, number, change, Verb.UNLINKED)
 
 
-def _with(action: ActionItem, field: str, value: int | str | None) -> ActionItem:
-    values: dict[str, Any] = {field: value}
-    changed: ActionItem = replace(action, **values)
-    return changed
-
-
+@saves(Permission.WORK_ACTION)
 def relink(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    typed: Mapping[str, str],
-    version: int | None = None,
+    work: Asked, *, number: int, typed: Mapping[str, str], version: int | None = None
 ) -> Worked:
     """Let an action item belong to exactly what a form says, by the names of fields.
 
     ``version`` is the one the form was opened with.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: it belongs to others; the message says who can.
-        NotFoundError: the group has no such action item.
-        StaleVersionError: somebody changed it since ``version``.
     """
-    require_permission(clock, caller, Permission.WORK_ACTION)
-    _require_point(db, caller, typed)
+    point = _point(work, typed)
     wanted, problems = dict[str, int | str | None](), dict[str, str]()
-    with db.read() as session:
-        for name in (*_FIELDS.values(), "section"):
-            try:
-                wanted[name] = _field(session, clock, caller, name=name, typed=typed)
-            except (InvalidInputError, NotFoundError) as error:
-                problems[name] = str(error)
+    for name in (*_FIELDS.values(), "section"):
+        try:
+            wanted[name] = _field(work, name, typed.get(name, "").strip())
+        except (InvalidInputError, NotFoundError) as error:
+            problems[name] = str(error)
     if problems:
         raise InvalidInputError(problems)
 
-    point = typed.get("point", "")
-
     def change(action: ActionItem) -> ActionItem:
         common.require_version(action, version)
-        if action.meeting != wanted["meeting"]:
-            action = replace(action, agenda_item=None)
-        elif "point" in typed:
-            action = replace(action, agenda_item=int(point) if point else None)
-        for name, value in wanted.items():
-            action = _with(action, name, value)
-        return action
+        if "point" in typed and action.meeting == wanted["meeting"]:
+            action = replace(action, agenda_item=point)
+        return _with(action, wanted)
 
-    return working.changed(
-        db, clock, caller=caller, number=number, change=change, verb=Verb.LINKED
-    )
+    return working.changed(work, number, change, Verb.LINKED)
 
 
-def _require_point(db: Database, caller: Caller, typed: Mapping[str, str]) -> None:
-    """Let pass a point that is on the agenda of the meeting of the form.
+def _with(action: ActionItem, wanted: Mapping[str, int | str | None]) -> ActionItem:
+    """Return it with other links; of another meeting it is about no point."""
+    values: dict[str, Any] = dict(wanted)
+    if values.get("meeting", action.meeting) != action.meeting:
+        values["agenda_item"] = None
+    return replace(action, **values)
 
-    Raises:
-        InvalidInputError: it is not.
-    """
+
+def _point(work: Asked, typed: Mapping[str, str]) -> int | None:
+    """Return the point of an agenda that a form names, while it is there."""
     point = typed.get("point", "")
     if not point:
-        return
-    with db.read() as session:
-        meetings = meeting_rows.all_meetings(session, caller.sig.id)
-    points = {str(each.id) for meeting in meetings for each in meeting.agenda}
-    if point not in points:
+        return None
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    if point not in {str(each.id) for meeting in meetings for each in meeting.agenda}:
         said = "This point is not on the agenda any more. Choose another one."
         raise InvalidInputError({"point": said})
+    return int(point)
 
 
-def _field(
-    session: Session,
-    clock: Clock,
-    caller: Caller,
-    *,
-    name: str,
-    typed: Mapping[str, str],
-) -> int | str | None:
+def _field(work: Asked, name: str, text: str) -> int | str | None:
     """Return what a field of the form says; one that is empty says that there is none.
 
     Raises:
         InvalidInputError: it names another kind of thing.
         NotFoundError: the group has no such thing.
     """
-    text = typed.get(name, "").strip()
     if not text:
         return None
     if text.isdecimal() and name in _LETTERS:
         text = label(_LETTERS[name], int(text))
-    field, value = _meant(session, clock, caller, text=text)
+    field, value = _meant(work, text)
     if field != name:
         raise InvalidInputError({name: f"This is no {name}."})
     return value
@@ -197,9 +135,7 @@ def _named(text: str) -> tuple[str, int | str]:
     return "section", name
 
 
-def _meant(
-    session: Session, clock: Clock, caller: Caller, *, text: str
-) -> tuple[str, int | str]:
+def _meant(work: Asked, text: str) -> tuple[str, int | str]:
     """Return the same, of a thing that the group has.
 
     Raises:
@@ -207,7 +143,7 @@ def _meant(
         NotFoundError: the group has no such thing.
     """
     field, named = _named(text)
-    sig_id = caller.sig.id
+    session, sig_id = work.session, work.sig.id
     if isinstance(named, str):
         known = set(section_keys(session, sig_id).values())
         found = next((each for each in known if each.lower() == named.lower()), None)
@@ -218,11 +154,11 @@ def _meant(
         decision_rows.find(session, sig_id, named)
     elif field == "meeting":
         held = meeting_rows.find(session, sig_id, named)
-        if held is None or not caller.actor.may_attend(named):
+        if held is None or not work.caller.actor.may_attend(named):
             name = label(Kind.MEETING, named)
             raise NotFoundError(f"There is no meeting {name}. See /meeting list.")
     else:
-        found_practice = practice_rows.get(session, sig_id, named)
-        if not may_read(clock, caller, found_practice):
-            raise NotFoundError(f"There is no practice {found_practice.ref} for you.")
+        practice = practice_rows.get(session, sig_id, named)
+        if not may_read(work.clock, work.caller, practice):
+            raise NotFoundError(f"There is no practice {practice.ref} for you.")
     return field, named

@@ -1,15 +1,14 @@
 """What reminders of action items say, read when they are sent."""
 
-from datetime import date, datetime
-from zoneinfo import ZoneInfo
+from datetime import date
 
 from sqlmodel import Session
 
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.reminders import Nudge, OpenWork
+from bot.domain.dates import today_in
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.sigs import Sig
 from bot.services.actions import common
 from bot.services.actions.reminding import AGAIN
 from storage import action_reminders as rows
@@ -38,7 +37,7 @@ def for_message(db: Database, message: Message) -> Nudge | None:
         if not is_waiting and message.kind is MessageKind.ACTION_REMINDER:
             return None
         (shown,) = common.shown(session, sig.id, [action])
-    today = today_in(sig, message.due_at)
+    today = today_in(message.due_at, sig.zone)
     return Nudge(sig=sig, shown=shown, today=today, is_waiting=is_waiting)
 
 
@@ -57,7 +56,7 @@ def open_work(db: Database, message: Message) -> OpenWork:
         (each for each in found if each.is_open),
         key=lambda each: (each.due_on or date.max, each.number),
     )
-    return OpenWork(actions=tuple(actions), today=today_in(sig, message.due_at))
+    return OpenWork(actions=tuple(actions), today=today_in(message.due_at, sig.zone))
 
 
 def reader_of(session: Session, message: Message) -> Member | None:
@@ -66,8 +65,3 @@ def reader_of(session: Session, message: Message) -> Member | None:
         if each.person.user_id == message.recipient:
             return each
     return None
-
-
-def today_in(sig: Sig, moment: datetime) -> date:
-    """Return the day on which a message is read, in the group's home zone."""
-    return moment.astimezone(ZoneInfo(sig.zone)).date()

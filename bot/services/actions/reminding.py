@@ -5,24 +5,21 @@ it is about and whom it is for. So planning again changes nothing, a restart los
 nothing, and an action that is due on another day gets new ones.
 """
 
-from collections.abc import Collection, Iterator
-from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
-
-from sqlmodel import Session
+from collections.abc import Collection
+from dataclasses import replace
+from datetime import timedelta
 
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.reminders import Task
 from bot.domain.clock import Clock
 from bot.domain.members import Member
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.reminders import Due
-from bot.domain.sigs import Sig
+from bot.domain.outbox import MessageKind
+from bot.services.work import Work
 from storage import action_reminders as rows
 from storage import members as member_rows
-from storage import outbox
-from storage import sigs as sig_rows
 from storage.database import Database
+from storage.planning import Plan, carry_out
+from storage.sigs import all_sigs
 
 AGAIN = "|"
 # What people read longer ago is not brought up to date any more.
@@ -35,34 +32,25 @@ _REFRESHED_BY = {
 }
 
 
-def replan(
-    session: Session,
-    sig_id: int,
-    *,
-    numbers: Collection[int] | None = None,
-    now: datetime,
-) -> None:
+def replan(work: Work, numbers: Collection[int] | None = None) -> None:
     """Plan the reminders of the group's actions anew, after any change of them.
 
     Of the actions with these ``numbers``, or of all. What their owners have read
     already says then what is true now. Called in the transaction of the change;
     calling it again changes nothing.
     """
-    sig = sig_rows.get(session, sig_id)
-    members = member_rows.roster(session, sig_id)
-    tasks = rows.tasks(session, sig_id, numbers=numbers)
+    members = member_rows.roster(work.session, work.sig.id)
+    tasks = rows.tasks(work.session, work.sig.id, numbers=numbers)
     about = None if numbers is None else [each.id for each in tasks]
-    found = _reminders(session, sig, tasks, members=members, about=about, now=now)
-    rows.carry_out(session, found)
+    carry_out(work.session, _reminders(work, tasks, members, about))
     if numbers is not None:
-        _refresh(session, sig, tasks, members=members, now=now)
+        _refresh(work, tasks, members)
 
 
-def replan_digests(session: Session, sig_id: int, *, now: datetime) -> None:
+def replan_digests(work: Work) -> None:
     """Plan the weekly summaries of a group anew, after somebody paused theirs."""
-    sig = sig_rows.get(session, sig_id)
-    members = member_rows.roster(session, sig_id)
-    rows.carry_out(session, _digests(session, sig, members, now))
+    members = member_rows.roster(work.session, work.sig.id)
+    carry_out(work.session, _digests(work, members))
 
 
 def plan_all(db: Database, clock: Clock) -> None:
@@ -72,115 +60,66 @@ def plan_all(db: Database, clock: Clock) -> None:
     """
     now = clock()
     with db.read() as session:
-        changed = [
-            sig
-            for sig in sig_rows.all_sigs(session)
-            if any(not each.is_empty for each in _plans(session, sig, now))
-        ]
-    for sig in changed:
+        groups = [Work(session=session, sig=sig, now=now) for sig in all_sigs(session)]
+        changed = [work for work in groups if any(not p.is_empty for p in _plans(work))]
+    for each in changed:
         with db.begin() as session:
-            for each in _plans(session, sig, now):
-                rows.carry_out(session, each)
+            for plan in _plans(replace(each, session=session)):
+                carry_out(session, plan)
 
 
-def _plans(session: Session, sig: Sig, now: datetime) -> tuple[rows.Plan, rows.Plan]:
-    members = member_rows.roster(session, sig.id)
-    today = now.astimezone(ZoneInfo(sig.zone)).date()
+def _plans(work: Work) -> tuple[Plan, Plan]:
+    members = member_rows.roster(work.session, work.sig.id)
     # A day more: it may be tomorrow already where somebody lives, or still yesterday.
-    last = today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + _DAY
-    tasks = rows.tasks(session, sig.id, due=(today - _DAY, last))
-    return (
-        _reminders(session, sig, tasks, members=members, about=None, now=now),
-        _digests(session, sig, members, now),
-    )
+    last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + _DAY
+    tasks = rows.tasks(work.session, work.sig.id, due=(work.today - _DAY, last))
+    return _reminders(work, tasks, members), _digests(work, members)
 
 
 def _reminders(
-    session: Session,
-    sig: Sig,
+    work: Work,
     tasks: Collection[Task],
-    *,
     members: Collection[Member],
-    about: Collection[int] | None,
-    now: datetime,
-) -> rows.Plan:
+    about: Collection[int] | None = None,
+) -> Plan:
+    kind, now = MessageKind.ACTION_REMINDER, work.now
     wanted = [
-        message
+        due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks
-        for message in _messages(task, members, sig)
-        if message.due_at <= now + rules.PLANNED_AHEAD
-        and (message.not_after is None or message.not_after > now)
+        for member in rules.owners(task, members)
+        for due in rules.reminders(task, member, work.sig)
+        if due.due_at <= now + rules.PLANNED_AHEAD and due.not_after > now
     ]
-    kind = MessageKind.ACTION_REMINDER
-    return rows.plan(session, sig.id, wanted, kind=kind, about=about, now=now)
+    return rows.plan(work.session, work.sig.id, wanted, kind=kind, about=about, now=now)
 
 
-def _messages(task: Task, members: Collection[Member], sig: Sig) -> Iterator[Message]:
-    for member in rules.owners(task, members):
-        for due in rules.reminders(task, member, sig):
-            yield Message(
-                key=due.key,
-                kind=MessageKind.ACTION_REMINDER,
-                sig_id=sig.id,
-                object_id=task.id,
-                recipient=str(member.person.user_id),
-                due_at=due.due_at,
-                not_after=due.not_after,
-            )
-
-
-def _digests(
-    session: Session, sig: Sig, members: Collection[Member], now: datetime
-) -> rows.Plan:
+def _digests(work: Work, members: Collection[Member]) -> Plan:
     """Plan a summary for each person; what it says is seen when it is sent."""
-    paused = rows.pauses(session, sig.id)
-    wanted = []
-    for member in members:
-        due = rules.digest(member, sig, now)
-        if due and not rules.is_paused(paused, member, sig, due.due_at):
-            wanted.append(_digest(due, member, sig))
-    kind = MessageKind.ACTION_DIGEST
-    return rows.plan(session, sig.id, wanted, kind=kind, about=None, now=now)
+    sig, now = work.sig, work.now
+    paused, kind = rows.pauses(work.session, sig.id), MessageKind.ACTION_DIGEST
+    wanted = [
+        due.message(kind, sig, member.person.id, member.person.user_id)
+        for member in members
+        if (due := rules.digest(member, sig, now))
+        and not rules.is_paused(paused, member, sig, due.due_at)
+    ]
+    return rows.plan(work.session, sig.id, wanted, kind=kind, about=None, now=now)
 
 
-def _digest(due: Due, member: Member, sig: Sig) -> Message:
-    return Message(
-        key=due.key,
-        kind=MessageKind.ACTION_DIGEST,
-        sig_id=sig.id,
-        object_id=member.person.id,
-        recipient=str(member.person.user_id),
-        due_at=due.due_at,
-        not_after=due.not_after,
-    )
-
-
-def _refresh(
-    session: Session,
-    sig: Sig,
-    tasks: Collection[Task],
-    *,
-    members: Collection[Member],
-    now: datetime,
-) -> None:
+def _refresh(work: Work, tasks: Collection[Task], members: Collection[Member]) -> None:
     """Let what the owners have read about actions say what is true now.
 
     Each change has a row of its own: one that waits already may be rendered before
     this change is saved.
     """
+    since = work.now - _READ
     for task in tasks:
         owners = [each.person.id for each in rules.owners(task, members)]
         for kind, about in zip(_KINDS, ([task.id], owners), strict=True):
-            since = now - _READ
-            for each in rows.told(session, sig.id, kind, about=about, since=since):
-                outbox.enqueue(
-                    session,
-                    Message(
-                        key=f"{each.key}{AGAIN}{task.id}:{task.version}",
-                        kind=_REFRESHED_BY[kind],
-                        sig_id=sig.id,
-                        object_id=each.object_id,
-                        recipient=each.recipient,
-                        due_at=now,
-                    ),
+            for each in rows.told(
+                work.session, work.sig.id, kind, about=about, since=since
+            ):
+                key = f"{each.key}{AGAIN}{task.id}:{task.version}"
+                work.send(
+                    _REFRESHED_BY[kind], each.object_id, to=each.recipient, key=key
                 )

@@ -1,49 +1,59 @@
-"""Understanding a typed line before anything is stored: who, what, until when."""
+"""Who, what, until when: read from a typed line or a message, before it is stored."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import replace
 from datetime import date, datetime
 
-from sqlmodel import Session
-
-from bot.domain.actions import lines, phrases
-from bot.domain.actions.drafts import Concern, Draft, Proposal
+from bot.domain import dates
+from bot.domain.actions import lines
+from bot.domain.actions.drafts import (
+    MAX_CO_OWNERS,
+    MAX_DETAIL,
+    MAX_TITLE,
+    Concern,
+    Draft,
+    Proposal,
+)
 from bot.domain.actions.lines import Line
-from bot.domain.actions.phrases import Understood
-from bot.domain.clock import Clock
+from bot.domain.actions.messages import Collected, Dated, Said, dated
+from bot.domain.dates import Now, Understood, today_in
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.members import Member
 from bot.domain.permissions import Permission, Role
-from bot.services.actions.recording import day_of, is_there, with_meeting
-from bot.services.members import Caller, require_permission
+from bot.domain.text import normalise_line
+from bot.services.actions import showing
+from bot.services.actions.common import day_of
+from bot.services.actions.recording import is_there, with_meeting
+from bot.services.members import Caller
+from bot.services.work import Asked, reads
+from storage import actions as rows
 from storage import clusters as cluster_rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
-from storage.database import Database
-from storage.directory import directory
+from storage.directory import Directory, directory
+
+_MORE = "…"
 
 
-def understand(db: Database, clock: Clock, *, caller: Caller, typed: str) -> Proposal:
+@reads(Permission.RECORD_ACTION)
+def understand(work: Asked, *, typed: str) -> Proposal:
     """Return what a line is understood as; nothing is stored.
 
     ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
-
-    Raises:
-        NotAllowedError: the caller may not record an action.
     """
-    require_permission(clock, caller, Permission.RECORD_ACTION)
-    day, now = day_of(clock, caller), clock()
-    with db.read() as session:
-        people = _people(session, caller, lines.accounts(typed))
-        line = lines.read(
-            typed,
-            clusters=cluster_rows.active(session, caller.sig.id),
-            names=_names(session, caller, people),
-        )
-        meetings = meeting_rows.all_meetings(session, caller.sig.id)
-        found = phrases.find_or_only(
-            line.title, today=day, next_meeting=next_day(meetings, caller, now, now=now)
-        )
-        draft = with_meeting(session, caller, _draft(line, found))
+    session, sig_id, day = work.session, work.sig.id, day_of(work)
+    wanted = set(lines.accounts(typed))
+    people = {
+        each.person.user_id: each
+        for each in member_rows.roster(session, sig_id)
+        if each.person.user_id in wanted
+    }
+    clusters = cluster_rows.active(session, sig_id)
+    line = lines.read(typed, clusters=clusters, names=_names(work, people))
+    meetings = meeting_rows.all_meetings(session, sig_id)
+    meeting = next_day(meetings, work.caller, work.now, now=work.now)
+    found = dates.find(line.title, Now(day=day, next_meeting=meeting))
+    draft = with_meeting(work, _draft(line, found))
     return Proposal(
         draft=draft,
         whole=found.whole,
@@ -57,7 +67,7 @@ def understand(db: Database, clock: Clock, *, caller: Caller, typed: str) -> Pro
     )
 
 
-def _draft(line: Line, found: phrases.Found) -> Draft:
+def _draft(line: Line, found: dates.Found) -> Draft:
     sure = found.reading if isinstance(found.reading, Understood) else None
     return Draft(
         title=found.title,
@@ -68,23 +78,9 @@ def _draft(line: Line, found: phrases.Found) -> Draft:
     )
 
 
-def _people(
-    session: Session, caller: Caller, accounts: Iterable[str]
-) -> dict[str, Member]:
-    """Return the people of the group that a line names, by their accounts."""
-    wanted = set(accounts)
-    return {
-        each.person.user_id: each
-        for each in member_rows.roster(session, caller.sig.id)
-        if each.person.user_id in wanted
-    }
-
-
-def _names(
-    session: Session, caller: Caller, people: Mapping[str, Member]
-) -> dict[str, str]:
+def _names(work: Asked, people: Mapping[str, Member]) -> dict[str, str]:
     """Return what to call people in a text: their name, else what they are."""
-    who = directory(session, caller.sig.id)
+    who = directory(work.session, work.sig.id)
     return {
         account: each.person.display_name or who.names[who.people[each.person.id]]
         for account, each in people.items()
@@ -124,3 +120,82 @@ def next_day(
     ]
     first = min(ahead, key=lambda each: each.starts_at, default=None)
     return first.starts_local.date() if first else None
+
+
+@reads(Permission.RECORD_ACTION)
+def collect(work: Asked, *, said: Said, source: str) -> Collected:
+    """Return what the form of a message shows: who does what until when.
+
+    It is read as a typed line is. Words such as "by Friday" are read as of the day, for
+    the caller, on which the message was written. Whoever is not in the group is left
+    out, as the form could not be sent.
+    """
+    session, sig_id, day = work.session, work.sig.id, day_of(work)
+    found = rows.by_source(session, sig_id, source)
+    known = showing.story(work, found) if found else None
+    roster = member_rows.roster(session, sig_id)
+    people = {str(m.person.user_id) for m in roster if is_there(m, day)}
+    clusters = cluster_rows.active(session, sig_id)
+    line = lines.read(said.line, clusters=clusters, names={})
+    until = _until(work, line.title, said)
+    said_by = _author(roster, said, directory(session, sig_id))
+    draft = _drafted(_given_to(line, said, people), until, said)
+    return Collected(draft=replace(draft, said_by=said_by), until=until, known=known)
+
+
+def _until(work: Asked, title: str, said: Said) -> Dated:
+    """Read the due date as of the day of the message, else as of today."""
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    zone = work.caller.person.zone or work.sig.zone
+
+    def asked(moment: datetime) -> Now:
+        coming = next_day(meetings, work.caller, moment, now=work.now)
+        return Now(day=today_in(moment, zone), next_meeting=coming)
+
+    written = asked(min(said.written_at, work.now))
+    return dated(title, written=written, today=asked(work.now))
+
+
+def _author(roster: Iterable[Member], said: Said, who: Directory) -> str | None:
+    """Return the key of whoever wrote it, if that person is in the group."""
+    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
+    return who.people.get(accounts.get(said.author, 0)) if said.author else None
+
+
+def _given_to(line: Line, said: Said, people: Collection[str]) -> Line:
+    """Return a line with those of the group alone, and with the one whom it names.
+
+    Somebody named amid the text may be the owner where nobody else of the group is.
+    """
+    helpers = tuple(each for each in line.co_owners if each in people)
+    if line.owner:
+        owner = line.owner if line.owner in people else ""
+        return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
+    there = [each for each in said.named if each in people]
+    is_one = line.cluster is None and len(there) == 1
+    return replace(line, owner=there[0] if is_one else "")
+
+
+def _drafted(line: Line, until: Dated, said: Said) -> Draft:
+    """Return what is to be recorded; a title without some of the words keeps them all.
+
+    The words of a date leave the title only where they are surely one.
+    """
+    found, when = until.found, until.found.reading
+    sure = when if isinstance(when, Understood) else None
+    title = found.title if sure and found.is_sure else found.whole
+    is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
+    only_names = not title and sure is None
+    return Draft(
+        title=_cut(title, MAX_TITLE),
+        detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
+        owner=line.owner,
+        co_owners=line.co_owners,
+        cluster=line.cluster.key if line.cluster else None,
+        due_on=sure.day if sure else None,
+        permalink=said.permalink,
+    )
+
+
+def _cut(text: str, limit: int) -> str:
+    return text if len(text) <= limit else text[: limit - 1].rstrip() + _MORE

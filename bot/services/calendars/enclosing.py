@@ -6,89 +6,84 @@ from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
-from bot.domain.invitations import Invitation, Method, is_told, method_for, uid_of
+from bot.domain.invitations import Invitation, Method, is_told, uid_of
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission, may
-from bot.domain.sigs import Sig
 from bot.services.calendars import keys
+from bot.services.meetings.common import told
+from bot.services.work import Work
 from storage import invitations as rows
-from storage import meetings as meeting_rows
-from storage import members, outbox, sigs
-from storage.database import Database
+from storage import members, outbox
 from storage.invitations import Guest
 
 # A meeting of a series is announced, and so sent by e-mail, this long before.
-ANNOUNCED_BEFORE = timedelta(days=28)
+_ANNOUNCED_BEFORE = timedelta(days=28)
 _GIVEN = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 _SENT = (MessageState.SENT,)
 
 
-def enclose(session: Session, sig: Sig, meeting: Meeting, *, notice: Message) -> None:
+def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
+    """Return when people hear of a meeting: of one of a series four weeks before."""
+    if meeting.series_id is None:
+        return now
+    return max(now, meeting.starts_at - _ANNOUNCED_BEFORE)
+
+
+def enclose(work: Work, meeting: Meeting, *, notice: Message) -> None:
     """Let the file of a meeting follow a notice about it, in the notice's thread.
 
     Called in the transaction of the change; again it changes nothing. Whoever took an
     earlier file gets the new one too, and who is invited by e-mail an e-mail.
     """
-    rows.keep_uid(session, meeting.id, uid_of(sig, meeting))
+    rows.keep_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     if notice.recipient:  # a group may have no channel yet
-        key = keys.of_file(meeting, "channel")
-        outbox.enqueue(session, _file(meeting, notice, key=key, thread=notice.key))
-    for user_id in _takers(session, meeting):
-        give(session, sig, meeting, user_id=user_id, due=notice.due_at, day="")
-    for guest in rows.guests(session, sig.id):
+        _send_file(work, meeting, notice, key=keys.of_file(meeting, "channel"))
+    for user_id in _takers(work, meeting):
+        give(work, meeting, user_id=user_id, due=notice.due_at, asked="")
+    for guest in rows.guests(work.session, work.sig.id):
         if is_invited(guest, meeting):
-            mail(session, sig, meeting, guest, due=notice.due_at)
+            mail(work, meeting, guest, due=notice.due_at)
 
 
 def give(
-    session: Session,
-    sig: Sig,
-    meeting: Meeting,
-    *,
-    user_id: str,
-    due: datetime,
-    day: str,
+    work: Work, meeting: Meeting, *, user_id: str, due: datetime, asked: str
 ) -> bool:
     """Send somebody the file in their direct message with the bot: a line, then it.
 
-    ``day`` is that on which they asked for it; without it a change is told.
+    ``asked`` tells what they asked for from other times; without it a change is told.
 
     Returns:
         False when this was asked for before.
     """
-    note = Message(
-        key=keys.of_file(meeting, f"{user_id}:{day}"),
-        kind=MessageKind.MEETING_FILE_NOTE,
-        sig_id=sig.id,
-        object_id=meeting.id,
-        recipient=user_id,
-        due_at=due,
-        not_after=_useful_until(meeting, due),
+    key = keys.of_file(meeting, f"{user_id}:{asked}")
+    is_new = outbox.by_key(work.session, key) is None
+    note = work.send(
+        MessageKind.MEETING_FILE_NOTE,
+        meeting.id,
+        to=user_id,
+        key=key,
+        due=due,
+        until=_useful_until(meeting, due),
     )
-    is_new = outbox.enqueue(session, note)
-    key = f"{note.key}:file"
-    outbox.enqueue(session, _file(meeting, note, key=key, thread=note.key))
+    _send_file(work, meeting, note, key=f"{key}:file")
     return is_new
 
 
-def mail(
-    session: Session, sig: Sig, meeting: Meeting, guest: Guest, *, due: datetime
-) -> None:
+def mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
     """Send somebody without Slack the meeting by e-mail, once for each change."""
     person_id = guest.member.person.id
-    message = Message(
-        key=keys.of_mail(meeting, person_id),
-        kind=MessageKind.MEETING_MAIL,
-        sig_id=sig.id,
-        object_id=meeting.id,
-        recipient=keys.mailbox(person_id),
-        due_at=due,
-        not_after=_useful_until(meeting, due),
+    key = keys.of_mail(meeting, person_id)
+    # Nobody who was not invited for a while, or to this one, got it then.
+    rows.send_again(work.session, key, due=due)
+    work.send(
+        MessageKind.MEETING_MAIL,
+        meeting.id,
+        to=keys.mailbox(person_id),
+        key=key,
+        due=due,
+        until=_useful_until(meeting, due),
     )
-    if not outbox.enqueue(session, message):
-        # Nobody who was not invited for a while, or to this one, got it then.
-        rows.send_again(session, message.key, due=due)
 
 
 def is_invited(guest: Guest, meeting: Meeting) -> bool:
@@ -97,72 +92,65 @@ def is_invited(guest: Guest, meeting: Meeting) -> bool:
     return meetings is None or meeting.number in meetings
 
 
-def note_for_message(db: Database, message: Message) -> Meeting | None:
-    """Return the meeting that a line above a file speaks of; None as for the file."""
-    found = file_for_message(db, message, now=message.due_at)
-    return found.meeting if found else None
-
-
+@told
 def file_for_message(
-    db: Database, message: Message, *, now: datetime
+    work: Work, meeting: Meeting, message: Message
 ) -> Invitation | None:
     """Return what a file says; None when a change overtook it, or the meeting began.
 
     Or when it is for somebody who may not see the meeting any more.
     """
-    with db.read() as session:
-        found = _current(session, message, now)
-        if found is None or not _may_have(session, message, found):
-            return None
-    return found
+    found = _current(work, meeting, message)
+    return found if found and _may_have(work, message, found) else None
 
 
+@told
+def note_for_message(work: Work, meeting: Meeting, message: Message) -> Meeting | None:
+    """Return the meeting that a line above a file speaks of; None as for the file."""
+    found = _current(work, meeting, message)
+    return meeting if found and _may_have(work, message, found) else None
+
+
+@told
 def mail_for_message(
-    db: Database, message: Message, *, now: datetime
+    work: Work, meeting: Meeting, message: Message
 ) -> tuple[Invitation, str] | None:
     """Return what an e-mail says and where it goes; None when its reason is gone.
 
     Nobody hears of the end of what they never heard of.
     """
-    with db.read() as session:
-        found = _current(session, message, now)
-        guest = _guest(session, message) if found else None
-        if found is None or guest is None:
-            return None
-        told = rows.recipients(
-            session, found.meeting.id, MessageKind.MEETING_MAIL, _SENT
-        )
-        is_unheard = message.recipient not in told
-        if found.method is Method.CANCEL and is_unheard:
-            return None
-        if not _may_see(session, guest.member.person.id, found):
-            return None
+    found = _current(work, meeting, message)
+    guest = _guest(work, message) if found else None
+    if found is None or guest is None:
+        return None
+    heard = rows.recipients(work.session, meeting.id, MessageKind.MEETING_MAIL, _SENT)
+    if found.method is Method.CANCEL and message.recipient not in heard:
+        return None
+    if not _may_see(work.session, guest.member.person.id, found):
+        return None
     return replace(found, attendee=guest.email), guest.email
 
 
-def to_invitation(
-    sig: Sig, meeting: Meeting, *, made_at: datetime, method: Method | None = None
-) -> Invitation:
-    """Return a meeting as calendars are told of it."""
+def invitation_of(work: Work, meeting: Meeting) -> Invitation:
+    """Return what calendars are told of a meeting now."""
     return Invitation(
         meeting=meeting,
-        sig=sig,
-        uid=uid_of(sig, meeting),
-        method=method or method_for(meeting),
-        made_at=made_at,
+        sig=work.sig,
+        uid=uid_of(work.sig, meeting),
+        made_at=work.now,
+        changed_at=rows.changed_at(work.session, work.sig.id)[meeting.id],
     )
 
 
-def _file(meeting: Meeting, notice: Message, *, key: str, thread: str) -> Message:
-    return Message(
+def _send_file(work: Work, meeting: Meeting, notice: Message, *, key: str) -> None:
+    work.send(
+        MessageKind.MEETING_FILE,
+        meeting.id,
+        to=keys.shelf(notice.recipient),
         key=key,
-        kind=MessageKind.MEETING_FILE,
-        sig_id=notice.sig_id,
-        object_id=meeting.id,
-        recipient=keys.shelf(notice.recipient),
-        due_at=notice.due_at,
-        not_after=_useful_until(meeting, notice.due_at),
-        thread_key=thread,
+        due=notice.due_at,
+        until=_useful_until(meeting, notice.due_at),
+        thread_key=notice.key,
     )
 
 
@@ -170,29 +158,25 @@ def _useful_until(meeting: Meeting, due: datetime) -> datetime:
     return max(meeting.starts_at, due + timedelta(hours=1))
 
 
-def _takers(session: Session, meeting: Meeting) -> list[str]:
+def _takers(work: Work, meeting: Meeting) -> list[str]:
     """Return who took the file before; the first time nobody can have."""
     kind = MessageKind.MEETING_FILE_NOTE
-    return sorted(rows.recipients(session, meeting.id, kind, _GIVEN))
+    return sorted(rows.recipients(work.session, meeting.id, kind, _GIVEN))
 
 
-def _current(session: Session, message: Message, now: datetime) -> Invitation | None:
-    found = meeting_rows.find_by_id(session, message.object_id)
-    if found is None or found[0] != message.sig_id:
-        return None
-    meeting = found[1]
-    if not keys.is_current(message.key, meeting) or not is_told(meeting, now=now):
-        return None
-    return to_invitation(sigs.get(session, message.sig_id), meeting, made_at=now)
+def _current(work: Work, meeting: Meeting, message: Message) -> Invitation | None:
+    is_current = keys.is_current(message.key, meeting)
+    is_open = is_current and is_told(meeting, now=work.now)
+    return invitation_of(work, meeting) if is_open else None
 
 
-def _may_have(session: Session, message: Message, found: Invitation) -> bool:
+def _may_have(work: Work, message: Message, found: Invitation) -> bool:
     """Say whether a file may still go there: in the channel, or to who may see it."""
     place = keys.place_of(message.recipient)
     if place[0] not in "UW":
         return True
-    people = members.in_group(session, message.sig_id, user_id=place)
-    return any(_may_see(session, person.id, found) for person in people)
+    people = members.in_group(work.session, work.sig.id, user_id=place)
+    return any(_may_see(work.session, person.id, found) for person in people)
 
 
 def _may_see(session: Session, person_id: int, found: Invitation) -> bool:
@@ -205,7 +189,7 @@ def _may_see(session: Session, person_id: int, found: Invitation) -> bool:
     )
 
 
-def _guest(session: Session, message: Message) -> Guest | None:
+def _guest(work: Work, message: Message) -> Guest | None:
     wanted = keys.person_of(message.recipient)
-    found = rows.guests(session, message.sig_id)
+    found = rows.guests(work.session, work.sig.id)
     return next((each for each in found if each.member.person.id == wanted), None)

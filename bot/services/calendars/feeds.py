@@ -12,16 +12,16 @@ from sqlmodel import Session
 
 from bot.domain.clock import Clock
 from bot.domain.errors import StaleVersionError
-from bot.domain.invitations import Calendar, Feed, Method, uid_of
+from bot.domain.invitations import Calendar, Feed, Invitation, uid_of
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.permissions import Permission, may
-from bot.services.calendars.enclosing import to_invitation
-from bot.services.members import Caller, require_permission, today
-from storage import audit, sigs
+from bot.services.members import today
+from bot.services.work import Asked, saves
 from storage import feeds as rows
 from storage import invitations as invitation_rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
+from storage import sigs
 from storage.database import Database
 
 _BYTES = 32
@@ -32,47 +32,34 @@ _STALE = (
 )
 
 
-def open_feed(db: Database, clock: Clock, *, caller: Caller) -> Feed:
-    """Give the caller an address; where they have one, say that they do.
-
-    Raises:
-        NotAllowedError: only the group and whom it invited see meetings.
-    """
-    require_permission(clock, caller, Permission.READ_MEETINGS)
-    with db.begin() as session:
-        known = rows.token_of(session, caller.sig.id, caller.person.id)
-        if known is None:
-            return _make(session, clock, caller, seen=None)
-    return Feed(sig=caller.sig, mark=known[:_MARK])
+@saves(Permission.READ_MEETINGS)
+def open_feed(work: Asked) -> Feed:
+    """Give the caller an address; where they have one, say that they do."""
+    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    return Feed(sig=work.sig, mark=known[:_MARK]) if known else _make(work, seen=None)
 
 
-def renew(db: Database, clock: Clock, *, caller: Caller, mark: str) -> Feed:
+@saves(Permission.READ_MEETINGS)
+def renew(work: Asked, *, mark: str) -> Feed:
     """Give the caller another address; the one of this ``mark`` stops at once.
 
     Raises:
-        NotAllowedError: only the group and whom it invited see meetings.
         StaleVersionError: the caller changed it meanwhile, for example by pressing
             twice.
     """
-    require_permission(clock, caller, Permission.READ_MEETINGS)
-    with db.begin() as session:
-        known = rows.token_of(session, caller.sig.id, caller.person.id)
-        if (known or "")[:_MARK] != mark:
-            raise StaleVersionError(_STALE)
-        return _make(session, clock, caller, seen=known)
+    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    if (known or "")[:_MARK] != mark:
+        raise StaleVersionError(_STALE)
+    return _make(work, seen=known)
 
 
-def switch_off(db: Database, clock: Clock, *, caller: Caller) -> Feed:
-    """Let the caller's address stop; a second time changes nothing.
-
-    Raises:
-        NotAllowedError: only the group and whom it invited see meetings.
-    """
-    require_permission(clock, caller, Permission.READ_MEETINGS)
-    with db.begin() as session:
-        if rows.remove(session, caller.sig.id, caller.person.id):
-            _log(session, clock, caller, "switched_off")
-    return Feed(sig=caller.sig)
+@saves(Permission.READ_MEETINGS)
+def switch_off(work: Asked) -> Feed:
+    """Let the caller's address stop; a second time changes nothing."""
+    person_id = work.caller.person.id
+    if rows.remove(work.session, work.sig.id, person_id):
+        work.log("switched_off", "calendar", person_id)
+    return Feed(sig=work.sig)
 
 
 def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
@@ -93,26 +80,13 @@ def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
     return calendar
 
 
-def _make(session: Session, clock: Clock, caller: Caller, *, seen: str | None) -> Feed:
+def _make(work: Asked, *, seen: str | None) -> Feed:
     secret = secrets.token_urlsafe(_BYTES)
-    token = _hash(secret)
-    sig, person = caller.sig, caller.person
-    if not rows.replace(session, sig.id, person.id, token=token, seen=seen):
+    token, person_id = _hash(secret), work.caller.person.id
+    if not rows.replace(work.session, work.sig.id, person_id, token=token, seen=seen):
         raise StaleVersionError(_STALE)
-    _log(session, clock, caller, "switched_on")
-    return Feed(sig=sig, mark=token[:_MARK], secret=secret)
-
-
-def _log(session: Session, clock: Clock, caller: Caller, verb: str) -> None:
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="calendar",
-        object_id=caller.person.id,
-        now=clock(),
-    )
+    work.log("switched_on", "calendar", person_id)
+    return Feed(sig=work.sig, mark=token[:_MARK], secret=secret)
 
 
 def _hash(secret: str) -> str:
@@ -131,7 +105,13 @@ def _calendar(
     return Calendar(
         sig=sig,
         entries=tuple(
-            to_invitation(sig, each, made_at=changed_at[each.id], method=Method.PUBLISH)
+            Invitation(
+                meeting=each,
+                sig=sig,
+                uid=uid_of(sig, each),
+                made_at=changed_at[each.id],
+                changed_at=changed_at[each.id],
+            )
             for each in meeting_rows.all_meetings(session, sig_id)
             if _is_shown(each) and actor.may_attend(each.number)
         ),

@@ -1,9 +1,7 @@
 """Externals without Slack: invited to meetings by e-mail, in the name of a cluster."""
 
 from dataclasses import replace
-from datetime import datetime, timedelta
-
-from sqlmodel import Session
+from datetime import timedelta
 
 from bot.domain import externals as rules
 from bot.domain.clock import Clock
@@ -20,15 +18,9 @@ from bot.domain.invitations import (
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
-from bot.services.calendars.enclosing import ANNOUNCED_BEFORE, is_invited, mail
-from bot.services.members import (
-    Caller,
-    invitation_form,
-    people,
-    require_permission,
-    today,
-)
-from bot.services.members.people import Group, log
+from bot.services.calendars.enclosing import announced_at, is_invited, mail
+from bot.services.members import Caller, invitation_form, people, today
+from bot.services.work import Asked, Work, reads, saves
 from storage import externals as external_rows
 from storage import invitations as rows
 from storage import meetings as meeting_rows
@@ -40,43 +32,31 @@ _NAME_MISSING = "Please write a name or a role, such as hospital pharmacist."
 _NOT_THERE = "This guest is not invited any more."
 
 
-def form(db: Database, clock: Clock, *, caller: Caller) -> InvitationForm:
-    """Return what the form of an invitation by e-mail offers.
-
-    Raises:
-        NotAllowedError: the caller may not invite, or speaks for no cluster.
-    """
-    require_permission(clock, caller, Permission.INVITE_EXTERNAL)
+def form(db: Database, clock: Clock, caller: Caller) -> InvitationForm:
+    """Return what the form of an invitation by e-mail offers."""
     return invitation_form(db, clock, caller=caller)
 
 
-def listed(db: Database, clock: Clock, *, caller: Caller) -> Guests:
+@reads(Permission.INVITE_EXTERNAL)
+def listed(work: Asked) -> Guests:
     """Return the guests whom the caller may decide about, by name.
 
     An address is shown to nobody else.
-
-    Raises:
-        NotAllowedError: only those who may invite externals see them.
     """
-    require_permission(clock, caller, Permission.INVITE_EXTERNAL)
-    day = today(clock, caller.sig)
-    with db.read() as session:
-        group = people.load(session, caller.sig)
-        organisations = external_rows.organisations(session, caller.sig.id)
-        found = rows.guests(session, caller.sig.id)
-    reader = group.member(caller.person.id)
+    group = people.load(work.session, work.sig)
+    organisations = external_rows.organisations(work.session, work.sig.id)
+    reader = group.member(work.caller.person.id)
     mine = [
         _shown(each, organisations.get(each.member.person.id, ""))
-        for each in found
+        for each in rows.guests(work.session, work.sig.id)
         if rules.is_sponsor(reader, each.member.place)
-        and not rules.is_over(each.member.place, day)
+        and not rules.is_over(each.member.place, work.today)
     ]
-    return Guests(
-        sig=caller.sig, guests=tuple(sorted(mine, key=lambda each: each.name.lower()))
-    )
+    mine.sort(key=lambda each: each.name.lower())
+    return Guests(sig=work.sig, guests=tuple(mine))
 
 
-def invite(db: Database, clock: Clock, *, caller: Caller, typed: Values) -> MailGuest:
+def invite(db: Database, clock: Clock, caller: Caller, *, typed: Values) -> MailGuest:
     """Invite somebody by e-mail to the meetings there are and will be.
 
     The address says who it is: the same one again changes what they are invited for,
@@ -86,8 +66,7 @@ def invite(db: Database, clock: Clock, *, caller: Caller, typed: Values) -> Mail
         InvalidInputError: with a sentence per field.
         NotAllowedError: the caller may not invite, or another cluster invited them.
     """
-    offered = form(db, clock, caller=caller)
-    now, reading = clock(), Typed(typed)
+    offered, reading = form(db, clock, caller), Typed(typed)
     email = _email(reading)
     name = reading.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     terms = rules.read_terms(
@@ -95,40 +74,51 @@ def invite(db: Database, clock: Clock, *, caller: Caller, typed: Values) -> Mail
         sponsors={each.id for each in offered.sponsors},
         today=today(clock, caller.sig),
     )
-    if reading.problems:
-        raise InvalidInputError(reading.problems)
-    with db.begin() as session:
-        group = people.lock(session, caller.sig.id)
-        known = _known(session, caller, email)
-        if known is not None:
-            reader = group.member(caller.person.id)
-            rules.require_sponsor(reader, known.member.place)
-        person_id = _store(session, caller, terms, known=known, name=name, email=email)
-        guest = _found(session, caller, person_id)
-        _invite_to_all(session, caller, guest, now=now)
-        verb = "invited" if known is None else "changed_invitation"
-        log(session, group.sig, caller.person, verb=verb, person_id=person_id, now=now)
+    reading.require()
+    return _invite(db, clock, caller, terms=terms, name=name, email=email)
+
+
+@saves(Permission.INVITE_EXTERNAL)
+def _invite(work: Asked, *, terms: Terms, name: str, email: str) -> MailGuest:
+    group = people.lock(work.session, work.sig.id)
+    known = next(
+        (
+            each
+            for each in rows.guests(work.session, work.sig.id)
+            if each.email.casefold() == email.casefold()
+        ),
+        None,
+    )
+    if known is not None:
+        reader = group.member(work.caller.person.id)
+        rules.require_sponsor(reader, known.member.place)
+    person_id = _store(work, terms, known=known, name=name, email=email)
+    guest = _found(work, person_id)
+    # What others were sent already is sent now; the rest comes with its announcement.
+    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
+        if is_told(meeting, now=work.now) and is_invited(guest, meeting):
+            mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
+    verb = "invited" if known is None else "changed_invitation"
+    work.log(verb, "person", person_id)
     return _shown(guest, terms.organisation)
 
 
-def end(db: Database, clock: Clock, *, caller: Caller, person_id: int) -> MailGuest:
+@saves(Permission.INVITE_EXTERNAL)
+def end(work: Asked, *, person_id: int) -> MailGuest:
     """End a guest's invitation and forget their address; twice is once.
 
     Raises:
-        NotAllowedError: the caller may not, or another cluster invited them.
+        NotAllowedError: another cluster invited them.
         NotFoundError: there is no such guest.
     """
-    require_permission(clock, caller, Permission.INVITE_EXTERNAL)
-    now, day = clock(), today(clock, caller.sig)
-    with db.begin() as session:
-        group = people.lock(session, caller.sig.id)
-        guest = _found(session, caller, person_id)
-        place = guest.member.place
-        rules.require_sponsor(group.member(caller.person.id), place)
-        over = replace(place, expires_on=day - timedelta(days=1))
-        member_rows.set_membership(session, over)
-        rows.set_email(session, caller.sig.id, person_id, "")
-        _log_end(session, group, caller, person_id, now)
+    group = people.lock(work.session, work.sig.id)
+    guest = _found(work, person_id)
+    place = guest.member.place
+    rules.require_sponsor(group.member(work.caller.person.id), place)
+    over = replace(place, expires_on=work.today - timedelta(days=1))
+    member_rows.set_membership(work.session, over)
+    rows.set_email(work.session, work.sig.id, person_id, "")
+    work.log("ended_invitation", "person", person_id)
     return _shown(guest, "")
 
 
@@ -143,30 +133,17 @@ def _email(reading: Typed) -> str:
     return ""
 
 
-def _known(session: Session, caller: Caller, email: str) -> Guest | None:
-    for each in rows.guests(session, caller.sig.id):
-        if each.email.casefold() == email.casefold():
-            return each
-    return None
-
-
-def _found(session: Session, caller: Caller, person_id: int) -> Guest:
-    for each in rows.guests(session, caller.sig.id):
+def _found(work: Work, person_id: int) -> Guest:
+    for each in rows.guests(work.session, work.sig.id):
         if each.member.person.id == person_id:
             return each
     raise NotFoundError(_NOT_THERE)
 
 
 def _store(
-    session: Session,
-    caller: Caller,
-    terms: Terms,
-    *,
-    known: Guest | None,
-    name: str,
-    email: str,
+    work: Asked, terms: Terms, *, known: Guest | None, name: str, email: str
 ) -> int:
-    sig_id = caller.sig.id
+    session, sig_id = work.session, work.sig.id
     if known is None:
         person = member_rows.add_person(session, Person(display_name=name))
     else:
@@ -181,36 +158,12 @@ def _store(
         expires_on=terms.expires_on,
         may_submit=False,
         meetings=terms.meetings,
-        invited_by=invited_by or caller.person.id,
+        invited_by=invited_by or work.caller.person.id,
     )
     member_rows.set_membership(session, place)
     rows.set_email(session, sig_id, person.id, email)
     external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     return person.id
-
-
-def _invite_to_all(
-    session: Session, caller: Caller, guest: Guest, *, now: datetime
-) -> None:
-    """Send what others were sent already; the rest comes with its announcement."""
-    for meeting in meeting_rows.all_meetings(session, caller.sig.id):
-        if is_told(meeting, now=now) and is_invited(guest, meeting):
-            announced = meeting.starts_at - ANNOUNCED_BEFORE
-            due = now if meeting.series_id is None else max(now, announced)
-            mail(session, caller.sig, meeting, guest, due=due)
-
-
-def _log_end(
-    session: Session, group: Group, caller: Caller, person_id: int, now: datetime
-) -> None:
-    log(
-        session,
-        group.sig,
-        caller.person,
-        verb="ended_invitation",
-        person_id=person_id,
-        now=now,
-    )
 
 
 def _shown(guest: Guest, organisation: str) -> MailGuest:

@@ -4,10 +4,11 @@ Each carries the meeting's sequence, which every change raises: one file for eac
 change, and a file that a later change overtook is not sent any more.
 """
 
+from bot.domain import outbox
 from bot.domain.meetings import Meeting
 
 # The schemes by which the worker finds who delivers what does not go as a message.
-FILE = "file"
+FILE = outbox.FILE
 MAIL = "mail"
 
 

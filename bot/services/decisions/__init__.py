@@ -1,7 +1,6 @@
 """Decisions: recording, voting, superseding, reading."""
 
-from bot.services.decisions.reading import (
-    decided_for_message,
+from bot.services.decisions.common import (
     for_message,
     listed,
     recorded_message,
@@ -12,26 +11,14 @@ from bot.services.decisions.recording import (
     form,
     record,
     reword,
+    supersede,
     to_reword,
 )
-from bot.services.decisions.superseding import supersede
-from bot.services.decisions.voting import close, enter, to_enter, vote, withdraw
-
-__all__ = [
-    "Choices",
-    "close",
-    "decided_for_message",
-    "enter",
-    "for_message",
-    "form",
-    "listed",
-    "record",
-    "recorded_message",
-    "reword",
-    "shown",
-    "supersede",
-    "to_enter",
-    "to_reword",
-    "vote",
-    "withdraw",
-]
+from bot.services.decisions.voting import (
+    close,
+    decided_for_message,
+    enter,
+    to_enter,
+    vote,
+    withdraw,
+)

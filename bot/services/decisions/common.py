@@ -1,28 +1,51 @@
-"""What all steps of a decision share: the count of voices, messages, the log."""
+"""What all steps of a decision share: reading, the count of voices, messages."""
 
-from collections.abc import Iterable
-from datetime import date, datetime, timedelta
-from zoneinfo import ZoneInfo
+from datetime import datetime, timedelta
 
 from sqlmodel import Session
 
-from bot.domain import quorum
 from bot.domain.decisions import DecisionKind, Recorded, Standing, tally
-from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
-from bot.services.holding.running import head_key
-from storage import audit, outbox
-from storage import clusters as cluster_rows
+from bot.services.holding import head_key
+from bot.services.meetings.common import count_of
+from bot.services.work import Asked, Work, reads
+from storage import decisions as rows
 from storage import meetings as meeting_rows
+from storage import outbox, sigs
+from storage.database import Database
 from storage.successions.loading import lineage
 
 _USEFUL = timedelta(days=3)
 
 
-def day_of(sig: Sig, now: datetime) -> date:
-    """Return the day in the group's home zone, by which decisions are dated."""
-    return now.astimezone(ZoneInfo(sig.zone)).date()
+@reads(Permission.READ_DECISIONS)
+def listed(work: Asked) -> tuple[Recorded, ...]:
+    """Return the decisions of the group, the newest first."""
+    return rows.all_decisions(work.session, work.sig.id)[::-1]
+
+
+@reads(Permission.READ_DECISIONS)
+def shown(work: Asked, *, number: int) -> Standing:
+    """Return one decision with its tally."""
+    found = rows.find(work.session, work.sig.id, number)
+    return standing(work.session, work.sig, found)
+
+
+def for_message(db: Database, message: Message) -> Standing | None:
+    """Return the decision that a message shows."""
+    with db.read() as session:
+        found = rows.by_id(session, message.object_id)
+        if found is None or found.sig_id != message.sig_id:
+            return None
+        return standing(session, sigs.get(session, found.sig_id), found)
+
+
+def recorded_message(db: Database, message: Message) -> Message | None:
+    """Return the message that shows the decision of another message."""
+    with db.read() as session:
+        return outbox.by_key(session, _recorded_key(message.object_id))
 
 
 def standing(session: Session, sig: Sig, recorded: Recorded) -> Standing:
@@ -49,24 +72,7 @@ def standing(session: Session, sig: Sig, recorded: Recorded) -> Standing:
     )
 
 
-def count_of(session: Session, sig: Sig, keys: Iterable[str]) -> quorum.Count:
-    """Return how many voices these clusters are, and how many a quorum needs."""
-    return quorum.counted(
-        keys,
-        clusters=[each.key for each in cluster_rows.active(session, sig.id)],
-        lineage=lineage(session, sig.id),
-        percent=sig.quorum_percent,
-    )
-
-
-def count_in(session: Session, sig: Sig, meeting: Meeting) -> quorum.Count | None:
-    """Return how many were in a meeting; None where nobody noted that yet."""
-    there = meeting.attendance.present
-    return count_of(session, sig, there) if there else None
-
-
-def recorded_key(decision_id: int) -> str:
-    """Return the key of the message that shows a decision."""
+def _recorded_key(decision_id: int) -> str:
     return f"decision:{decision_id}:recorded"
 
 
@@ -76,68 +82,44 @@ def due_key(decision_id: int) -> str:
 
 
 def tell(
-    session: Session,
-    sig: Sig,
+    work: Work,
     recorded: Recorded,
-    key: str,
-    *,
     kind: MessageKind,
-    due_at: datetime,
-    useful: timedelta | None = _USEFUL,
+    *,
+    key: str,
+    due: datetime | None = None,
 ) -> None:
-    """Put a message about a decision into the outbox."""
-    if sig.channel_id is None:
-        return
+    """Say something of a decision in the thread of its meeting, else in the channel.
+
+    What is ``due`` later ends a procedure, so it is never too late for that.
+    """
     head = head_key(recorded.meeting_id) if recorded.meeting_id else ""
-    is_reply = bool(head) and outbox.by_key(session, head) is not None
-    outbox.enqueue(
-        session,
-        Message(
-            key=key,
-            kind=kind,
-            sig_id=sig.id,
-            object_id=recorded.decision.id,
-            recipient=sig.channel_id,
-            due_at=due_at,
-            not_after=due_at + useful if useful else None,
-            thread_key=head if is_reply else None,
-        ),
+    is_reply = bool(head) and outbox.by_key(work.session, head) is not None
+    work.send(
+        kind,
+        recorded.decision.id,
+        to=work.sig.channel_id,
+        key=key,
+        due=due,
+        until=None if due else work.now + _USEFUL,
+        thread_key=head if is_reply else None,
     )
 
 
-def announce(session: Session, sig: Sig, recorded: Recorded, now: datetime) -> None:
-    """Show a new decision in the thread of its meeting, else in the channel."""
-    key, kind = recorded_key(recorded.decision.id), MessageKind.DECISION_RECORDED
-    tell(session, sig, recorded, key, kind=kind, due_at=now)
-    due = recorded.decision.due_at
-    if recorded.is_open and due is not None:
-        key, kind = due_key(recorded.decision.id), MessageKind.DECISION_DECIDED
-        # It ends the procedure, so it is never too late for that.
-        tell(session, sig, recorded, key, kind=kind, due_at=due, useful=None)
+def announce(work: Work, recorded: Recorded) -> None:
+    """Show a new decision."""
+    decision = recorded.decision
+    key = _recorded_key(decision.id)
+    tell(work, recorded, MessageKind.DECISION_RECORDED, key=key)
+    if recorded.is_open and decision.due_at is not None:
+        key, due = due_key(decision.id), decision.due_at
+        tell(work, recorded, MessageKind.DECISION_DECIDED, key=key, due=due)
 
 
-def refresh(session: Session, sig: Sig, recorded: Recorded, now: datetime) -> None:
-    """Let the message that shows a decision say what is true now."""
+def refresh(work: Work, recorded: Recorded, verb: str = "") -> None:
+    """Let the message that shows a decision say what is true now; log what was done."""
     decision = recorded.decision
     key = f"decision:{decision.id}:v{decision.version}"
-    tell(session, sig, recorded, key, kind=MessageKind.DECISION_REFRESH, due_at=now)
-
-
-def log(
-    session: Session,
-    recorded: Recorded,
-    by: int | None,
-    *,
-    verb: str,
-    now: datetime,
-) -> None:
-    """Record a step; ``by`` is None for the program."""
-    audit.record(
-        session,
-        recorded.sig_id,
-        by,
-        verb=verb,
-        object_kind="decision",
-        object_id=recorded.decision.id,
-        now=now,
-    )
+    tell(work, recorded, MessageKind.DECISION_REFRESH, key=key)
+    if verb:
+        work.log(verb, "decision", decision.id)

@@ -7,7 +7,6 @@ from datetime import datetime
 from sqlmodel import Session
 
 from bot.domain import decisions as rules
-from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
 from bot.domain.decisions import Choice, DecisionKind, Recorded, Standing
 from bot.domain.errors import (
@@ -16,20 +15,20 @@ from bot.domain.errors import (
     NotAllowedError,
 )
 from bot.domain.meetings import Decision, DecisionStatus
-from bot.domain.outbox import MessageKind
+from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.sigs import Sig
 from bot.services.decisions import common
-from bot.services.members import Caller, require_permission
+from bot.services.members import Caller
+from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import decisions as rows
-from storage import outbox
+from storage import outbox, sigs
 from storage.database import Database
 from storage.successions.loading import lineage
 
 _NO_CLUSTER = (
-    "You speak for no cluster, so you have no vote. The chair can give you a place: "
-    "/sig members."
+    "You speak for no cluster, so you have no voice here. The chair can give you a "
+    "place: /sig members."
 )
 
 
@@ -51,216 +50,164 @@ class Entry:
     clusters: tuple[Cluster, ...]
 
 
-def vote(
-    db: Database, clock: Clock, *, caller: Caller, number: int, choice: Choice
-) -> Voted:
-    """Store what the caller's cluster says; its latest word counts, whoever says it.
-
-    Raises:
-        InvalidTransitionError: the vote is closed or over.
-        NotAllowedError: the caller speaks for no cluster.
-        NotFoundError: there is no such decision in the group.
-    """
-    require_permission(clock, caller, Permission.VOTE)
-    now = clock()
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        _require_open(found, now)
-        cluster = cluster_of(session, caller)
-        line = lineage(session, caller.sig.id)
-        mine = [
-            each for each in found.ballots if line.voice(each.cluster) == cluster.key
-        ]
-        before = max(mine, key=lambda each: each.cast_at, default=None)
-        is_new = rows.cast(
-            session,
-            found.decision.id,
-            cluster_id=cluster.id,
-            choice=choice,
-            person_id=caller.person.id,
-        )
-        if is_new:
-            found = _changed(session, caller, found, verb="voted", now=now)
-        return Voted(
-            standing=common.standing(session, caller.sig, found),
-            choice=choice,
-            cluster=cluster.name,
-            before=before.choice if before else None,
-        )
+@saves(Permission.VOTE)
+def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
+    """Store what the caller's cluster says; its latest word counts, whoever says it."""
+    found = rows.lock(work.session, work.sig.id, number)
+    _require_open(found, work.now)
+    cluster = cluster_of(work.session, work.caller)
+    line = lineage(work.session, work.sig.id)
+    mine = [each for each in found.ballots if line.voice(each.cluster) == cluster.key]
+    before = max(mine, key=lambda each: each.cast_at, default=None)
+    if _cast(work, found, cluster, choice):
+        rows.touch(work.session, found.decision.id)
+        found = rows.find(work.session, work.sig.id, number)
+        common.refresh(work, found, "voted")
+    return Voted(
+        standing=common.standing(work.session, work.sig, found),
+        choice=choice,
+        cluster=cluster.name,
+        before=before.choice if before else None,
+    )
 
 
-def cluster_of(session: Session, caller: Caller) -> Cluster:
-    """Return the cluster for which the caller speaks today.
-
-    Raises:
-        NotAllowedError: there is none.
-    """
-    known = {each.id: each for each in cluster_rows.clusters(session, caller.sig.id)}
-    mine = known.get(caller.actor.cluster_id or 0)
-    voice = lineage(session, caller.sig.id).voice(mine.key) if mine else None
-    active = cluster_rows.active(session, caller.sig.id)
-    found = next((each for each in active if each.key == voice), None)
-    if found is None:
-        raise NotAllowedError(_NO_CLUSTER)
-    return found
+@reads(Permission.RECORD_DECISION)
+def to_enter(work: Asked, *, number: int) -> Entry:
+    """Return a vote whose result the caller can enter."""
+    found = rows.find(work.session, work.sig.id, number)
+    _require_enterable(found, work.now)
+    active = cluster_rows.active(work.session, work.sig.id)
+    return Entry(recorded=found, clusters=active)
 
 
-def to_enter(db: Database, clock: Clock, *, caller: Caller, number: int) -> Entry:
-    """Return a vote whose result the caller can enter.
-
-    Raises:
-        InvalidTransitionError: it is closed, or each cluster answers for itself.
-        NotAllowedError: the caller may not record decisions.
-        NotFoundError: there is no such decision in the group.
-    """
-    require_permission(clock, caller, Permission.RECORD_DECISION)
-    with db.read() as session:
-        found = rows.find(session, caller.sig.id, number)
-        _require_enterable(found, clock())
-        return Entry(
-            recorded=found, clusters=cluster_rows.active(session, caller.sig.id)
-        )
-
-
+@saves(Permission.RECORD_DECISION)
 def enter(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    typed: Mapping[Choice, Collection[str]],
+    work: Asked, *, number: int, typed: Mapping[Choice, Collection[str]]
 ) -> Standing:
     """Store what each cluster said, by its key, and close the vote.
 
     What clusters pressed before stands where the form says nothing of them.
-
-    Raises:
-        InvalidInputError: a cluster is named twice or unknown, or there is no quorum.
-        InvalidTransitionError: it is closed already.
-        NotAllowedError: the caller may not record decisions.
-        NotFoundError: there is no such decision in the group.
     """
-    require_permission(clock, caller, Permission.RECORD_DECISION)
-    now = clock()
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        _require_enterable(found, now)
-        said = rules.read_choices(typed)
-        known = {each.key: each for each in cluster_rows.active(session, caller.sig.id)}
-        if not said.keys() <= known.keys():
-            unknown = "I do not know one of these clusters any more. Choose again."
-            raise InvalidInputError({Choice.FOR.value: unknown})
-        for key, choice in said.items():
-            rows.cast(
-                session,
-                found.decision.id,
-                cluster_id=known[key].id,
-                choice=choice,
-                person_id=caller.person.id,
-            )
-        found = rows.find(session, caller.sig.id, number)
-        standing = common.standing(session, caller.sig, found)
-        if not standing.is_met:
-            words = rules.quorum_words(
-                standing.present, standing.seats, standing.needed
-            )
-            raise InvalidInputError({Choice.FOR.value: f"There is no quorum: {words}"})
-        stored = settled(session, caller.sig, standing, by=caller.person.id, now=now)
-        return common.standing(session, caller.sig, stored)
+    found = rows.lock(work.session, work.sig.id, number)
+    _require_enterable(found, work.now)
+    said = rules.read_choices(typed)
+    active = cluster_rows.active(work.session, work.sig.id)
+    known = {each.key: each for each in active}
+    if not said.keys() <= known.keys():
+        unknown = "I do not know one of these clusters any more. Choose again."
+        raise InvalidInputError({Choice.FOR.value: unknown})
+    for key, choice in said.items():
+        _cast(work, found, known[key], choice)
+    found = rows.find(work.session, work.sig.id, number)
+    standing = common.standing(work.session, work.sig, found)
+    if not standing.is_met:
+        words = f"There is no quorum: {_quorum(standing)}"
+        raise InvalidInputError({Choice.FOR.value: words})
+    return common.standing(work.session, work.sig, _settled(work, standing))
 
 
-def close(db: Database, clock: Clock, *, caller: Caller, number: int) -> Standing:
-    """Close a vote or a written procedure before its time; closed twice is once.
+@saves(Permission.RULE)
+def close(work: Asked, *, number: int) -> Standing:
+    """Close a vote or a written procedure before its time; closed twice is once."""
+    found = rows.lock(work.session, work.sig.id, number)
+    standing = common.standing(work.session, work.sig, found)
+    if not found.is_open:
+        return standing
+    if not standing.is_met and not found.is_over(work.now):
+        raise InvalidTransitionError(
+            f"There is no quorum on {found.ref}: {_quorum(standing)} Leave it open "
+            "until more have voted, or withdraw it."
+        )
+    stored, decision_id = _settled(work, standing), found.decision.id
+    if found.decision.kind == DecisionKind.WRITTEN:
+        outbox.cancel(work.session, common.due_key(decision_id), reason="it was closed")
+        key = f"decision:{decision_id}:decided"
+        common.tell(work, stored, MessageKind.DECISION_DECIDED, key=key)
+    return common.standing(work.session, work.sig, stored)
 
-    Raises:
-        InvalidTransitionError: there is no quorum yet.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: there is no such decision in the group.
+
+@saves(Permission.RULE)
+def withdraw(work: Asked, *, number: int) -> Standing:
+    """Take back what is still open; it keeps its number. Twice is once."""
+    found = rows.lock(work.session, work.sig.id, number)
+    if found.decision.status is not DecisionStatus.REJECTED:
+        after = rules.withdraw(found.decision, on=work.today)
+        found = rows.save(work.session, work.sig.id, after)
+        key = common.due_key(found.decision.id)
+        outbox.cancel(work.session, key, reason="it was withdrawn")
+        common.refresh(work, found, "withdrew")
+    return common.standing(work.session, work.sig, found)
+
+
+def decided_for_message(db: Database, message: Message) -> Standing | None:
+    """Return a written procedure that is over; its last day ends it now.
+
+    The message of its result is the alarm that ends it: it is due when the procedure
+    is, and ending twice is ending once.
     """
-    require_permission(clock, caller, Permission.RULE)
-    now = clock()
     with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        standing = common.standing(session, caller.sig, found)
-        if not found.is_open:
-            return standing
-        if not standing.is_met and not found.is_over(now):
-            words = rules.quorum_words(
-                standing.present, standing.seats, standing.needed
-            )
-            raise InvalidTransitionError(
-                f"There is no quorum on {found.ref}: {words} Leave it open until more "
-                "have voted, or withdraw it."
-            )
-        stored = settled(session, caller.sig, standing, by=caller.person.id, now=now)
-        if found.decision.kind == DecisionKind.WRITTEN:
-            outbox.cancel(
-                session, common.due_key(found.decision.id), reason="it was closed"
-            )
-            common.tell(
-                session,
-                caller.sig,
-                stored,
-                f"decision:{found.decision.id}:decided",
-                kind=MessageKind.DECISION_DECIDED,
-                due_at=now,
-            )
-        return common.standing(session, caller.sig, stored)
+        found = rows.by_id(session, message.object_id)
+        if found is None or found.sig_id != message.sig_id:
+            return None
+        sig = sigs.get(session, found.sig_id)
+        found = rows.lock(session, sig.id, found.decision.number)
+        standing = common.standing(session, sig, found)
+        if found.is_open and found.is_over(message.due_at):
+            work = Work(session=session, sig=sig, now=message.due_at)
+            return common.standing(session, sig, _settled(work, standing))
+    return None if found.is_open else standing
 
 
-def withdraw(db: Database, clock: Clock, *, caller: Caller, number: int) -> Standing:
-    """Take back what is still open; it keeps its number. Twice is once.
-
-    Raises:
-        InvalidTransitionError: it was decided already.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: there is no such decision in the group.
-    """
-    require_permission(clock, caller, Permission.RULE)
-    now = clock()
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        if found.decision.status is not DecisionStatus.REJECTED:
-            day = common.day_of(caller.sig, now)
-            after = rules.withdraw(found.decision, on=day)
-            found = rows.save(session, caller.sig.id, after)
-            key = common.due_key(found.decision.id)
-            outbox.cancel(session, key, reason="it was withdrawn")
-            common.refresh(session, caller.sig, found, now)
-            common.log(session, found, caller.person.id, verb="withdrew", now=now)
-        return common.standing(session, caller.sig, found)
-
-
-def settled(
-    session: Session, sig: Sig, standing: Standing, *, by: int | None, now: datetime
-) -> Recorded:
+def _settled(work: Work, standing: Standing) -> Recorded:
     """Close a vote: count it, let it replace what it was to replace, tell it."""
-    found = standing.recorded
     decision = rules.settle(
-        found.decision,
+        standing.recorded.decision,
         standing.counted,
-        on=common.day_of(sig, now),
+        on=work.today,
         quorum=bool(standing.is_met),
     )
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
-        decision = _replacing(session, sig, decision, now=now)
-    stored = rows.save(session, sig.id, decision)
-    common.refresh(session, sig, stored, now)
-    common.log(session, stored, by, verb="closed", now=now)
+        decision = _replacing(work, decision, decision.supersedes)
+    stored = rows.save(work.session, work.sig.id, decision)
+    common.refresh(work, stored, "closed")
     return stored
 
 
-def _replacing(
-    session: Session, sig: Sig, decision: Decision, *, now: datetime
-) -> Decision:
+def _replacing(work: Work, decision: Decision, number: int) -> Decision:
     """Let an adopted decision take the place of another one, if that still holds."""
-    old = rows.lock(session, sig.id, decision.supersedes or 0)
+    old = rows.lock(work.session, work.sig.id, number)
     if old.decision.status is not DecisionStatus.ADOPTED:
         # Another one was quicker; this one holds as well, next to that.
         return replace(decision, supersedes=None)
-    gone = rows.save(session, sig.id, rules.supersede(old.decision))
-    common.refresh(session, sig, gone, now)
+    gone = rows.save(work.session, work.sig.id, rules.supersede(old.decision))
+    common.refresh(work, gone)
     return decision
+
+
+def _cast(work: Asked, found: Recorded, cluster: Cluster, choice: Choice) -> bool:
+    return rows.cast(
+        work.session,
+        found.decision.id,
+        cluster_id=cluster.id,
+        choice=choice,
+        person_id=work.caller.person.id,
+    )
+
+
+def cluster_of(session: Session, caller: Caller) -> Cluster:
+    """Return the cluster for which the caller speaks today."""
+    sig_id = caller.sig.id
+    known = {each.id: each for each in cluster_rows.clusters(session, sig_id)}
+    mine = known.get(caller.actor.cluster_id or 0)
+    voice = lineage(session, sig_id).voice(mine.key) if mine else None
+    for each in cluster_rows.active(session, sig_id):
+        if each.key == voice:
+            return each
+    raise NotAllowedError(_NO_CLUSTER)
+
+
+def _quorum(standing: Standing) -> str:
+    return rules.quorum_words(standing.present, standing.seats, standing.needed)
 
 
 def _require_open(found: Recorded, now: datetime) -> None:
@@ -278,13 +225,3 @@ def _require_enterable(found: Recorded, now: datetime) -> None:
             f"{found.ref} is a written procedure: each cluster answers for itself with "
             "the buttons in the channel."
         )
-
-
-def _changed(
-    session: Session, caller: Caller, found: Recorded, *, verb: str, now: datetime
-) -> Recorded:
-    rows.touch(session, found.decision.id)
-    stored = rows.find(session, caller.sig.id, found.decision.number)
-    common.refresh(session, caller.sig, stored, now)
-    common.log(session, stored, caller.person.id, verb=verb, now=now)
-    return stored

@@ -9,6 +9,8 @@ from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
+from sqlmodel import Session
+
 from bot.domain.clock import Clock
 from bot.domain.home import Part, Screen, Tab
 from bot.services.members import Origin
@@ -27,13 +29,17 @@ OPENED_WITHIN = timedelta(days=30)
 def note_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
     """Note that somebody looks at their Home: from now on it is kept up to date.
 
-    It is due until it was shown. Nothing is kept of somebody who is in no group.
+    It begins short, and is due until it was shown. Nothing is kept of somebody who is
+    in no group.
     """
     now = clock()
     with db.begin() as session:
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         if person is not None:
-            rows.keep(session, person.id, now, opened_at=now, read_at=None)
+            places = _places(session, person.id, Part.REST, 0)
+            rows.keep(
+                session, person.id, now, places=places, opened_at=now, read_at=None
+            )
 
 
 def choose(db: Database, clock: Clock, *, origin: Origin, sig_id: int) -> bool:
@@ -56,12 +62,18 @@ def turn(
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         if person is None:
             return False
-        tab = rows.find(session, person.id)
-        places = dict(tab.places) if tab else {}
-        places[part] = offset
-        kept = {each.value: at for each, at in places.items()}
-        rows.keep(session, person.id, now, places=kept)
+        places = _places(session, person.id, part, offset)
+        rows.keep(session, person.id, now, places=places)
     return True
+
+
+def _places(
+    session: Session, person_id: int, part: Part, offset: int
+) -> dict[str, int]:
+    """Return the place in each list of somebody's Home, in this one another."""
+    tab = rows.find(session, person_id)
+    places = {**(tab.places if tab else {}), part: offset}
+    return {each.value: at for each, at in places.items()}
 
 
 def note_shown(

@@ -24,9 +24,10 @@ from bot.domain.members import is_asked_for_cluster
 from bot.domain.permissions import Permission, may
 from bot.domain.sigs import Person, Sig
 from bot.domain.status import DELIVERY_WINDOW
-from bot.services import rsvps
+from bot.services import calls, rsvps
 from bot.services.members import Caller, Origin, require_access, today
 from bot.services.recommendations import waiting
+from bot.services.work import Work
 from storage import actions as action_rows
 from storage import home as rows
 from storage import meetings as meeting_rows
@@ -75,7 +76,7 @@ def _of_group(
     if actor is None or not has_seen:
         place = member_rows.place(session, sig.id, person.id)
         asks_cluster = not has_seen and is_asked_for_cluster(place)
-        return replace(found, shows_notice=not has_seen, asks_cluster=asks_cluster)
+        return replace(found, asks_cluster=asks_cluster)
     caller = Caller(sig=sig, person=person, actor=actor)
     places = found.tab.places if found.tab else {}
     try:
@@ -111,12 +112,16 @@ def _read(session: Session, clock: Clock, *, caller: Caller, places: Places) -> 
         rounds=_rounds(session, caller, now, places),
         sections=rows.sections(session, whose),
         edition=status_rows.last_edition(session, caller.sig.id),
+        calls=calls.running(
+            Work(session=session, sig=caller.sig, now=now), caller.actor
+        ),
         holes=_holes(session, caller.sig.id, now) if leads else None,
         has_finished=action_rows.has_finished(
             session, caller.sig.id, person_id=caller.person.id
         ),
         may_submit=may(caller.actor, Permission.SUBMIT_PRACTICE, today=day),
         may_record=may(caller.actor, Permission.RECORD_ACTION, today=day),
+        is_unfolded=bool(places.get(Part.REST)),
     )
 
 

@@ -21,25 +21,3 @@ from bot.services.matching.telling import (
     request_of,
     together,
 )
-
-__all__ = [
-    "Choices",
-    "Saved",
-    "answer",
-    "change",
-    "choices",
-    "close",
-    "direct",
-    "editable",
-    "introduce_directly",
-    "listed",
-    "matches",
-    "of_practice",
-    "practices_to_choose",
-    "propose",
-    "question_of",
-    "reopen",
-    "request_of",
-    "state",
-    "together",
-]

@@ -1,12 +1,12 @@
-"""What the two people of an introduction are told, and what a message speaks of."""
+"""What stating and matching share: who speaks for a cluster, who can be asked."""
 
 from collections.abc import Mapping
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
-from bot.domain.errors import NotFoundError
+from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.matching import (
     Direct,
     Holders,
@@ -16,17 +16,61 @@ from bot.domain.matching import (
     Request,
     Standing,
     Together,
+    held_by,
     other_side,
 )
 from bot.domain.outbox import Message, MessageKind, MessageState
-from bot.domain.quiet import when_awake
-from bot.domain.sigs import Person, Sig
-from bot.services.matching.common import contact
+from bot.domain.permissions import Permission, may
+from bot.domain.sigs import Person
+from bot.services.members import Caller
+from bot.services.work import Work
 from storage import matching as rows
 from storage import members as member_rows
 from storage import outbox
 from storage import sigs as sig_rows
 from storage.database import Database
+
+
+def cluster_of(caller: Caller) -> int:
+    """Return the cluster the caller speaks for.
+
+    Raises:
+        NotAllowedError: the group does not know which one that is.
+    """
+    if caller.actor.cluster_id is None:
+        raise NotAllowedError(
+            "Needs and offers belong to a cluster, and I do not know which one you "
+            "speak for. Please ask the chair or the secretariat to enter it: they "
+            "find you under /sig members."
+        )
+    return caller.actor.cluster_id
+
+
+def is_of(offer: Offer, cluster_id: int | None, known: Holders) -> bool:
+    """Whether a need or offer is one of this cluster, also by merger."""
+    if cluster_id is None:
+        return False
+    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, known)}
+
+
+def contact(
+    session: Session, offer: Offer, *, day: date, known: Holders
+) -> Person | None:
+    """Return whom to ask about a need or offer, or None when there is nobody.
+
+    Somebody who left, whose account is deactivated, who now speaks for another
+    cluster or lost the voice of one is nobody to ask.
+    """
+    if offer.person_id is None:
+        return None
+    actor = member_rows.actor(session, offer.sig_id, offer.person_id)
+    if actor is None or not may(actor, Permission.STATE_OFFER, today=day):
+        return None
+    if not is_of(offer, actor.cluster_id, known):
+        return None
+    person = member_rows.person(session, offer.person_id)
+    return person if person.user_id else None
+
 
 # A question that reaches somebody weeks late, and a word to two who agreed then.
 _USEFUL = timedelta(days=14)
@@ -36,7 +80,6 @@ _UNREACHABLE = {
     "user_disabled",
     "user_not_found",
     "user_not_visible",
-    "account_inactive",
     "invalid_user_combination",
 }
 
@@ -72,89 +115,54 @@ def request(
 
 
 def ask(
-    session: Session,
-    sig: Sig,
-    introduction: Introduction,
-    *,
-    people: Mapping[OfferKind, Person],
-    now: datetime,
+    work: Work, introduction: Introduction, people: Mapping[OfferKind, Person]
 ) -> None:
     """Ask both people, each once, when their quiet hours allow it."""
-    both = _both(session, introduction)
-    last_day = min(each.until for each in both.values()) + timedelta(days=1)
-    ends = datetime.combine(last_day, time(), ZoneInfo(sig.zone))
+    sig, both = work.sig, _both(work.session, introduction)
+    ends = sig.end_of(min(each.until for each in both.values()))
     for side, person in people.items():
-        if introduction.answer_of(side) is not None or not person.user_id:
+        if introduction.answer_of(side) is not None:
             continue
-        due_at = when_awake(
-            now,
-            person.zone or sig.zone,
-            quiet_from=sig.quiet_from,
-            quiet_until=sig.quiet_until,
-        )
-        outbox.enqueue(
-            session,
-            Message(
-                key=_asked_key(introduction.id, person.id),
-                kind=MessageKind.INTRODUCTION_ASKED,
-                sig_id=sig.id,
-                object_id=introduction.id,
-                recipient=person.user_id,
-                due_at=due_at,
-                not_after=min(due_at + _USEFUL, max(ends, due_at)),
-            ),
+        due = sig.when_awake(work.now, person.zone)
+        work.send(
+            MessageKind.INTRODUCTION_ASKED,
+            introduction.id,
+            to=person.user_id,
+            key=_asked_key(introduction.id, person.id),
+            due=due,
+            until=min(due + _USEFUL, max(ends, due)),
         )
 
 
-def bring_together(
-    session: Session, sig: Sig, introduction: Introduction, *, now: datetime
-) -> None:
+def bring_together(work: Work, introduction: Introduction) -> None:
     """Open one message for the two who agreed."""
-    people = _people(session, introduction)
-    users = sorted(person.user_id for person in people if person.user_id)
-    outbox.enqueue(
-        session,
-        Message(
-            key=_together_key(introduction.id),
-            kind=MessageKind.INTRODUCTION,
-            sig_id=sig.id,
-            object_id=introduction.id,
-            recipient=",".join(users),
-            due_at=now,
-            not_after=now + _USEFUL_TOGETHER,
-        ),
+    people = _people(work.session, introduction)
+    work.send(
+        MessageKind.INTRODUCTION,
+        introduction.id,
+        to=",".join(sorted(person.user_id for person in people if person.user_id)),
+        key=_together_key(introduction.id),
+        until=work.now + _USEFUL_TOGETHER,
     )
 
 
-def refresh(
-    session: Session, sig: Sig, introduction: Introduction, *, mark: str, now: datetime
-) -> None:
+def refresh(work: Work, introduction: Introduction, *, mark: str) -> None:
     """Let the questions to both people say what is true now, without a new ping."""
-    for person in _people(session, introduction):
-        if person.user_id is None:
-            continue
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"introduction:{introduction.id}:{mark}:{person.id}",
-                kind=MessageKind.INTRODUCTION_ANSWERED,
-                sig_id=sig.id,
-                object_id=introduction.id,
-                recipient=person.user_id,
-                due_at=now,
-                not_after=now + _USEFUL,
-            ),
+    for person in _people(work.session, introduction):
+        work.send(
+            MessageKind.INTRODUCTION_ANSWERED,
+            introduction.id,
+            to=person.user_id,
+            key=f"introduction:{introduction.id}:{mark}:{person.id}",
+            until=work.now + _USEFUL,
         )
 
 
-def refresh_requests(
-    session: Session, sig: Sig, offer: Offer, *, now: datetime
-) -> None:
+def refresh_requests(work: Work, offer: Offer) -> None:
     """Refresh the questions that wait for an answer about a need or offer."""
-    for ids, each in rows.introductions(session, sig.id).items():
+    for ids, each in rows.introductions(work.session, work.sig.id).items():
         if offer.id in ids and not each.is_settled:
-            mark = f"offer:{offer.id}:v{offer.version}"
-            refresh(session, sig, each, mark=mark, now=now)
+            refresh(work, each, mark=f"offer:{offer.id}:v{offer.version}")
 
 
 def request_of(db: Database, message: Message) -> Request | None:
@@ -215,20 +223,15 @@ def introduce_directly(
         introduction = _introduction(session, message)
         if not is_mine or introduction is None or not introduction.is_agreed:
             return
+        sig = sig_rows.get(session, message.sig_id)
+        work = Work(session=session, sig=sig, now=now)
         for person in _people(session, introduction):
-            if person.user_id is None:
-                continue
-            outbox.enqueue(
-                session,
-                Message(
-                    key=f"introduction:{introduction.id}:direct:{person.id}",
-                    kind=MessageKind.INTRODUCTION_DIRECT,
-                    sig_id=message.sig_id,
-                    object_id=introduction.id,
-                    recipient=person.user_id,
-                    due_at=now,
-                    not_after=now + _USEFUL_TOGETHER,
-                ),
+            work.send(
+                MessageKind.INTRODUCTION_DIRECT,
+                introduction.id,
+                to=person.user_id,
+                key=f"introduction:{introduction.id}:direct:{person.id}",
+                until=now + _USEFUL_TOGETHER,
             )
 
 

@@ -1,24 +1,33 @@
 """Finds the meeting that somebody means, among those they may see."""
 
+from collections.abc import Callable, Iterable
 from datetime import datetime
+from typing import Protocol, TypeVar
 
 from sqlmodel import Session
 
 from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.outbox import Message
+from bot.domain.quorum import Count, counted
+from bot.domain.recurrence import Series
 from bot.domain.references import Kind, label, parse
-from bot.services.members import Caller
+from bot.domain.sigs import Sig
+from bot.services.work import Asked, Work, named
+from storage import clusters as cluster_rows
 from storage import meetings as rows
+from storage import series as series_rows
+from storage import sigs
+from storage.database import Database
+from storage.successions.loading import lineage
 
-_COMING = {
-    MeetingStatus.PLANNED,
-    MeetingStatus.SCHEDULED,
-    MeetingStatus.IN_PROGRESS,
-}
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+COMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
 _NEXT = {"", "next"}
 
 
-def asked(session: Session, caller: Caller, text: str, *, now: datetime) -> Meeting:
+def asked(work: Asked, text: str) -> Meeting:
     """Return the meeting called ``M-4``, or with no name the running or next one.
 
     Raises:
@@ -26,18 +35,18 @@ def asked(session: Session, caller: Caller, text: str, *, now: datetime) -> Meet
         NotFoundError: the group has no such meeting, or the caller is not invited.
     """
     if text.strip().lower() in _NEXT:
-        return coming(session, caller, now=now)
-    return numbered(session, caller, parse(text, Kind.MEETING))
+        return _coming(work)
+    return numbered(work, parse(text, Kind.MEETING))
 
 
-def numbered(session: Session, caller: Caller, number: int) -> Meeting:
+def numbered(work: Asked, number: int) -> Meeting:
     """Return a meeting by its number.
 
     Raises:
         NotFoundError: the group has no such meeting, or the caller is not invited.
     """
-    found = rows.find(session, caller.sig.id, number)
-    if found is None or not caller.actor.may_attend(number):
+    found = rows.find(work.session, work.sig.id, number)
+    if found is None or not work.caller.actor.may_attend(number):
         name = label(Kind.MEETING, number)
         raise NotFoundError(
             f"There is no meeting {name} that you are invited to. "
@@ -46,19 +55,56 @@ def numbered(session: Session, caller: Caller, number: int) -> Meeting:
     return found
 
 
-def coming(session: Session, caller: Caller, *, now: datetime) -> Meeting:
-    """Return the meeting that runs now, else the next one.
+def invited(work: Asked) -> list[Meeting]:
+    """Return the meetings of the group that the caller may attend."""
+    known = rows.all_meetings(work.session, work.sig.id)
+    return [each for each in known if work.caller.actor.may_attend(each.number)]
 
-    Raises:
-        NotFoundError: nothing is planned that the caller is invited to.
-    """
-    mine = [
-        each
-        for each in rows.all_meetings(session, caller.sig.id)
-        if each.status in _COMING and caller.actor.may_attend(each.number)
-    ]
+
+def series_of(work: Work, meeting: Meeting) -> Series | None:
+    """Return the series that a meeting belongs to."""
+    return series_rows.find(work.session, work.sig.id, meeting.series_id or 0)
+
+
+def count_of(session: Session, sig: Sig, keys: Iterable[str]) -> Count:
+    """Return how many voices these clusters are, and how many a quorum needs."""
+    return counted(
+        keys,
+        clusters=[each.key for each in cluster_rows.active(session, sig.id)],
+        lineage=lineage(session, sig.id),
+        percent=sig.quorum_percent,
+    )
+
+
+class Told(Protocol[T_co]):
+    """Finds what a message says when it is sent; None when its reason is gone."""
+
+    def __call__(
+        self, db: Database, message: Message, *, now: datetime | None = None
+    ) -> T_co | None:
+        """Return it as it is ``now``, else when the message was due."""
+
+
+def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:
+    """Let a function find what a message says of its meeting, while that is there."""
+
+    def run(db: Database, message: Message, *, now: datetime | None = None) -> T | None:
+        with db.read() as session:
+            found = rows.find_by_id(session, message.object_id)
+            if found is None or found[0] != message.sig_id:
+                return None
+            sig = sigs.get(session, message.sig_id)
+            work = Work(session=session, sig=sig, now=now or message.due_at)
+            return find(work, found[1], message)
+
+    return named(run, find)
+
+
+def _coming(work: Asked) -> Meeting:
+    """Return the meeting that runs now, else the next one."""
+    mine = invited(work)
     running = [each for each in mine if each.status is MeetingStatus.IN_PROGRESS]
-    ahead = [each for each in mine if each.ends_at > now]
+    ahead = [each for each in mine if each.status in COMING and each.ends_at > work.now]
     chosen = running or ahead
     if not chosen:
         raise NotFoundError(

@@ -6,44 +6,36 @@ nothing, and a meeting that was moved gets new ones.
 """
 
 from collections.abc import Collection, Iterator
-from datetime import datetime
-
-from sqlmodel import Session
+from dataclasses import replace
 
 from bot.domain import reminders as rules
 from bot.domain.clock import Clock
+from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.reminders import MissingMinutes, Occasion, Reminder
 from bot.domain.sigs import Person, Sig
 from bot.domain.zones import clock_change_note
 from bot.services import rsvps
-from storage import meetings as meeting_rows
+from bot.services.meetings.common import told
+from bot.services.work import Work
 from storage import members as member_rows
 from storage import reminders as rows
-from storage import sigs as sig_rows
 from storage.database import Database
+from storage.planning import Plan, carry_out
+from storage.sigs import all_sigs
 
 # Whoever writes the minutes; where there is no secretariat, the chair.
 _WRITERS = ((Role.SECRETARIAT,), (Role.CHAIR,), (Role.VICE_CHAIR,))
 
 
-def replan(
-    session: Session,
-    sig_id: int,
-    *,
-    numbers: Collection[int] | None = None,
-    now: datetime,
-) -> None:
+def replan(work: Work, numbers: Collection[int] | None = None) -> None:
     """Plan the reminders of the group's meetings anew, after any change of them.
 
     Of the meetings with these ``numbers``, or of all. Called in the transaction of
     the change; calling it again changes nothing.
     """
-    sig = sig_rows.get(session, sig_id)
-    rows.carry_out(
-        session, _plan(session, sig, numbers=numbers, now=now, is_change=True)
-    )
+    carry_out(work.session, _plan(work, numbers, is_change=True))
 
 
 def plan_all(db: Database, clock: Clock) -> None:
@@ -53,75 +45,59 @@ def plan_all(db: Database, clock: Clock) -> None:
     """
     now = clock()
     with db.read() as session:
-        known = sig_rows.all_sigs(session)
-        changed = [
-            sig.id
-            for sig in known
-            if not _plan(session, sig, numbers=None, now=now, is_change=False).is_empty
-        ]
-    for sig_id in changed:
+        groups = [Work(session=session, sig=sig, now=now) for sig in all_sigs(session)]
+        changed = [each for each in groups if not _plan(each, is_change=False).is_empty]
+    for each in changed:
         with db.begin() as session:
-            replan(session, sig_id, now=now)
+            replan(replace(each, session=session))
 
 
-def for_message(db: Database, message: Message) -> Reminder | None:
+@told
+def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | None:
     """Return what a reminder says, or None when its reason is gone.
 
     It is gone when the meeting is cancelled, has begun, or begins at another time
     than the one the reminder is about.
     """
-    with db.read() as session:
-        found = meeting_rows.find_by_id(session, message.object_id)
-        if found is None or found[0] != message.sig_id:
-            return None
-        meeting = found[1]
-        minutes = rules.minutes_of(message.key, meeting)
-        if minutes is None:
-            return None
-        sig = sig_rows.get(session, message.sig_id)
-        zones = {
-            each.person.zone
-            for each in member_rows.roster(session, sig.id)
-            if each.is_active and each.person.zone
-        }
-        forecast = rsvps.forecast_of(session, sig, meeting)
-    note = clock_change_note(meeting.zone, meeting.starts_local, others=zones)
+    minutes = rules.minutes_of(message.key, meeting)
+    if minutes is None:
+        return None
+    zones = {
+        each.person.zone
+        for each in member_rows.roster(work.session, work.sig.id)
+        if each.is_active and each.person.zone
+    }
     return Reminder(
-        sig=sig, meeting=meeting, minutes=minutes, note=note, forecast=forecast
+        sig=work.sig,
+        meeting=meeting,
+        minutes=minutes,
+        note=clock_change_note(meeting.zone, meeting.starts_local, others=zones),
+        forecast=rsvps.forecast_of(work.session, work.sig, meeting),
     )
 
 
+@told
 def missing_minutes_for_message(
-    db: Database, message: Message
+    work: Work, meeting: Meeting, message: Message
 ) -> MissingMinutes | None:
     """Return the meeting whose minutes are missing, or None when they are not."""
-    with db.read() as session:
-        found = meeting_rows.find_by_id(session, message.object_id)
-        if found is None or found[0] != message.sig_id:
-            return None
-        sig = sig_rows.get(session, message.sig_id)
-        asked = {each.user_id for each in _writers(session, sig.id)}
-    meeting = found[1]
+    asked = {each.user_id for each in _writers(work)}
     is_missing = rules.is_without_minutes(meeting, message.due_at)
     if not is_missing or message.recipient not in asked:
         return None
-    return MissingMinutes(sig=sig, meeting=meeting)
+    return MissingMinutes(sig=work.sig, meeting=meeting)
 
 
 def _plan(
-    session: Session,
-    sig: Sig,
-    *,
-    numbers: Collection[int] | None,
-    now: datetime,
-    is_change: bool,
-) -> rows.Plan:
+    work: Work, numbers: Collection[int] | None = None, *, is_change: bool
+) -> Plan:
+    session, sig, now = work.session, work.sig, work.now
     found = rows.occasions(session, sig.id, numbers=numbers, now=now, lock=is_change)
-    writers = _writers(session, sig.id)
+    writers = _writers(work)
     wanted = [
         message
         for each in found
-        for message in (*_before(sig, each), *_after(sig, each, writers, now))
+        for message in (*_before(sig, each), *_after(work, each, writers))
     ]
     about = [each.id for each in found]
     return rows.plan(session, sig.id, wanted, about=about, now=now)
@@ -129,43 +105,29 @@ def _plan(
 
 def _before(sig: Sig, occasion: Occasion) -> Iterator[Message]:
     """Yield the reminders of a meeting to the group's channel, if it has one."""
-    if sig.channel_id is None:
-        return
-    for due in rules.reminders(occasion):
-        yield Message(
-            key=due.key,
-            kind=MessageKind.MEETING_REMINDER,
-            sig_id=sig.id,
-            object_id=occasion.id,
-            recipient=sig.channel_id,
-            due_at=due.due_at,
-            not_after=due.not_after,
-        )
+    if sig.channel_id is not None:
+        for due in rules.reminders(occasion):
+            kind = MessageKind.MEETING_REMINDER
+            yield due.message(kind, sig, occasion.id, sig.channel_id)
 
 
 def _after(
-    sig: Sig, occasion: Occasion, writers: Collection[Person], now: datetime
+    work: Work, occasion: Occasion, writers: Collection[Person]
 ) -> Iterator[Message]:
     """Yield a word to each who writes minutes, while those of a meeting are missing."""
+    sig, now, kind = work.sig, work.now, MessageKind.MINUTES_MISSING
     for person in writers:
         for due in rules.nags(
             occasion, sig, reader_id=person.id, zone=person.zone, now=now
         ):
-            yield Message(
-                key=due.key,
-                kind=MessageKind.MINUTES_MISSING,
-                sig_id=sig.id,
-                object_id=occasion.id,
-                recipient=str(person.user_id),
-                due_at=max(due.due_at, now),
-                not_after=due.not_after,
-            )
+            said = due.message(kind, sig, occasion.id, person.user_id)
+            yield replace(said, due_at=max(due.due_at, now))
 
 
-def _writers(session: Session, sig_id: int) -> tuple[Person, ...]:
+def _writers(work: Work) -> tuple[Person, ...]:
     """Return who writes the minutes and can be reached in Slack."""
     for roles in _WRITERS:
-        people = member_rows.members_with(session, sig_id, roles)
+        people = member_rows.members_with(work.session, work.sig.id, roles)
         reachable = tuple(each for each in people if each.user_id is not None)
         if reachable:
             return reachable

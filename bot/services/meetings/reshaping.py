@@ -1,67 +1,42 @@
 """Changes or ends a series from one of its meetings on."""
 
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 
-from sqlmodel import Session
-
-from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError
 from bot.domain.meeting_views import Ended, Reshaping, Versions
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message
 from bot.domain.permissions import Permission
-from bot.domain.recurrence import Series, Turn
+from bot.domain.recurrence import Series
 from bot.domain.recurrence import preview as next_turns
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.reshaping import Reshaped, following, from_the_first, reshape
 from bot.domain.schedules import Scope, read_reason, read_schedule
-from bot.domain.sigs import Sig
-from bot.services.meetings import changing, reminding, scheduling, telling
-from bot.services.meetings.common import numbered
-from bot.services.members import Caller, require_permission
-from storage import audit, inbound, sigs
+from bot.services.meetings import changing, reminding, telling
+from bot.services.meetings.common import COMING, numbered, series_of
+from bot.services.meetings.scheduling import NEVER, people_by_zone, top_up
+from bot.services.work import Asked, Work, reads, saves
+from storage import inbound
 from storage import meeting_rows as rows
 from storage import meetings as meeting_rows
 from storage import series as series_rows
-from storage.database import Database
 
 _ALONE = "This meeting belongs to no series. Change it alone."
 _ONCE = "Choose how it repeats. To end a series, use /meeting cancel."
-_NEVER = "This rule never comes to a meeting. Please look at its days and its months."
-_WHY = "Please say why in a few words: everybody reads it."
 _SURPLUS = "The series has no meeting on this day any more."
 
 
-def preview(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    scope: Scope,
-    typed: Values,
-) -> Reshaping:
-    """Return what a change of the series comes to.
-
-    Raises:
-        InvalidInputError: with a sentence per field.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: the group has no such meeting.
-    """
-    require_permission(clock, caller, Permission.SCHEDULE_MEETINGS)
-    with db.read() as session:
-        plan = _plan(
-            session, clock, caller=caller, number=number, scope=scope, typed=typed
-        )
-        return _shown(session, caller.sig, plan, now=clock())
+@reads(Permission.SCHEDULE_MEETINGS)
+def preview(work: Asked, *, number: int, scope: Scope, typed: Values) -> Reshaping:
+    """Return what a change of the series comes to."""
+    return _shown(work, _plan(work, numbered(work, number), scope, typed))
 
 
+@saves(Permission.SCHEDULE_MEETINGS)
 def save(
-    db: Database,
-    clock: Clock,
+    work: Asked,
     *,
-    caller: Caller,
     number: int,
     scope: Scope,
     seen: Versions,
@@ -72,74 +47,43 @@ def save(
 
     What was held, cancelled or moved alone stays as it is; the others keep their
     numbers and follow. The old rule ends the day before.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: the group has no such meeting.
     """
-    require_permission(clock, caller, Permission.SCHEDULE_MEETINGS)
-    now = clock()
-    source = f"reshape:{caller.sig.id}:{nonce}"
-    with db.begin() as session:
-        before = numbered(session, caller, number)
-        done = series_rows.by_source(session, source)
-        if done is not None:
-            people = scheduling.people_by_zone(session, caller.sig)
-            return Reshaping(meeting=before, series=done, people=people)
-        _first_day(before)
-        series_rows.lock(session, caller.sig.id, before.series_id or 0)
-        plan = _plan(
-            session, clock, caller=caller, number=number, scope=scope, typed=typed
-        )
-        shown = _shown(session, caller.sig, plan, now=now)
-        if shown.seen != seen:
-            return replace(shown, is_stale=True)
-        new = _store(session, caller, plan, source=source, now=now)
-    return replace(shown, series=new)
+    source = f"reshape:{work.sig.id}:{nonce}"
+    before = numbered(work, number)
+    done = series_rows.by_source(work.session, source)
+    if done is not None:
+        return Reshaping(meeting=before, series=done, people=people_by_zone(work))
+    _first_day(before)
+    series_rows.lock(work.session, work.sig.id, before.series_id or 0)
+    plan = _plan(work, numbered(work, number), scope, typed)
+    shown = _shown(work, plan)
+    if shown.seen != seen:
+        return replace(shown, is_stale=True)
+    return replace(shown, series=_store(work, plan, source=source))
 
 
-def end(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    version: int,
-    typed: Values,
-) -> Ended:
-    """Call off a meeting and all that follow it in its series; again changes nothing.
-
-    Raises:
-        InvalidInputError: no reason is given, or the meeting belongs to no series.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: the group has no such meeting.
-    """
-    require_permission(clock, caller, Permission.SCHEDULE_MEETINGS)
-    form, now = Typed(typed), clock()
-    reason = read_reason(form, missing=_WHY)
-    form.require()
-    with db.begin() as session:
-        meeting = numbered(session, caller, number)
-        first = _first_day(meeting)
-        old = series_rows.lock(session, caller.sig.id, meeting.series_id or 0)
-        if old.ends_on is not None and old.ends_on < first:
-            return Ended(meeting=meeting)  # the same twice
-        if meeting.version != version:
-            return Ended(meeting=meeting, is_stale=True)
-        sig, actor_id = sigs.get(session, caller.sig.id), caller.person.id
-        ended = series_rows.change(
-            session, sig.id, replace(old, ends_on=first - timedelta(days=1))
-        )
-        called_off = tuple(
-            _drop(session, sig, each, reason=reason, actor_id=actor_id, now=now)
-            for each in _from(session, sig, old, first)
-            if each.status in telling.COMING
-        )
-        news = telling.end_series(session, sig, ended, now=now)
-        for each in called_off:
-            telling.withdrawn(session, sig, each, news=news)
-        _log(session, caller, ended, verb="ended", now=now)
+@saves(Permission.SCHEDULE_MEETINGS)
+def end(work: Asked, *, number: int, version: int, typed: Values) -> Ended:
+    """Call off a meeting and all that follow it in its series; twice is once."""
+    reason = changing.read_why(typed)
+    meeting = numbered(work, number)
+    first = _first_day(meeting)
+    old = series_rows.lock(work.session, work.sig.id, meeting.series_id or 0)
+    if old.ends_on is not None and old.ends_on < first:
+        return Ended(meeting=meeting)  # the same twice
+    if meeting.version != version:
+        return Ended(meeting=meeting, is_stale=True)
+    over = replace(old, ends_on=first - timedelta(days=1))
+    ended = series_rows.change(work.session, work.sig.id, over)
+    called_off = tuple(
+        changing.call_off(work, each, reason=reason, is_told=False)
+        for each in _from(work, old, first)
+        if each.status in COMING
+    )
+    news = telling.end_series(work, ended)
+    for each in called_off:
+        telling.withdrawn(work, each, news=news)
+    work.log("ended", "meeting_series", ended.id)
     return Ended(meeting=meeting, called_off=called_off)
 
 
@@ -153,43 +97,34 @@ class _Plan:
     reason: str
 
 
-def _plan(
-    session: Session,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    scope: Scope,
-    typed: Values,
-) -> _Plan:
-    now, sig = clock(), caller.sig
-    meeting = numbered(session, caller, number)
-    old = series_rows.find(session, sig.id, meeting.series_id or 0)
+def _plan(work: Work, meeting: Meeting, scope: Scope, typed: Values) -> _Plan:
+    old = series_of(work, meeting)
     if old is None:
         raise InvalidInputError({"day": _ALONE})
     form = Typed(typed)
-    read = read_schedule(form, now=now)
+    read = read_schedule(form, now=work.now)
     reason = read_reason(form)
     if read.series is None:
         form.complain("repeats", _ONCE)
     form.require()
-    new = replace(read.series or old, replaces_id=old.id)
+    new = replace(read.series or old, replaces_id=old.id, regions=old.regions)
     first = _first_day(meeting)
     if scope is Scope.ALL:
-        coming = _coming_days(session, sig, old, now)
+        held = _from(work, old, date.min)
+        coming = [_first_day(each) for each in held if each.starts_at > work.now]
         before = sum(day < first for day in coming)
         first = min([first, *coming])
-        new = from_the_first(new, before=before, after=now)
-    does = reshape(_from(session, sig, old, first), new, after=now)
+        new = from_the_first(new, before=before, after=work.now)
+    does = reshape(_from(work, old, first), new, after=work.now)
     return _Plan(
         meeting=meeting, old=old, new=new, first=first, does=does, reason=reason
     )
 
 
-def _shown(session: Session, sig: Sig, plan: _Plan, *, now: datetime) -> Reshaping:
-    turns = next_turns(plan.new, after=now)
+def _shown(work: Work, plan: _Plan) -> Reshaping:
+    turns = next_turns(plan.new, after=work.now)
     if not turns:
-        raise InvalidInputError({"repeats": _NEVER})
+        raise InvalidInputError({"repeats": NEVER})
     return Reshaping(
         meeting=plan.meeting,
         series=plan.new,
@@ -197,88 +132,45 @@ def _shown(session: Session, sig: Sig, plan: _Plan, *, now: datetime) -> Reshapi
         moved=plan.does.moved,
         kept=tuple(meeting for meeting, _ in plan.does.kept),
         surplus=plan.does.surplus,
-        people=scheduling.people_by_zone(session, sig),
+        people=people_by_zone(work),
         seen=Versions(meeting=plan.meeting.version, series=plan.old.version),
     )
 
 
-def _store(
-    session: Session, caller: Caller, plan: _Plan, *, source: str, now: datetime
-) -> Series:
-    sig, actor_id = sigs.get(session, caller.sig.id), caller.person.id
-    inbound.first_time(session, source, now)
+def _store(work: Work, plan: _Plan, *, source: str) -> Series:
+    session, sig_id = work.session, work.sig.id
+    inbound.first_time(session, source, work.now)
     last = plan.first - timedelta(days=1)
-    series_rows.change(session, sig.id, replace(plan.old, ends_on=last))
-    new = series_rows.add(session, sig.id, plan.new, source=source)
-    news = telling.announce_series(session, sig, new, now=now)
+    series_rows.change(session, sig_id, replace(plan.old, ends_on=last))
+    new = series_rows.add(session, sig_id, plan.new, source=source)
+    news = telling.announce_series(work, new)
     for meeting, turn in plan.does.moved:
         changed = following(meeting, turn, new)
-        changed = replace(changed, note=plan.reason or meeting.note)
-        _carry(session, sig, changed, news=news, now=now)
+        _carry(work, replace(changed, note=plan.reason or meeting.note), news=news)
     for meeting, kept_turn in plan.does.kept:
-        _keep(session, sig, meeting, kept_turn, series=new)
+        if kept_turn is not None:  # it stays as it is, and takes its turn of the rule
+            place = replace(meeting, series_id=new.id, occurs_on=kept_turn.occurs_on)
+            rows.change(session, sig_id, place)
     for meeting in plan.does.surplus:
-        dropped = _drop(
-            session, sig, meeting, reason=_SURPLUS, actor_id=actor_id, now=now
-        )
-        telling.withdrawn(session, sig, dropped, news=news)
-    _log(session, caller, new, verb="changed", now=now)
-    scheduling.top_up(session, sig.id, now)
+        dropped = changing.call_off(work, meeting, reason=_SURPLUS, is_told=False)
+        telling.withdrawn(work, dropped, news=news)
+    work.log("changed", "meeting_series", new.id)
+    top_up(session, sig_id, work.now)
     return new
 
 
-def _carry(
-    session: Session, sig: Sig, meeting: Meeting, *, news: Message, now: datetime
-) -> None:
+def _carry(work: Work, meeting: Meeting, *, news: Message) -> None:
     changed = replace(meeting, sequence=meeting.sequence + 1)
-    saved = rows.change(session, sig.id, changed)
-    telling.carried_over(session, sig, saved, news=news, now=now)
-    reminding.replan(session, sig.id, numbers=[saved.number], now=now)
+    saved = rows.change(work.session, work.sig.id, changed)
+    telling.carried_over(work, saved, news=news)
+    reminding.replan(work, [saved.number])
 
 
-def _keep(
-    session: Session, sig: Sig, meeting: Meeting, turn: Turn | None, *, series: Series
-) -> None:
-    """Let a meeting that stays as it is take its turn of the new rule."""
-    if turn is not None:
-        place = replace(meeting, series_id=series.id, occurs_on=turn.occurs_on)
-        rows.change(session, sig.id, place)
-
-
-def _drop(
-    session: Session,
-    sig: Sig,
-    meeting: Meeting,
-    *,
-    reason: str,
-    actor_id: int | None,
-    now: datetime,
-) -> Meeting:
-    return changing.call_off(
-        session,
-        sig,
-        meeting,
-        reason=reason,
-        actor_id=actor_id,
-        now=now,
-        is_told=False,
-    )
-
-
-def _coming_days(
-    session: Session, sig: Sig, series: Series, now: datetime
-) -> list[date]:
-    found = _from(session, sig, series, date.min)
-    return [_first_day(each) for each in found if each.starts_at > now]
-
-
-def _from(
-    session: Session, sig: Sig, series: Series, first: date
-) -> tuple[Meeting, ...]:
+def _from(work: Work, series: Series, first: date) -> tuple[Meeting, ...]:
     """Return the meetings of a series from one of its days on."""
     return tuple(
         each
-        for each in meeting_rows.all_meetings(session, sig.id)
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
         if each.series_id == series.id
         and each.occurs_on is not None
         and each.occurs_on >= first
@@ -294,17 +186,3 @@ def _first_day(meeting: Meeting) -> date:
     if meeting.series_id is None or meeting.occurs_on is None:
         raise InvalidInputError({"scope": _ALONE})
     return meeting.occurs_on
-
-
-def _log(
-    session: Session, caller: Caller, series: Series, *, verb: str, now: datetime
-) -> None:
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="meeting_series",
-        object_id=series.id,
-        now=now,
-    )

@@ -6,27 +6,22 @@ raises, and a notice that a later change overtook is not sent.
 
 from datetime import datetime, timedelta
 
-from sqlmodel import Session
-
 from bot.domain.meeting_views import HolidayQuestion, SeriesNews
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.public_holidays import on
-from bot.domain.quiet import when_awake
 from bot.domain.recurrence import Series
-from bot.domain.sigs import Sig
 from bot.services.calendars import enclosing
+from bot.services.meetings.common import COMING, series_of, told
+from bot.services.work import Work
 from storage import meetings as rows
 from storage import members, outbox, rsvps, sigs
 from storage import series as series_rows
 from storage.database import Database
 
-# A meeting of a series is announced this long before; others at once.
-ANNOUNCED_BEFORE = timedelta(days=28)
 _OVERTAKEN = ":overtaken:"
 _USEFUL = timedelta(days=7)
-COMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
 _LEADERS = (Role.CHAIR, Role.SECRETARIAT)
 _NOTICES = (
     MessageKind.MEETING_ANNOUNCED,
@@ -37,94 +32,69 @@ _NOTICES = (
 )
 
 
-def announce(session: Session, sig: Sig, meeting: Meeting, *, now: datetime) -> None:
+def announce(work: Work, meeting: Meeting) -> None:
     """Let the channel know of a new meeting: one of a series four weeks before."""
-    due = now
-    if meeting.series_id is not None:
-        due = max(now, meeting.starts_at - ANNOUNCED_BEFORE)
-    _post(session, sig, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
+    due = enclosing.announced_at(meeting, now=work.now)
+    _post(work, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
 
 
-def changed(
-    session: Session, sig: Sig, meeting: Meeting, *, kind: MessageKind, now: datetime
-) -> None:
+def changed(work: Work, meeting: Meeting, *, kind: MessageKind) -> None:
     """Let the channel know of a change, in place of what was not yet said."""
-    _drop(session, sig, meeting, now=now)
-    _post(session, sig, meeting, kind=kind, due=now)
+    _drop(work, meeting)
+    _post(work, meeting, kind=kind, due=work.now)
 
 
-def carried_over(
-    session: Session, sig: Sig, meeting: Meeting, *, news: Message, now: datetime
-) -> None:
+def carried_over(work: Work, meeting: Meeting, *, news: Message) -> None:
     """Let a meeting follow its series, of which ``news`` tells the channel.
 
     What was to be said of the meeting later is said later.
     """
-    if _drop(session, sig, meeting, now=now):
-        announce(session, sig, meeting, now=now)
+    if _drop(work, meeting):
+        announce(work, meeting)
     else:
-        enclosing.enclose(session, sig, meeting, notice=news)
+        enclosing.enclose(work, meeting, notice=news)
 
 
-def withdrawn(session: Session, sig: Sig, meeting: Meeting, *, news: Message) -> None:
+def withdrawn(work: Work, meeting: Meeting, *, news: Message) -> None:
     """Take back a meeting that ``news`` of its series calls off.
 
     Calendars are told where somebody heard of it.
     """
-    if not _drop(session, sig, meeting, now=news.due_at):
-        enclosing.enclose(session, sig, meeting, notice=news)
+    if not _drop(work, meeting):
+        enclosing.enclose(work, meeting, notice=news)
 
 
-def announce_series(
-    session: Session, sig: Sig, series: Series, *, now: datetime
-) -> Message:
+def announce_series(work: Work, series: Series) -> Message:
     """Let the channel know of a new rule."""
-    return _post_series(
-        session, sig, series, kind=MessageKind.SERIES_ANNOUNCED, now=now
-    )
+    return _post_series(work, series, MessageKind.SERIES_ANNOUNCED)
 
 
-def end_series(session: Session, sig: Sig, series: Series, *, now: datetime) -> Message:
+def end_series(work: Work, series: Series) -> Message:
     """Let the channel know that a series ends."""
-    return _post_series(session, sig, series, kind=MessageKind.SERIES_ENDED, now=now)
+    return _post_series(work, series, MessageKind.SERIES_ENDED)
 
 
-def ask_about_holiday(
-    session: Session, sig: Sig, meeting: Meeting, *, now: datetime
-) -> None:
+def ask_about_holiday(work: Work, meeting: Meeting) -> None:
     """Ask those who lead what to do about a meeting on a public holiday.
 
     The question waits for their morning.
     """
-    for leader in members.members_with(session, sig.id, _LEADERS):
-        if leader.user_id is None:
-            continue
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"meeting:{meeting.id}:holiday:{leader.id}",
-                kind=MessageKind.MEETING_HOLIDAY,
-                sig_id=sig.id,
-                object_id=meeting.id,
-                recipient=leader.user_id,
-                due_at=when_awake(
-                    now,
-                    leader.zone or sig.zone,
-                    quiet_from=sig.quiet_from,
-                    quiet_until=sig.quiet_until,
-                ),
-                not_after=meeting.starts_at,
-            ),
+    sig = work.sig
+    for leader in members.members_with(work.session, sig.id, _LEADERS):
+        due = sig.when_awake(work.now, leader.zone)
+        work.send(
+            MessageKind.MEETING_HOLIDAY,
+            meeting.id,
+            to=leader.user_id,
+            key=f"meeting:{meeting.id}:holiday:{leader.id}",
+            due=due,
+            until=meeting.starts_at,
         )
 
 
-def for_message(db: Database, message: Message) -> Meeting | None:
+@told
+def for_message(_: Work, meeting: Meeting, message: Message) -> Meeting | None:
     """Return the meeting as a notice finds it; None when a change overtook it."""
-    with db.read() as session:
-        found = rows.find_by_id(session, message.object_id)
-    if found is None:
-        return None
-    _, meeting = found
     is_told = message.key == _key(meeting, message.kind, meeting.sequence)
     is_cancelled = message.kind is MessageKind.MEETING_CANCELLED
     is_true = (
@@ -135,20 +105,19 @@ def for_message(db: Database, message: Message) -> Meeting | None:
     return meeting if is_told and is_true else None
 
 
-def overtaken_for_message(db: Database, message: Message) -> Meeting | None:
+@told
+def overtaken_for_message(
+    _: Work, meeting: Meeting, message: Message
+) -> Meeting | None:
     """Return the meeting of which an earlier message is out of date."""
-    with db.read() as session:
-        found = rows.find_by_id(session, message.object_id)
-    if found is None:
-        return None
-    _, sequence = message.key.rsplit(_OVERTAKEN, 1)
-    return found[1] if int(sequence) == found[1].sequence else None
+    sequence = message.key.rpartition(_OVERTAKEN)[2]
+    return meeting if int(sequence) == meeting.sequence else None
 
 
 def overtaken(db: Database, message: Message) -> Message | None:
     """Return the earlier message that is out of date."""
     with db.read() as session:
-        return outbox.by_key(session, message.key.rsplit(_OVERTAKEN, 1)[0])
+        return outbox.by_key(session, message.key.rpartition(_OVERTAKEN)[0])
 
 
 def series_for_message(db: Database, message: Message) -> SeriesNews | None:
@@ -158,57 +127,52 @@ def series_for_message(db: Database, message: Message) -> SeriesNews | None:
         if found is None:
             return None
         sig_id, series = found
-        news = _news(session, sig_id, series)
+        work = Work(session=session, sig=sigs.get(session, sig_id), now=message.due_at)
+        news = _news(work, series)
     if message.kind is MessageKind.SERIES_ENDED:
         return news if series.ends_on is not None else None
     return news if news.meetings else None
 
 
-def question_for_message(db: Database, message: Message) -> HolidayQuestion | None:
+@told
+def question_for_message(
+    work: Work, meeting: Meeting, _: Message
+) -> HolidayQuestion | None:
     """Return what a chair is asked; None once the meeting was changed or cancelled."""
-    with db.read() as session:
-        found = rows.find_by_id(session, message.object_id)
-        if found is None:
-            return None
-        sig_id, meeting = found
-        question = question_of(session, sig_id, meeting)
     is_open = meeting.status in COMING and meeting.sequence == 0
-    return question if is_open else None
+    return question_of(work, meeting) if is_open else None
 
 
-def question_of(session: Session, sig_id: int, meeting: Meeting) -> HolidayQuestion:
+def question_of(work: Work, meeting: Meeting) -> HolidayQuestion:
     """Return what is asked about a meeting on a holiday."""
-    series = series_rows.find(session, sig_id, meeting.series_id or 0)
-    countries = series.holiday_countries if series else ()
-    day = meeting.starts_local.date()
-    return HolidayQuestion(sig_id=sig_id, meeting=meeting, holidays=on(day, countries))
+    series = series_of(work, meeting)
+    among = series.holiday_places if series else ()
+    holidays = on(meeting.starts_local.date(), among)
+    return HolidayQuestion(sig_id=work.sig.id, meeting=meeting, holidays=holidays)
 
 
-def _news(session: Session, sig_id: int, series: Series) -> SeriesNews:
+def _news(work: Work, series: Series) -> SeriesNews:
     of_it = [
-        meeting
-        for meeting in rows.all_meetings(session, sig_id)
+        (meeting.occurs_on, meeting)
+        for meeting in rows.all_meetings(work.session, work.sig.id)
         if meeting.series_id == series.id and meeting.occurs_on is not None
     ]
-    of_it.sort(key=lambda each: (each.starts_at, each.number))
-    after = series.ends_on
-    replaced = (
-        series_rows.find(session, sig_id, series.replaces_id)
-        if series.replaces_id
-        else None
-    )
+    of_it.sort(key=lambda each: (each[1].starts_at, each[1].number))
+    last = series.ends_on
+    before = series.replaces_id
     return SeriesNews(
         series=series,
-        meetings=tuple(each for each in of_it if each.status in COMING),
+        meetings=tuple(each for _, each in of_it if each.status in COMING),
         called_off=tuple(
             each
-            for each in of_it
+            for day, each in of_it
             if each.status is MeetingStatus.CANCELLED
-            and after is not None
-            and each.occurs_on is not None
-            and each.occurs_on > after
+            and last is not None
+            and day > last
         ),
-        replaced=replaced,
+        replaced=series_rows.find(work.session, work.sig.id, before)
+        if before
+        else None,
     )
 
 
@@ -216,65 +180,48 @@ def _key(meeting: Meeting, kind: MessageKind, sequence: int) -> str:
     return f"meeting:{meeting.id}:{kind.value}:{sequence}:channel"
 
 
-def _drop(session: Session, sig: Sig, meeting: Meeting, *, now: datetime) -> bool:
+def _drop(work: Work, meeting: Meeting) -> bool:
     """Cancel what was not yet said of a meeting; say whether there was something.
 
     What was said already is changed: it shall not invite people to a time that is gone.
     """
-    said = rsvps.shown_in(session, sig.id, meeting.id, kinds=_NOTICES)
+    said = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
     for key, place in said.items():
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"{key}{_OVERTAKEN}{meeting.sequence}",
-                kind=MessageKind.MEETING_OVERTAKEN,
-                sig_id=sig.id,
-                object_id=meeting.id,
-                recipient=place,
-                due_at=now,
-                not_after=now + _USEFUL,
-            ),
+        work.send(
+            MessageKind.MEETING_OVERTAKEN,
+            meeting.id,
+            to=place,
+            key=f"{key}{_OVERTAKEN}{meeting.sequence}",
+            until=work.now + _USEFUL,
         )
     dropped = [
-        outbox.cancel(session, _key(meeting, kind, sequence), reason="changed again")
+        outbox.cancel(
+            work.session, _key(meeting, kind, sequence), reason="changed again"
+        )
         for sequence in range(meeting.sequence)
         for kind in _NOTICES
     ]
     return any(dropped)
 
 
-def _post(
-    session: Session, sig: Sig, meeting: Meeting, *, kind: MessageKind, due: datetime
-) -> None:
-    channel = sigs.get(session, sig.id).channel_id
-    if channel is None:
-        return  # a group that has no channel yet
-    notice = Message(
+def _post(work: Work, meeting: Meeting, *, kind: MessageKind, due: datetime) -> None:
+    notice = work.send(
+        kind,
+        meeting.id,
+        to=sigs.get(work.session, work.sig.id).channel_id,
         key=_key(meeting, kind, meeting.sequence),
-        kind=kind,
-        sig_id=sig.id,
-        object_id=meeting.id,
-        recipient=channel,
-        due_at=due,
-        not_after=max(meeting.ends_at, due + timedelta(days=1)),
+        due=due,
+        until=max(meeting.ends_at, due + timedelta(days=1)),
     )
-    outbox.enqueue(session, notice)
-    enclosing.enclose(session, sig, meeting, notice=notice)
+    if notice.recipient:  # a group may have no channel yet
+        enclosing.enclose(work, meeting, notice=notice)
 
 
-def _post_series(
-    session: Session, sig: Sig, series: Series, *, kind: MessageKind, now: datetime
-) -> Message:
-    channel = sigs.get(session, sig.id).channel_id
-    notice = Message(
+def _post_series(work: Work, series: Series, kind: MessageKind) -> Message:
+    return work.send(
+        kind,
+        series.id,
+        to=sigs.get(work.session, work.sig.id).channel_id,
         key=f"series:{series.id}:{kind.value}:channel",
-        kind=kind,
-        sig_id=sig.id,
-        object_id=series.id,
-        recipient=channel or "",
-        due_at=now,
-        not_after=now + _USEFUL,
+        until=work.now + _USEFUL,
     )
-    if channel is not None:
-        outbox.enqueue(session, notice)
-    return notice

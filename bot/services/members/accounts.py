@@ -11,13 +11,13 @@ from bot.domain.externals import LEADERS
 from bot.domain.members import Chairless
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
-from bot.domain.sigs import Person, PersonState, Sig
+from bot.domain.sigs import Person, PersonState
 from bot.services.members import people
-from bot.services.members.people import Group, log
+from bot.services.members.people import Group
 from bot.services.members.reassigning import owner_gone
 from bot.services.members.warning import replan
+from bot.services.work import Work
 from storage import members as rows
-from storage import outbox
 from storage.database import Database
 
 
@@ -69,17 +69,19 @@ def _changed(person: Person, news: AccountNews) -> Person:
 
 def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
     group = people.lock(session, sig_id)
+    work = Work(session=session, sig=group.sig, now=now)
     is_back = person.state is PersonState.ACTIVE
-    verb = "reactivated" if is_back else "deactivated"
-    log(session, group.sig, None, verb=verb, person_id=person.id, now=now)
+    work.log("reactivated" if is_back else "deactivated", "person", person.id)
     replan(session, group.sig, now)
-    if not is_back:
-        owner_gone(session, group.sig, person.id, now=now)
+    if is_back:
+        return
+    owner_gone(work, person.id)
     was_chair = group.member(person.id).place.role is Role.CHAIR
-    is_led = any(each.is_acting_chair for each in group.members)
-    if was_chair and not is_back and not is_led:
+    if was_chair and not any(each.is_acting_chair for each in group.members):
+        begins = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
         for reader in _readers(group):
-            _tell(session, group.sig, person, reader, now)
+            key = f"{begins}:{reader.id}"
+            work.send(MessageKind.CHAIR_GONE, person.id, to=reader.user_id, key=key)
 
 
 def _readers(group: Group) -> list[Person]:
@@ -98,20 +100,3 @@ def _readers(group: Group) -> list[Person]:
         if found := [m.person for m in there if m.place.role in roles]:
             return found
     return []
-
-
-def _tell(
-    session: Session, sig: Sig, person: Person, reader: Person, now: datetime
-) -> None:
-    moment = int(now.timestamp())
-    outbox.enqueue(
-        session,
-        Message(
-            key=f"chairless:{sig.id}:{person.id}:{moment}:{reader.id}",
-            kind=MessageKind.CHAIR_GONE,
-            sig_id=sig.id,
-            object_id=person.id,
-            recipient=str(reader.user_id),
-            due_at=now,
-        ),
-    )

@@ -1,7 +1,6 @@
 """Coming into a group: the privacy notice, the cluster one speaks for."""
 
 from dataclasses import dataclass, replace
-from datetime import datetime
 
 from sqlmodel import Session
 
@@ -13,12 +12,12 @@ from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Role
 from bot.domain.registers.typed import Values
 from bot.domain.sigs import Membership, Person, PersonState, Sig
+from bot.services.callers import Caller, Origin, Profile, sig_of
 from bot.services.members import people
-from bot.services.members.callers import Caller, Origin, Profile, sig_of
-from bot.services.members.people import log
 from bot.services.members.proposing import propose
+from bot.services.work import Work
 from storage import clusters as cluster_rows
-from storage import former_members, inbound
+from storage import inbound
 from storage import members as rows
 from storage.database import Database
 
@@ -140,17 +139,18 @@ def join(
     now = clock()
     with db.begin() as session:
         sig = sig_of(session, origin)
-        group = people.lock(session, sig.id)
+        people.lock(session, sig.id)
         person = rows.find_person(session, origin.home_team_id, origin.user_id)
         place = _place(session, sig, origin, person)
         person = person or _add_person(session, origin, zone)
         cluster = _chosen(session, sig, cluster_id)
+        work = Work(session=session, sig=sig, now=now, actor_id=person.id)
         has_changed = place is None or (cluster and place.cluster_id is None)
         if has_changed:
-            place = _settle(session, sig, person, place, cluster=cluster, now=now)
+            place = _settle(work, person.id, place, cluster)
         if proposed is not None and place and place.cluster_id is None:
-            propose(session, group, person, typed=proposed, now=now)
-        person = _note_notice(session, sig, person, now)
+            propose(work, person, proposed)
+        person = _note_notice(work, person)
         return replace(
             _joined(session, sig, person, has_proposed=proposed is not None),
             has_changed=bool(has_changed),
@@ -172,7 +172,8 @@ def returned(db: Database, clock: Clock, origin: Origin) -> Caller | None:
         if rows.place(session, sig.id, person.id) is None:
             return None
         person = rows.save_person(session, replace(person, state=PersonState.ACTIVE))
-        log(session, sig, person, verb="returned", person_id=person.id, now=clock())
+        work = Work(session=session, sig=sig, now=clock(), actor_id=person.id)
+        work.log("returned", "person", person.id)
         actor = rows.actor(session, sig.id, person.id)
     return Caller(sig=sig, person=person, actor=actor) if actor else None
 
@@ -188,11 +189,7 @@ def _place(
     place = rows.place(session, sig.id, person.id) if person else None
     if place is None and origin.is_outside:
         require_welcome(Profile(is_outside=True))
-    if (
-        place is None
-        and person
-        and former_members.was_removed(session, sig.id, person.id)
-    ):
+    if place is None and person and rows.was_removed(session, sig.id, person.id):
         message = f"You are not in {sig.name} any more. Ask its chair to come back."
         raise NotAllowedError(message)
     return place
@@ -213,35 +210,31 @@ def _chosen(session: Session, sig: Sig, cluster_id: int | None) -> Cluster | Non
 
 
 def _settle(
-    session: Session,
-    sig: Sig,
-    person: Person,
-    place: Membership | None,
-    *,
-    cluster: Cluster | None,
-    now: datetime,
+    work: Work, person_id: int, place: Membership | None, cluster: Cluster | None
 ) -> Membership:
     """Give somebody a place, or the place they have its cluster."""
+    session, sig_id = work.session, work.sig.id
     cluster_id = cluster.id if cluster else None
-    others = [m for m in rows.roster(session, sig.id) if m.person.id != person.id]
+    others = [m for m in rows.roster(session, sig_id) if m.person.id != person_id]
     role = rules.role_of_newcomer(others, cluster_id)
     if place is None:
-        place = Membership(sig_id=sig.id, person_id=person.id, role=role)
-        log(session, sig, person, verb="joined", person_id=person.id, now=now)
+        place = Membership(sig_id=sig_id, person_id=person_id, role=role)
+        work.log("joined", "person", person_id)
     elif place.role is Role.MEMBER:
         place = replace(place, role=role)
     place = replace(place, cluster_id=cluster_id)
     rows.set_membership(session, place)
-    former_members.forget(session, sig.id, person.id)
+    rows.forget(session, sig_id, person_id)
     return place
 
 
-def _note_notice(session: Session, sig: Sig, person: Person, now: datetime) -> Person:
+def _note_notice(work: Work, person: Person) -> Person:
     if privacy.has_seen(person.notice_version):
         return person
-    log(session, sig, person, verb="saw_notice", person_id=person.id, now=now)
-    seen = replace(person, notice_version=privacy.NOTICE_VERSION, notice_seen_at=now)
-    return rows.save_person(session, seen)
+    work.log("saw_notice", "person", person.id)
+    version, now = privacy.NOTICE_VERSION, work.now
+    seen = replace(person, notice_version=version, notice_seen_at=now)
+    return rows.save_person(work.session, seen)
 
 
 def _joined(

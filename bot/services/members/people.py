@@ -1,15 +1,13 @@
-"""What every use case about people needs: the group as it is now, and the log."""
+"""What every use case about people needs: the group as it is now."""
 
 from dataclasses import dataclass
-from datetime import datetime
 
 from sqlmodel import Session
 
 from bot.domain.clusters import Cluster
 from bot.domain.errors import NotFoundError
 from bot.domain.members import Member
-from bot.domain.sigs import Person, Sig
-from storage import audit
+from bot.domain.sigs import Sig
 from storage import clusters as cluster_rows
 from storage import members as rows
 from storage import sigs as sig_rows
@@ -66,24 +64,3 @@ def lock(session: Session, sig_id: int) -> Group:
     chairs could step down at the same moment.
     """
     return load(session, sig_rows.lock(session, sig_id))
-
-
-def log(
-    session: Session,
-    sig: Sig,
-    by: Person | None,
-    *,
-    verb: str,
-    person_id: int,
-    now: datetime,
-) -> None:
-    """Note who did what to whom."""
-    audit.record(
-        session,
-        sig.id,
-        by.id if by else None,
-        verb=verb,
-        object_kind="person",
-        object_id=person_id,
-        now=now,
-    )

@@ -2,16 +2,14 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from sqlmodel import Session
 
 from bot.domain import members as rules
 from bot.domain import names
-from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
 from bot.domain.errors import (
-    InvalidInputError,
     InvalidTransitionError,
     NotFoundError,
     StaleVersionError,
@@ -22,94 +20,66 @@ from bot.domain.permissions import Permission, Role
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Person, ProposalState, Sig
 from bot.services.members import people
-from bot.services.members.callers import Caller, require_permission
 from bot.services.members.people import Group
-from storage import audit, outbox
+from bot.services.work import Asked, Work, saves
 from storage import clusters as cluster_rows
 from storage import members as rows
+from storage import outbox
 from storage import proposals as proposal_rows
 from storage.database import Database
 
 _USEFUL = timedelta(days=60)
 _KEY = 40
+_ENDS = {
+    MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
+    MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
+}
 _NEWER = "This proposal was changed since. There is a newer message about it."
 
 
-def propose(
-    session: Session, group: Group, person: Person, *, typed: Values, now: datetime
-) -> Proposal:
-    """Store what a newcomer proposes and tell those who decide; the same is once.
-
-    Raises:
-        InvalidInputError: with a sentence per field.
-    """
-    reading = Typed(typed)
-    active = cluster_rows.active(session, group.sig.id)
+def propose(work: Work, person: Person, typed: Values) -> Proposal:
+    """Store what a newcomer proposes and tell those who decide; the same is once."""
+    reading, sig_id = Typed(typed), work.sig.id
+    active = cluster_rows.active(work.session, sig_id)
     proposed = rules.read_proposed(reading, active)
-    if reading.problems:
-        raise InvalidInputError(reading.problems)
-    known = proposal_rows.of_person(session, group.sig.id, person.id)
+    reading.require()
+    known = proposal_rows.of_person(work.session, sig_id, person.id)
     is_open = known is not None and known.state is ProposalState.OPEN
     if known is not None and is_open and known.cluster == proposed:
         return known
-    proposal = proposal_rows.store(session, group.sig.id, person.id, proposed=proposed)
-    for each in _deciders(session, group.sig.id):
-        _tell(session, proposal, MessageKind.CLUSTER_PROPOSED, to=each, now=now)
-    _log(session, proposal, person, verb="proposed", now=now)
+    proposal = proposal_rows.store(work.session, sig_id, person.id, proposed=proposed)
+    for each in _deciders(work.session, sig_id):
+        _tell(work, proposal, MessageKind.CLUSTER_PROPOSED, each)
+    work.log("proposed", "cluster_proposal", proposal.id)
     return proposal
 
 
-def accept_cluster(
-    db: Database, clock: Clock, *, caller: Caller, proposal_id: int, version: int
-) -> News:
+@saves(Permission.MANAGE_CLUSTERS)
+def accept_cluster(work: Asked, *, proposal_id: int, version: int) -> News:
     """Add the proposed cluster, let its proposer speak for it, and tell them.
 
     A cluster that somebody added meanwhile is not added again. Accepting again
     changes nothing. ``version`` is the one that was read.
-
-    Raises:
-        NotAllowedError: only those who lead the group may.
-        NotFoundError: the group has no such proposal.
-        InvalidTransitionError: it was declined.
-        StaleVersionError: the newcomer describes another cluster by now.
     """
-    require_permission(clock, caller, Permission.MANAGE_CLUSTERS)
-    now = clock()
-    with db.begin() as session:
-        group = people.lock(session, caller.sig.id)
-        proposal = _asked(
-            session, caller, proposal_id, version, to=ProposalState.ACCEPTED
-        )
-        if proposal.state is ProposalState.OPEN:
-            active = cluster_rows.active(session, caller.sig.id)
-            cluster = rules.same_cluster(proposal.cluster.name, active)
-            cluster = cluster or _add(session, group, proposal.cluster)
-            _link(session, group, proposal, cluster)
-            proposal = _decide(session, caller, proposal, cluster=cluster, now=now)
-        return _news(session, caller.sig, proposal)
+    group = people.lock(work.session, work.sig.id)
+    proposal = _asked(work, proposal_id, version, to=ProposalState.ACCEPTED)
+    if proposal.state is ProposalState.OPEN:
+        active = cluster_rows.active(work.session, work.sig.id)
+        cluster = rules.same_cluster(proposal.cluster.name, active)
+        cluster = cluster or _add(work, proposal.cluster)
+        _link(work.session, group, proposal, cluster)
+        proposal = _decide(work, proposal, cluster)
+    return _news(work.session, work.sig, proposal)
 
 
-def decline_cluster(
-    db: Database, clock: Clock, *, caller: Caller, proposal_id: int, version: int
-) -> News:
-    """Do not add the proposed cluster and tell its proposer, who may choose another.
-
-    Raises:
-        NotAllowedError: only those who lead the group may.
-        NotFoundError: the group has no such proposal.
-        InvalidTransitionError: it was accepted.
-        StaleVersionError: the newcomer describes another cluster by now.
-    """
-    require_permission(clock, caller, Permission.MANAGE_CLUSTERS)
-    now = clock()
-    with db.begin() as session:
-        people.lock(session, caller.sig.id)
-        proposal = _asked(
-            session, caller, proposal_id, version, to=ProposalState.DECLINED
-        )
-        if proposal.state is ProposalState.OPEN:
-            proposal = _decide(session, caller, proposal, cluster=None, now=now)
-        return _news(session, caller.sig, proposal)
+@saves(Permission.MANAGE_CLUSTERS)
+def decline_cluster(work: Asked, *, proposal_id: int, version: int) -> News:
+    """Do not add the proposed cluster and tell its proposer, who may choose another."""
+    people.lock(work.session, work.sig.id)
+    proposal = _asked(work, proposal_id, version, to=ProposalState.DECLINED)
+    if proposal.state is ProposalState.OPEN:
+        proposal = _decide(work, proposal, None)
+    return _news(work.session, work.sig, proposal)
 
 
 def proposal_for_message(db: Database, message: Message) -> News | None:
@@ -144,15 +114,10 @@ def _deciders(session: Session, sig_id: int) -> Sequence[Person]:
 
 
 def _asked(
-    session: Session,
-    caller: Caller,
-    proposal_id: int,
-    version: int,
-    *,
-    to: ProposalState,
+    work: Asked, proposal_id: int, version: int, *, to: ProposalState
 ) -> Proposal:
     """Return a proposal that waits for a decision, or has this one already."""
-    proposal = proposal_rows.get(session, caller.sig.id, proposal_id)
+    proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
     if version != _asked_version(proposal):
         raise StaleVersionError(_NEWER)
     if proposal.state not in {ProposalState.OPEN, to}:
@@ -162,8 +127,8 @@ def _asked(
     return proposal
 
 
-def _add(session: Session, group: Group, proposed: ProposedCluster) -> Cluster:
-    taken = cluster_rows.taken_keys(session, group.sig.id)
+def _add(work: Asked, proposed: ProposedCluster) -> Cluster:
+    taken = cluster_rows.taken_keys(work.session, work.sig.id)
     key = names.unused(f"cl-{names.slug(proposed.name, _KEY)}".rstrip("-"), taken)
     new = Cluster(
         key=key,
@@ -171,7 +136,7 @@ def _add(session: Session, group: Group, proposed: ProposedCluster) -> Cluster:
         country=proposed.country,
         website=proposed.website,
     )
-    return cluster_rows.add_cluster(session, group.sig.id, new)
+    return cluster_rows.add_cluster(work.session, work.sig.id, new)
 
 
 def _link(session: Session, group: Group, proposal: Proposal, cluster: Cluster) -> None:
@@ -188,28 +153,19 @@ def _link(session: Session, group: Group, proposal: Proposal, cluster: Cluster) 
     rows.set_membership(session, replace(place, role=role, cluster_id=cluster.id))
 
 
-def _decide(
-    session: Session,
-    caller: Caller,
-    proposal: Proposal,
-    *,
-    cluster: Cluster | None,
-    now: datetime,
-) -> Proposal:
+def _decide(work: Asked, proposal: Proposal, cluster: Cluster | None) -> Proposal:
     decided = proposal_rows.decide(
-        session,
+        work.session,
         proposal,
         state=ProposalState.ACCEPTED if cluster else ProposalState.DECLINED,
-        by=caller.person.id,
+        by=work.caller.person.id,
         cluster_id=cluster.id if cluster else None,
     )
-    proposer = rows.person(session, proposal.person_id)
-    decision = MessageKind.CLUSTER_PROPOSAL_DECIDED
-    _tell(session, decided, decision, to=proposer, now=now)
-    for each in _deciders(session, caller.sig.id):
-        refresh = MessageKind.CLUSTER_PROPOSAL_REFRESH
-        _tell(session, decided, refresh, to=each, now=now)
-    _log(session, decided, caller.person, verb=decided.state.value, now=now)
+    proposer = rows.person(work.session, proposal.person_id)
+    _tell(work, decided, MessageKind.CLUSTER_PROPOSAL_DECIDED, proposer)
+    for each in _deciders(work.session, work.sig.id):
+        _tell(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, each)
+    work.log(decided.state.value, "cluster_proposal", decided.id)
     return decided
 
 
@@ -229,50 +185,14 @@ def _news(session: Session, sig: Sig, proposal: Proposal) -> News:
     )
 
 
-def _tell(
-    session: Session,
-    proposal: Proposal,
-    kind: MessageKind,
-    *,
-    to: Person,
-    now: datetime,
-) -> None:
-    if to.user_id is None:
-        return
+def _tell(work: Work, proposal: Proposal, kind: MessageKind, to: Person) -> None:
     key = f"proposal:{proposal.id}:v{_asked_version(proposal)}:{to.id}"
-    ends = {
-        MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
-        MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
-    }
-    outbox.enqueue(
-        session,
-        Message(
-            key=key + ends.get(kind, ""),
-            kind=kind,
-            sig_id=proposal.sig_id,
-            object_id=proposal.id,
-            recipient=to.user_id,
-            due_at=now,
-            not_after=now + _USEFUL,
-        ),
-    )
+    key += _ENDS.get(kind, "")
+    until = work.now + _USEFUL
+    work.send(kind, proposal.id, to=to.user_id, key=key, until=until)
 
 
 def _asked_version(proposal: Proposal) -> int:
     """Return the version that the question was about: deciding makes one more."""
     is_open = proposal.state is ProposalState.OPEN
     return proposal.version if is_open else proposal.version - 1
-
-
-def _log(
-    session: Session, proposal: Proposal, by: Person, *, verb: str, now: datetime
-) -> None:
-    audit.record(
-        session,
-        proposal.sig_id,
-        by.id,
-        verb=verb,
-        object_kind="cluster_proposal",
-        object_id=proposal.id,
-        now=now,
-    )

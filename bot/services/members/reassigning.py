@@ -2,49 +2,32 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from datetime import datetime
-
-from sqlmodel import Session
 
 from bot.domain.externals import LEADERS
-from bot.domain.outbox import Message, MessageKind
-from bot.domain.sigs import Sig
+from bot.domain.outbox import MessageKind
+from bot.services.work import Work
 from storage import actions as rows
 from storage import members as member_rows
-from storage import outbox
 
 
-def ask_for_owners(session: Session, sig: Sig, reason: str, *, now: datetime) -> None:
+def ask_for_owners(work: Work, reason: str) -> None:
     """Ask, once for each ``reason``, who takes what has no owner now; never guess."""
-    for person in member_rows.members_with(session, sig.id, LEADERS):
-        if person.user_id is None:
-            continue
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"actions:{sig.id}:owners:{reason}:{person.user_id}",
-                kind=MessageKind.ACTIONS_TO_ASSIGN,
-                sig_id=sig.id,
-                object_id=sig.id,
-                recipient=person.user_id,
-                due_at=now,
-            ),
-        )
+    for person in member_rows.members_with(work.session, work.sig.id, LEADERS):
+        key = f"actions:{work.sig.id}:owners:{reason}:{person.user_id}"
+        kind = MessageKind.ACTIONS_TO_ASSIGN
+        work.send(kind, work.sig.id, to=person.user_id, key=key)
 
 
 @contextmanager
-def asking_for_owners(
-    session: Session, sig: Sig, reason: str, *, now: datetime
-) -> Iterator[None]:
+def asking_for_owners(work: Work, reason: str) -> Iterator[None]:
     """Ask who takes what has an owner before a change, and none after it."""
-    before = rows.unowned(session, sig.id)
+    before = rows.unowned(work.session, work.sig.id)
     yield
-    if rows.unowned(session, sig.id) - before:
-        ask_for_owners(session, sig, reason, now=now)
+    if rows.unowned(work.session, work.sig.id) - before:
+        ask_for_owners(work, reason)
 
 
-def owner_gone(session: Session, sig: Sig, person_id: int, *, now: datetime) -> None:
+def owner_gone(work: Work, person_id: int) -> None:
     """Ask who takes over from a person who has left, where they had something open."""
-    if rows.open_of(session, sig.id, person_id=person_id):
-        reason = f"person:{person_id}:{int(now.timestamp())}"
-        ask_for_owners(session, sig, reason, now=now)
+    if rows.open_of(work.session, work.sig.id, person_id=person_id):
+        ask_for_owners(work, f"person:{person_id}:{int(work.now.timestamp())}")

@@ -3,78 +3,57 @@
 from collections.abc import Mapping
 
 from bot.domain import members as rules
-from bot.domain.clock import Clock
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.errors import NotFoundError
 from bot.domain.externals import is_sponsor
 from bot.domain.members import Card, Entry, Roster
-from bot.domain.permissions import Permission, Role, may
+from bot.domain.permissions import Permission, Role
 from bot.services.members import people
-from bot.services.members.callers import Caller, require_permission, today
 from bot.services.members.people import Group
+from bot.services.work import Asked, reads
 from storage import externals as external_rows
 from storage import members as rows
-from storage.database import Database
 
 _ORDER = tuple(Role)
 
 
-def listed(db: Database, clock: Clock, *, caller: Caller, only: str = "") -> Roster:
+@reads(Permission.READ_MEMBERS)
+def listed(work: Asked, *, only: str = "") -> Roster:
     """Return who is in the group: by cluster, those without one at the end.
 
     ``only`` keeps people of one role or of clusters with that name.
-
-    Raises:
-        NotAllowedError: externals do not see the list.
     """
-    require_permission(clock, caller, Permission.READ_MEMBERS)
-    with db.read() as session:
-        group = people.load(session, caller.sig)
-        known = external_rows.organisations(session, caller.sig.id)
-        kinds = external_rows.kinds(session, caller.sig.id)
+    group = people.load(work.session, work.sig)
+    known = external_rows.organisations(work.session, work.sig.id)
+    kinds = external_rows.kinds(work.session, work.sig.id)
     entries = sorted(entries_of(group, known, kinds), key=_order)
-    day = today(clock, caller.sig)
     return Roster(
         entries=tuple(each for each in entries if not only or _fits(each, only)),
-        may_manage=may(caller.actor, Permission.MANAGE_MEMBERS, today=day),
-        may_invite=may(caller.actor, Permission.INVITE_EXTERNAL, today=day),
+        may_manage=work.may(Permission.MANAGE_MEMBERS),
+        may_invite=work.may(Permission.INVITE_EXTERNAL),
     )
 
 
-def shown(db: Database, clock: Clock, *, caller: Caller, person_id: int) -> Card:
-    """Return one person of the group, and what the caller may do about them.
-
-    Raises:
-        NotAllowedError: externals see nobody.
-        NotFoundError: the person is not in the group.
-    """
-    require_permission(clock, caller, Permission.READ_MEMBERS)
-    with db.read() as session:
-        group = people.load(session, caller.sig)
-        known = external_rows.organisations(session, caller.sig.id)
-        kinds = external_rows.kinds(session, caller.sig.id)
+@reads(Permission.READ_MEMBERS)
+def shown(work: Asked, *, person_id: int) -> Card:
+    """Return one person of the group, and what the caller may do about them."""
+    group = people.load(work.session, work.sig)
+    known = external_rows.organisations(work.session, work.sig.id)
+    kinds = external_rows.kinds(work.session, work.sig.id)
     entry = entry_of(group, known, person_id, kinds=kinds)
-    day = today(clock, caller.sig)
-    may_invite = may(caller.actor, Permission.INVITE_EXTERNAL, today=day)
-    reader = group.member(caller.person.id)
+    reader = group.member(work.caller.person.id)
+    may_invite = work.may(Permission.INVITE_EXTERNAL)
     return Card(
         entry=entry,
-        may_manage=may(caller.actor, Permission.MANAGE_MEMBERS, today=day),
+        may_manage=work.may(Permission.MANAGE_MEMBERS),
         may_invite=may_invite and is_sponsor(reader, entry.member.place),
     )
 
 
-def id_of(db: Database, clock: Clock, *, caller: Caller, user_id: str) -> int:
-    """Return the person with a Slack account who has a place in the group.
-
-    Raises:
-        NotAllowedError: externals see nobody.
-        NotFoundError: nobody in the group has it.
-    """
-    require_permission(clock, caller, Permission.READ_MEMBERS)
-    with db.read() as session:
-        found = rows.in_group(session, caller.sig.id, user_id=user_id)
-    for person in found:
+@reads(Permission.READ_MEMBERS)
+def id_of(work: Asked, *, user_id: str) -> int:
+    """Return the person with a Slack account who has a place in the group."""
+    for person in rows.in_group(work.session, work.sig.id, user_id=user_id):
         return person.id
     raise NotFoundError("This person is not in the group.")
 

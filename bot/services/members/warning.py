@@ -68,7 +68,7 @@ def _warnings(
     Nobody is warned of a last day that they have only just given.
     """
     last, prefix = external.place.expires_on, _prefix(group.sig, external)
-    if last is None or rules.end_of(last, group.sig) <= now:
+    if last is None or group.sig.end_of(last) <= now:
         return
     was_planned = any(key.startswith(prefix) for key in known)
     for reader in rules.warned(group.members, external.place):
@@ -81,7 +81,7 @@ def _warnings(
                 object_id=external.person.id,
                 recipient=str(reader.user_id),
                 due_at=max(due, now),
-                not_after=rules.end_of(last, group.sig),
+                not_after=group.sig.end_of(last),
             )
 
 

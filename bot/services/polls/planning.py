@@ -1,4 +1,4 @@
-"""Plans what is said about a poll: reminders, the end, the result, the count.
+"""Plans what is said about a poll, and says it: reminders, the end, the result.
 
 Everything is a row of the outbox, so a restart loses nothing and says nothing twice.
 The keys of reminders and of the end carry the deadline: with another deadline they
@@ -6,113 +6,165 @@ are others.
 """
 
 import uuid
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime, timedelta
 
-from sqlmodel import Session
-
-from bot.domain.members import Member
+from bot.domain.errors import NotFoundError
+from bot.domain.members import Member, speaks_for_a_cluster, voting
 from bot.domain.outbox import Message, MessageKind, MessageState
-from bot.domain.permissions import TABLE, Permission
-from bot.domain.polls import Poll, PollState
-from bot.domain.quiet import when_awake
+from bot.domain.permissions import TABLE, Actor, Permission, may
+from bot.domain.polls import Board, Poll, PollState, Tally, tally
+from bot.domain.references import Kind, label
 from bot.domain.sigs import Sig
-from bot.services.polls.common import asked_in_private, count, voices
+from bot.domain.successions import Lineage
+from bot.services.work import Work
 from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import outbox, sigs
 from storage import polls as rows
+from storage.database import Database
 from storage.successions import loading as successions
 
 REMINDED_BEFORE = timedelta(days=1)
 _PLANNED = (MessageKind.POLL_REMINDER, MessageKind.POLL_OVER, MessageKind.POLL_RESULT)
+_TO_CHAIRS = {MessageKind.POLL_RESULT, MessageKind.POLL_RESULT_REFRESH}
 _SENT = (MessageState.SENT, MessageState.CLAIMED)
 # A word about a zone that reaches somebody later than this is of no use.
 _USEFUL = timedelta(days=7)
 
 
-def announce(session: Session, sig: Sig, poll: Poll, *, now: datetime) -> None:
+def announce(work: Work, poll: Poll) -> None:
     """Post a new poll in the group's channel."""
-    _post(
-        session,
-        sig,
-        poll,
-        key=channel_key(poll.id),
-        kind=MessageKind.POLL_OPENED,
-        due=now,
-        until=poll.deadline_at,
-    )
+    key, until = _channel_key(poll.id), poll.deadline_at
+    _post(work, poll, MessageKind.POLL_OPENED, key=key, until=until)
 
 
-def refresh(session: Session, sig: Sig, poll: Poll, *, now: datetime) -> None:
-    """Show in the channel, and in the results of the chairs, how the poll stands now.
+def changed(work: Work, poll: Poll, verb: str) -> None:
+    """Log a step, plan anew what is said, and show how the poll stands now.
 
-    Each change has a row of its own: one that waits already may be rendered before
-    this change is saved.
+    It is shown in the channel, and in the results of the chairs. Each change has a row
+    of its own: one that waits already may be rendered before this change is saved.
     """
+    work.log(verb, "poll", poll.id)
+    replan(work, poll)
     key = f"poll:{poll.id}:refresh:{uuid.uuid4().hex}"
-    _post(session, sig, poll, key=key, kind=MessageKind.POLL_REFRESH, due=now)
-    for each in rows.messages(session, poll.id, [MessageKind.POLL_RESULT]):
+    _post(work, poll, MessageKind.POLL_REFRESH, key=key)
+    for each in rows.messages(work.session, poll.id, [MessageKind.POLL_RESULT]):
         if each.state in _SENT:
-            again = Message(
-                key=f"{each.key}|{uuid.uuid4().hex}",
-                kind=MessageKind.POLL_RESULT_REFRESH,
-                sig_id=sig.id,
-                object_id=poll.id,
-                recipient=each.recipient,
-                due_at=now,
-            )
-            outbox.enqueue(session, again)
+            key = f"{each.key}|{uuid.uuid4().hex}"
+            kind = MessageKind.POLL_RESULT_REFRESH
+            work.send(kind, poll.id, to=each.recipient, key=key)
 
 
-def replan(session: Session, sig: Sig, poll: Poll, *, now: datetime) -> None:
+def replan(work: Work, poll: Poll) -> None:
     """Plan reminders, the end and the result anew; doing it again changes nothing."""
-    poll, members = poll.at(now), member_rows.roster(session, sig.id)
+    poll, members = poll.at(work.now), member_rows.roster(work.session, work.sig.id)
     wanted: list[Message] = []
     if poll.state is PollState.OPEN:
-        wanted += _reminders(session, sig, poll, members=members, now=now)
+        wanted += _reminders(work, poll, members)
     if not poll.is_ended:
-        wanted += _ends(session, sig, poll, members)
-    rows.plan(session, poll.id, wanted, kinds=_PLANNED, now=now)
+        wanted += _ends(work, poll, members)
+    rows.plan(work.session, poll.id, wanted, kinds=_PLANNED, now=work.now)
 
 
-def tell_zone(session: Session, sig: Sig, poll: Poll, *, now: datetime) -> None:
+def tell_zone(work: Work, poll: Poll) -> None:
     """Tell those who answered that the times are in another zone than they saw."""
-    answered = rows.answerers(session, poll.id)
+    answered = rows.answerers(work.session, poll.id)
     wanted = [
         Message(
             key=f"poll:{poll.id}:zone:{poll.version}:{each.person.id}",
             kind=MessageKind.POLL_ZONE,
-            sig_id=sig.id,
+            sig_id=work.sig.id,
             object_id=poll.id,
             recipient=str(each.person.user_id),
-            due_at=_awake(now, sig, each),
-            not_after=now + _USEFUL,
+            due_at=work.sig.when_awake(work.now, each.person.zone),
+            not_after=work.now + _USEFUL,
         )
-        for each in voices(member_rows.roster(session, sig.id))
+        for each in voices(member_rows.roster(work.session, work.sig.id))
         if each.person.id in answered and each.person.user_id
     ]
-    rows.plan(session, poll.id, wanted, kinds=[MessageKind.POLL_ZONE], now=now)
+    kinds = [MessageKind.POLL_ZONE]
+    rows.plan(work.session, poll.id, wanted, kinds=kinds, now=work.now)
 
 
-def channel_key(poll_id: int) -> str:
-    """Return the key of the message that asks the channel."""
+def for_message(db: Database, message: Message) -> Board | None:
+    """Return the poll that a message speaks of, or None when its reason is gone.
+
+    What is due at the deadline closes the poll: it is in the outbox since the poll
+    was opened, so it needs nobody to press anything, and no other clock. A message is
+    sent when it is due or later, so that is in the past.
+    """
+    with db.begin() as session:
+        try:
+            sig = sigs.get(session, message.sig_id)
+            poll = rows.lock(session, sig.id, message.object_id)
+        except NotFoundError:
+            return None
+        work = Work(session=session, sig=sig, now=message.due_at)
+        if poll.at(work.now) != poll:
+            poll = rows.save(session, poll.at(work.now))
+            work.log("closed", "poll", poll.id)
+            replan(work, poll)
+        if not _is_true(work, message, poll):
+            return None
+        found = board(work, poll)
+    return replace(
+        found,
+        may_lead=message.kind in _TO_CHAIRS,
+        may_answer=found.poll.state is PollState.OPEN,
+    )
+
+
+def announcement_of(db: Database, message: Message) -> Message | None:
+    """Return the message in the channel that shows the poll."""
+    with db.read() as session:
+        return outbox.by_key(session, _channel_key(message.object_id))
+
+
+def result_of(db: Database, message: Message) -> Message | None:
+    """Return the result that a chair got, of which a message tells the news."""
+    with db.read() as session:
+        return outbox.by_key(session, message.key.partition("|")[0])
+
+
+def _is_true(work: Work, message: Message, poll: Poll) -> bool:
+    """Whether a message is still true when it is sent."""
+    members = member_rows.roster(work.session, work.sig.id)
+    user_id = message.recipient
+    reader = next((each for each in members if each.person.user_id == user_id), None)
+    match message.kind:
+        case MessageKind.POLL_OPENED:
+            return poll.state is PollState.OPEN
+        case MessageKind.POLL_REMINDER:
+            is_open = poll.state is PollState.OPEN
+            return is_open and reader in to_remind(work, poll, members)
+        case MessageKind.POLL_ZONE:
+            return reader is not None and not poll.is_ended
+        case MessageKind.POLL_RESULT:
+            is_theirs = message.recipient == work.sig.chairs_channel_id
+            is_chair = reader is not None and _leads(reader)
+            return (is_theirs or is_chair) and poll.state is PollState.CLOSED
+        case _:
+            return True
+
+
+def _channel_key(poll_id: int) -> str:
     return f"poll:{poll_id}:channel"
 
 
-def leads(member: Member) -> bool:
+def _leads(member: Member) -> bool:
     """Whether somebody hears of the result and decides."""
-    roles = TABLE[Permission.POLL_DATES]
-    return member.is_active and member.place.role in roles
+    return member.is_active and member.place.role in TABLE[Permission.POLL_DATES]
 
 
-def to_remind(
-    session: Session, sig: Sig, poll: Poll, members: tuple[Member, ...]
-) -> list[Member]:
+def to_remind(work: Work, poll: Poll, members: tuple[Member, ...]) -> list[Member]:
     """Return who is asked again: of each cluster that is silent, the one who votes."""
-    lineage = successions.lineage(session, sig.id)
-    silent = count(session, sig, poll, lineage=lineage).silent
-    keys = {each.id: each.key for each in cluster_rows.clusters(session, sig.id)}
+    lineage = successions.lineage(work.session, work.sig.id)
+    silent = count(work, poll, lineage).silent
+    clusters = cluster_rows.clusters(work.session, work.sig.id)
+    keys = {each.id: each.key for each in clusters}
     asked = {
         each.person.id
         for cluster_id, each in asked_in_private(members).items()
@@ -122,27 +174,22 @@ def to_remind(
 
 
 def _reminders(
-    session: Session,
-    sig: Sig,
-    poll: Poll,
-    *,
-    members: tuple[Member, ...],
-    now: datetime,
+    work: Work, poll: Poll, members: tuple[Member, ...]
 ) -> Iterator[Message]:
     """Yield one word to each, a day before the deadline.
 
     Who hears of a poll, or of more time, less than a day before is not reminded.
     """
-    known = rows.messages(session, poll.id, [MessageKind.POLL_REMINDER])
+    known = rows.messages(work.session, poll.id, [MessageKind.POLL_REMINDER])
     keys = {each.key for each in known}
-    for each in to_remind(session, sig, poll, members):
+    for each in to_remind(work, poll, members):
         key = f"poll:{poll.id}:reminder:{_stamp(poll)}:{each.person.id}"
-        due = _awake(poll.deadline_at - REMINDED_BEFORE, sig, each)
-        if due > now or key in keys:
+        due = work.sig.when_awake(poll.deadline_at - REMINDED_BEFORE, each.person.zone)
+        if due > work.now or key in keys:
             yield Message(
                 key=key,
                 kind=MessageKind.POLL_REMINDER,
-                sig_id=sig.id,
+                sig_id=work.sig.id,
                 object_id=poll.id,
                 recipient=str(each.person.user_id),
                 due_at=due,
@@ -150,76 +197,96 @@ def _reminders(
             )
 
 
-def _ends(
-    session: Session, sig: Sig, poll: Poll, members: tuple[Member, ...]
-) -> Iterator[Message]:
+def _ends(work: Work, poll: Poll, members: tuple[Member, ...]) -> Iterator[Message]:
     """Yield what happens at the deadline: the channel's count, the chairs' result.
 
     Those who lead get it in their private channel, or each of them where there is
     none.
     """
-    channel = sigs.get(session, sig.id).channel_id
-    if channel is not None:
-        yield _end(poll, sig, channel, kind=MessageKind.POLL_OVER, last="channel")
-    chairs = sigs.get(session, sig.id).chairs_channel_id
-    if chairs is not None:
-        yield _end(poll, sig, chairs, kind=MessageKind.POLL_RESULT, last="chairs")
-        return
-    for each in members:
-        user, who = each.person.user_id, str(each.person.id)
-        if leads(each) and user:
-            yield _end(poll, sig, user, kind=MessageKind.POLL_RESULT, last=who)
-
-
-def _end(
-    poll: Poll, sig: Sig, recipient: str, *, kind: MessageKind, last: str
-) -> Message:
-    word = kind.value.removeprefix("poll_")
-    return Message(
-        key=f"poll:{poll.id}:{word}:{_stamp(poll)}:{last}",
-        kind=kind,
-        sig_id=sig.id,
-        object_id=poll.id,
-        recipient=recipient,
-        due_at=poll.deadline_at,
-    )
+    sig = sigs.get(work.session, work.sig.id)
+    readers = {"chairs": sig.chairs_channel_id}
+    if sig.chairs_channel_id is None:
+        readers = {str(m.person.id): m.person.user_id for m in members if _leads(m)}
+    ends = [(MessageKind.POLL_OVER, "channel", sig.channel_id)]
+    ends += [(MessageKind.POLL_RESULT, last, to) for last, to in readers.items()]
+    for kind, last, to in ends:
+        if to is not None:
+            word = kind.value.removeprefix("poll_")
+            key = f"poll:{poll.id}:{word}:{_stamp(poll)}:{last}"
+            yield Message(
+                key=key,
+                kind=kind,
+                sig_id=sig.id,
+                object_id=poll.id,
+                recipient=to,
+                due_at=poll.deadline_at,
+            )
 
 
 def _post(
-    session: Session,
-    sig: Sig,
+    work: Work,
     poll: Poll,
+    kind: MessageKind,
     *,
     key: str,
-    kind: MessageKind,
-    due: datetime,
     until: datetime | None = None,
 ) -> None:
-    channel = sigs.get(session, sig.id).channel_id
-    if channel is None:
-        return  # a group that has no channel yet
-    outbox.enqueue(
-        session,
-        Message(
-            key=key,
-            kind=kind,
-            sig_id=sig.id,
-            object_id=poll.id,
-            recipient=channel,
-            due_at=due,
-            not_after=until,
-        ),
-    )
-
-
-def _awake(moment: datetime, sig: Sig, member: Member) -> datetime:
-    return when_awake(
-        moment,
-        member.person.zone or sig.zone,
-        quiet_from=sig.quiet_from,
-        quiet_until=sig.quiet_until,
-    )
+    channel = sigs.get(work.session, work.sig.id).channel_id
+    work.send(kind, poll.id, to=channel, key=key, until=until)
 
 
 def _stamp(poll: Poll) -> int:
     return int(poll.deadline_at.timestamp())
+
+
+def board(work: Work, poll: Poll, actor: Actor | None = None) -> Board:
+    """Return a poll with its counts, as ``actor`` sees it; None is everybody."""
+    lineage = successions.lineage(work.session, work.sig.id)
+    counted = count(work, poll, lineage)
+    votes = actor is not None and may(actor, Permission.ANSWER_POLL, today=work.today)
+    return Board(
+        sig_id=work.sig.id,
+        poll=poll.at(work.now),
+        tally=counted,
+        names={key: lineage.name(key) for key in counted.seats},
+        zones=zones_of(member_rows.roster(work.session, work.sig.id), work.sig),
+        as_of=work.now,
+        may_lead=actor is not None
+        and may(actor, Permission.POLL_DATES, today=work.today),
+        may_answer=votes and actor is not None and actor.cluster_id is not None,
+        meeting_ref=label(Kind.MEETING, poll.meeting) if poll.meeting else "",
+    )
+
+
+def count(work: Work, poll: Poll, lineage: Lineage) -> Tally:
+    """Count a poll as it stands."""
+    active = cluster_rows.active(work.session, work.sig.id)
+    ballots = rows.ballots(work.session, work.sig.id, poll.id)
+    keys = [each.key for each in active]
+    return tally(poll.slots, ballots, clusters=keys, lineage=lineage)
+
+
+def voices(members: Iterable[Member]) -> list[Member]:
+    """Return those who may answer: active people who speak for a cluster."""
+    return [
+        each
+        for each in members
+        if each.is_active
+        and each.place.cluster_id is not None
+        and speaks_for_a_cluster(each.place.role)
+    ]
+
+
+def asked_in_private(members: Iterable[Member]) -> Mapping[int, Member]:
+    """Return of each cluster the one who votes, among those who can be written to."""
+    reachable = {each.person.id: each for each in members if each.person.user_id}
+    voters = voting(reachable.values())
+    return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
+
+
+def zones_of(members: Iterable[Member], sig: Sig) -> Mapping[str, int]:
+    """Return how many of those who may answer live in each zone.
+
+    Of whom nobody knows where, they live in the group's home zone.
+    """
+    return Counter(each.person.zone or sig.zone for each in voices(members))

@@ -28,9 +28,19 @@ from bot.services.practices.entering import (
     become_version,
     doubts,
     doubts_of_edit,
+    doubts_of_idea,
 )
-from bot.services.practices.exporting import export
+from bot.services.practices.exporting import export, referred
+from bot.services.practices.ideas import share
 from bot.services.practices.listing import Chosen, Suggestion, chosen, suggested
+from bot.services.practices.questions import (
+    answer,
+    ask_all,
+    completed,
+    confirm,
+    leave_open,
+    question_of,
+)
 from bot.services.practices.reading import (
     find,
     listed,
@@ -50,61 +60,4 @@ from bot.services.practices.searching import (
     search,
 )
 from bot.services.practices.telling import announcement_of, for_message, refresh
-from bot.services.practices.writing import Choices, choices, save_draft, submit
-
-__all__ = [
-    "Choices",
-    "Chosen",
-    "Comparison",
-    "Doubts",
-    "Edited",
-    "Kept",
-    "LookAlike",
-    "Sponsor",
-    "Suggestion",
-    "accept",
-    "announcement_of",
-    "become_version",
-    "choices",
-    "chosen",
-    "collect",
-    "compare",
-    "discard",
-    "doubts",
-    "doubts_of_edit",
-    "edit",
-    "export",
-    "find",
-    "for_message",
-    "form_for",
-    "groups",
-    "imported_for_message",
-    "is_first_sight",
-    "keep_edit",
-    "listed",
-    "look_alikes",
-    "may_edit",
-    "may_read",
-    "mine",
-    "moved_on",
-    "possible",
-    "publish",
-    "read",
-    "refresh",
-    "reject",
-    "remember",
-    "require_editable",
-    "require_possible",
-    "require_withdrawable",
-    "resume",
-    "save_draft",
-    "search",
-    "sponsor",
-    "submit",
-    "suggested",
-    "supersede",
-    "take_in",
-    "take_in_for",
-    "version",
-    "withdraw",
-]
+from bot.services.practices.writing import Check, Choices, choices, save_draft, submit

@@ -1,7 +1,7 @@
 """Whom a practice is reviewed by: asking, reminding, and saying that it is over."""
 
 from collections.abc import Collection
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from sqlmodel import Session
 
@@ -18,148 +18,120 @@ from bot.domain.practices import (
     choose,
     is_independent,
 )
-from bot.domain.sigs import Sig
 from bot.services.practices.telling import (
     NUDGE_USEFUL,
-    in_the_day,
     tell,
     tell_leaders,
 )
+from bot.services.work import Work
 from storage import members as member_rows
 from storage import outbox
 from storage import reviews as rows
 
 
 def ask_reviewers(
-    session: Session, sig: Sig, practice: Practice, *, needed: int, now: datetime
+    work: Work, practice: Practice, *, needed: int, is_known: bool = False
 ) -> None:
     """Ask as many as are needed about a text nobody has seen yet.
 
     Where there are too few, those who lead the group are told: one of them may decide.
-    A group that has no reviewers at all decides so each time, and needs no reminder.
+    A group that has no reviewers at all decides so each time, and needs no reminder,
+    unless the practice ``is_known``: the channel hears of it only once.
     """
-    found = _candidates(session, sig)
+    found = _candidates(work)
     chosen = choose(found, practice, taken=(), count=needed)
     for each in chosen:
-        ask(session, sig, practice, each, now=now)
-    _say_if_too_few(session, practice, found, missing=needed - len(chosen), now=now)
+        ask(work, practice, each)
+    missing = needed - len(chosen)
+    _say_if_too_few(work, practice, found, missing=missing, always=is_known)
 
 
-def ask_again(
-    session: Session,
-    sig: Sig,
-    practice: Practice,
-    *,
-    before: int,
-    needed: int,
-    now: datetime,
-) -> None:
+def ask_again(work: Work, practice: Practice, *, before: int, needed: int) -> None:
     """Ask about a new text those who were asked about the text ``before``.
 
     What they had begun to write, and the answers they gave, stand in their form.
     """
-    known = {each.person_id: each for each in _candidates(session, sig)}
+    known = {each.person_id: each for each in _candidates(work)}
     taken: set[int] = set()
     asked = 0
-    for review in rows.of_text(session, practice.id, before):
+    for review in rows.of_text(work.session, practice.id, before):
         who = known.get(review.reviewer_id or 0)
         was_asked = review.state is not ReviewState.CLOSED
         is_first = was_asked and review.kind is ReviewKind.REVIEWER
         if who and is_first and is_independent(who, practice):
-            carried = _carried(review)
-            ask(session, sig, practice, who, now=now, opinion=carried)
+            ask(work, practice, who, opinion=_carried(review))
             taken.add(who.cluster_id or 0)
             asked += 1
-    close(session, practice, before, now=now, tells=False)
+    close(work, practice, before, tells=False)
     missing = max(needed - asked, 0)
     found = tuple(known.values())
     others = choose(found, practice, taken=taken, count=missing)
     for who in others:
-        ask(session, sig, practice, who, now=now)
-    left = missing - len(others)
-    _say_if_too_few(session, practice, found, missing=left, now=now)
+        ask(work, practice, who)
+    _say_if_too_few(work, practice, found, missing=missing - len(others))
 
 
-def ask_referee(
-    session: Session, sig: Sig, practice: Practice, now: datetime
-) -> Review | None:
+def ask_referee(work: Work, practice: Practice) -> Review | None:
     """Ask one more, because the reviewers disagree; None when nobody is left."""
-    reviews = rows.of_text(session, practice.id, practice.revision)
+    reviews = rows.of_text(work.session, practice.id, practice.revision)
     for each in reviews:
         if each.kind is ReviewKind.REFEREE:
             return each
     taken = {each.cluster_id for each in reviews if each.cluster_id is not None}
-    found = _candidates(session, sig)
+    found = _candidates(work)
     chosen = choose(found, practice, taken=taken, count=1, with_leaders=True)
     for who in chosen:
-        return ask(session, sig, practice, who, now=now, kind=ReviewKind.REFEREE)
+        return ask(work, practice, who, kind=ReviewKind.REFEREE)
     return None
 
 
 def ask(
-    session: Session,
-    sig: Sig,
+    work: Work,
     practice: Practice,
     who: Candidate,
     *,
-    now: datetime,
     kind: ReviewKind = ReviewKind.REVIEWER,
     opinion: Opinion | None = None,
 ) -> Review:
     """Ask one person about the practice's present text, with reminders."""
     new = Review(
-        sig_id=sig.id,
+        sig_id=work.sig.id,
         practice_id=practice.id,
         revision=practice.revision,
         reviewer_id=who.person_id,
         cluster_id=who.cluster_id,
         kind=kind,
         opinion=opinion or Opinion(),
-        asked_at=now,
+        asked_at=work.now,
     )
-    review = rows.add(session, new)
-    if who.user_id is not None:
-        kind_of = MessageKind.REVIEW_ASKED
-        key = f"review:{review.id}:asked"
+    review = rows.add(work.session, new)
+    key = f"review:{review.id}:asked"
+    tell(work, MessageKind.REVIEW_ASKED, review.id, to=who.user_id, key=key)
+    for days in NUDGE_DAYS:
+        due = review.asked_at + timedelta(days=days)
         tell(
-            session,
-            sig.id,
-            key,
-            kind=kind_of,
-            object_id=review.id,
-            recipient=who.user_id,
-            due_at=now,
+            work,
+            MessageKind.REVIEW_NUDGE,
+            review.id,
+            to=who.user_id,
+            key=_nudge_key(review, days),
+            due=work.sig.when_awake(due, who.zone),
+            useful=NUDGE_USEFUL,
         )
-        _plan_nudges(session, sig, review, who)
     return review
 
 
-def close(
-    session: Session,
-    practice: Practice,
-    revision: int,
-    *,
-    now: datetime,
-    tells: bool = True,
-) -> None:
+def close(work: Work, practice: Practice, revision: int, *, tells: bool = True) -> None:
     """Let those who have not answered know that they need not any more."""
-    for review in rows.of_text(session, practice.id, revision):
-        cancel_nudges(session, review)
+    for review in rows.of_text(work.session, practice.id, revision):
+        cancel_nudges(work.session, review)
         if review.state is not ReviewState.OPEN:
             continue
-        rows.close(session, review)
+        rows.close(work.session, review)
         if tells and review.reviewer_id is not None:
-            reader = member_rows.person(session, review.reviewer_id)
-            if reader.user_id is not None:
-                tell(
-                    session,
-                    practice.sig_id,
-                    f"review:{review.id}:over",
-                    kind=MessageKind.REVIEW_OVER,
-                    object_id=review.id,
-                    recipient=reader.user_id,
-                    due_at=now,
-                )
+            reader = member_rows.person(work.session, review.reviewer_id).user_id
+            key = f"review:{review.id}:over"
+            tell(work, MessageKind.REVIEW_OVER, review.id, to=reader, key=key)
 
 
 def cancel_nudges(session: Session, review: Review) -> None:
@@ -169,31 +141,16 @@ def cancel_nudges(session: Session, review: Review) -> None:
 
 
 def _say_if_too_few(
-    session: Session,
+    work: Work,
     practice: Practice,
     found: Collection[Candidate],
     *,
     missing: int,
-    now: datetime,
+    always: bool = False,
 ) -> None:
     has_reviewers = any(each.role is Role.REVIEWER for each in found)
-    if missing > 0 and has_reviewers:
-        tell_leaders(session, practice, kind=MessageKind.REVIEW_MISSING, now=now)
-
-
-def _plan_nudges(session: Session, sig: Sig, review: Review, who: Candidate) -> None:
-    for days in NUDGE_DAYS:
-        due_at = review.asked_at + timedelta(days=days)
-        tell(
-            session,
-            sig.id,
-            _nudge_key(review, days),
-            kind=MessageKind.REVIEW_NUDGE,
-            object_id=review.id,
-            recipient=str(who.user_id),
-            due_at=in_the_day(sig, who.zone, due_at),
-            useful=NUDGE_USEFUL,
-        )
+    if missing > 0 and (has_reviewers or always):
+        tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
 
 
 def _nudge_key(review: Review, days: int) -> str:
@@ -207,5 +164,6 @@ def _carried(review: Review) -> Opinion:
     return Opinion(answers=review.opinion.answers)
 
 
-def _candidates(session: Session, sig: Sig) -> tuple[Candidate, ...]:
-    return rows.candidates(session, sig.id, TABLE[Permission.REVIEW_PRACTICE])
+def _candidates(work: Work) -> tuple[Candidate, ...]:
+    reviewers = TABLE[Permission.REVIEW_PRACTICE]
+    return rows.candidates(work.session, work.sig.id, reviewers)

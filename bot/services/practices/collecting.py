@@ -30,12 +30,13 @@ from bot.domain.practices import (
 )
 from bot.domain.practices.messages import nonce_of_file
 from bot.domain.practices.outside import Reading
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Person, Sig
-from bot.domain.themes import DEFAULT_THEMES
-from bot.services.members import Caller, Origin, require_permission
-from bot.services.practices.telling import in_the_day, tell
-from storage import audit, inbound
+from bot.services.callers import Origin
+from bot.services.practices.telling import tell
+from bot.services.work import Asked, Work, saves
 from storage import clusters as cluster_rows
+from storage import inbound
 from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs as sig_rows
@@ -64,15 +65,6 @@ class Sponsor:
     cluster: Cluster
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _By:
-    """Whose draft it is, and who brings it in: a person, or the operator (None)."""
-
-    sig: Sig
-    person_id: int
-    actor_id: int | None
-
-
 def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
     """Return the groups in which somebody may mean to share a practice.
 
@@ -94,36 +86,19 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
     return here
 
 
-def collect(
-    db: Database, clock: Clock, *, caller: Caller, nonce: str, content: PracticeContent
-) -> Kept:
+@saves(Permission.SUBMIT_PRACTICE)
+def collect(work: Asked, *, nonce: str, content: PracticeContent) -> Kept:
     """Keep a text as a draft of the caller's; the same nonce again is the same draft.
 
     What its author made of it meanwhile stays.
-
-    Raises:
-        NotAllowedError: the caller may not submit.
-        InvalidInputError: a field is over its limit (nothing is saved).
     """
-    require_permission(clock, caller, Permission.SUBMIT_PRACTICE)
-    by = _By(sig=caller.sig, person_id=caller.person.id, actor_id=caller.person.id)
-    with db.begin() as session:
-        return _keep(session, clock, by, nonce=nonce, content=content)
+    return _keep(work, work.caller.person.id, nonce, content)
 
 
-def take_in(
-    db: Database, clock: Clock, *, caller: Caller, reading: Reading
-) -> tuple[Kept, ...]:
-    """Make drafts of the caller's of a whole form, or of nothing of it.
-
-    Raises:
-        NotAllowedError: the caller may not submit.
-        InvalidInputError: something in the form is wrong; nothing is saved.
-    """
-    require_permission(clock, caller, Permission.SUBMIT_PRACTICE)
-    by = _By(sig=caller.sig, person_id=caller.person.id, actor_id=caller.person.id)
-    with db.begin() as session:
-        return _take_in(session, clock, by, reading)
+@saves(Permission.SUBMIT_PRACTICE)
+def take_in(work: Asked, *, reading: Reading) -> tuple[Kept, ...]:
+    """Make drafts of the caller's of a whole form, or of nothing of it."""
+    return _take_in(work, work.caller.person.id, reading)
 
 
 def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig | None]:
@@ -166,21 +141,19 @@ def take_in_for(
         NotFoundError: there is no such cluster, or nobody in Slack speaks for it.
         InvalidInputError: something in the form is wrong; nothing is saved.
     """
-    now = clock()
     with db.begin() as session:
         person = _sponsor(session, sig, cluster).person
-        by = _By(sig=sig, person_id=person.id, actor_id=None)
-        kept = _take_in(session, clock, by, reading)
+        work = Work(session=session, sig=sig, now=clock())
+        kept = _take_in(work, person.id, reading)
         for each in kept:
-            if each.is_new and person.user_id:
+            if each.is_new:
                 tell(
-                    session,
-                    sig.id,
-                    f"practice:{each.practice.id}:imported",
-                    kind=MessageKind.PRACTICE_IMPORTED,
-                    object_id=each.practice.id,
-                    recipient=person.user_id,
-                    due_at=in_the_day(sig, person.zone, now),
+                    work,
+                    MessageKind.PRACTICE_IMPORTED,
+                    each.practice.id,
+                    to=person.user_id,
+                    key=f"practice:{each.practice.id}:imported",
+                    due=sig.when_awake(work.now, person.zone),
                 )
     return kept
 
@@ -201,53 +174,41 @@ def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
         return inbound.first_time(session, f"practice:file:{file_id}", clock())
 
 
-def _take_in(
-    session: Session, clock: Clock, by: _By, reading: Reading
-) -> tuple[Kept, ...]:
+def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:
     if not reading.is_fine:
         raise InvalidInputError({"file": "There is something to mend in this form."})
     return tuple(
         _keep(
-            session,
-            clock,
-            by,
-            nonce=nonce_of_file(reading.digest, person_id=by.person_id, place=place),
-            content=outside.content,
+            work,
+            person_id,
+            nonce_of_file(reading.digest, person_id=person_id, place=place),
+            outside.content,
         )
         for place, outside in enumerate(reading.practices)
     )
 
 
-def _keep(
-    session: Session, clock: Clock, by: _By, *, nonce: str, content: PracticeContent
-) -> Kept:
-    sig_rows.lock(session, by.sig.id)  # two deliveries of one click: one is first
-    known = rows.by_nonce(session, by.sig.id, nonce)
-    if known is None:
-        place = member_rows.membership(session, by.sig.id, by.person_id)
-        cluster = (place.cluster_id or place.sponsor_cluster_id) if place else None
-        content = tidy(content)
-        require_valid(check_lengths(content))
-        draft = Practice(
-            sig_id=by.sig.id,
-            author_id=by.person_id,
-            cluster_id=cluster,
-            content=content,
-        )
-        practice = rows.add_draft(session, draft, nonce)
-        audit.record(
-            session,
-            by.sig.id,
-            by.actor_id,
-            verb="collected",
-            object_kind="practice",
-            object_id=practice.id,
-            now=clock(),
-        )
-        return Kept(practice=practice, is_new=True)
-    if known.author_id != by.person_id:
-        raise NotAllowedError("This draft belongs to somebody else.")
-    return Kept(practice=known, is_new=False)
+def _keep(work: Work, person_id: int, nonce: str, content: PracticeContent) -> Kept:
+    """Keep a text as a draft of a person's, whoever brings it in."""
+    session, sig_id = work.session, work.sig.id
+    sig_rows.lock(session, sig_id)  # two deliveries of one click: one is first
+    known = rows.by_nonce(session, sig_id, nonce)
+    if known is not None:
+        if known.author_id != person_id:
+            raise NotAllowedError("This draft belongs to somebody else.")
+        return Kept(practice=known, is_new=False)
+    place = member_rows.membership(session, sig_id, person_id)
+    content = tidy(content)
+    require_valid(check_lengths(content))
+    draft = Practice(
+        sig_id=sig_id,
+        author_id=person_id,
+        cluster_id=place.home_cluster_id if place else None,
+        content=content,
+    )
+    practice = rows.add_draft(session, draft, nonce)
+    work.log("collected", "practice", practice.id)
+    return Kept(practice=practice, is_new=True)
 
 
 def _sponsor(session: Session, sig: Sig, typed: str) -> Sponsor:

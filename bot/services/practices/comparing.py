@@ -3,14 +3,12 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 
-from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
 from bot.domain.practices import Practice, PracticeContent, changed_fields
-from bot.services.members import Caller, require_permission
-from bot.services.practices.reading import read
+from bot.services.practices.reading import readable
+from bot.services.work import Asked, reads
 from storage import themes as theme_rows
-from storage.database import Database
 from storage.practices import versions
 
 
@@ -34,27 +32,10 @@ class Comparison:
         return changed_fields(self.before, self.after)
 
 
-def compare(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    practice_id: int,
-    version: int | None = None,
-) -> Comparison:
-    """Compare the newest version with an earlier one.
-
-    Without ``version`` that is the accepted one where a newer one waits, else the one
-    before.
-
-    Raises:
-        NotFoundError: there is no such practice or version in this group.
-        NotAllowedError: externals read what is public, and nobody else's versions.
-        InvalidInputError: there is nothing earlier.
-    """
-    practice = read(db, clock, caller=caller, practice_id=practice_id)
-    if practice.author_id != caller.person.id:
-        require_permission(clock, caller, Permission.READ_PRACTICES)
+@reads(None)
+def compare(work: Asked, *, practice_id: int, version: int | None = None) -> Comparison:
+    """Compare the newest version with an earlier one, by default the accepted one."""
+    practice = _with_versions(work, practice_id)
     if practice.revision == 1:
         message = (
             f"{practice.ref} has one version only, so there is nothing to compare."
@@ -65,30 +46,29 @@ def compare(
         raise InvalidInputError({"version": message})
     earlier = practice.accepted_revision if practice.has_newer_text else None
     first = version or earlier or practice.revision - 1
-    with db.read() as session:
-        before = versions.text(session, practice, first)
-        themes = theme_rows.themes(session, caller.sig.id)
+    themes = theme_rows.themes(work.session, work.sig.id)
     return Comparison(
         practice=practice,
         first=first,
         second=practice.revision,
-        before=before,
+        before=versions.text(work.session, practice, first),
         after=practice.content,
         themes={theme.slug: theme.label for theme in themes},
     )
 
 
+@reads(None)
 def version(
-    db: Database, clock: Clock, *, caller: Caller, practice_id: int, number: int
+    work: Asked, *, practice_id: int, number: int
 ) -> tuple[Practice, PracticeContent]:
-    """Return a practice and one of its texts, in full.
+    """Return a practice and one of its texts, in full."""
+    practice = _with_versions(work, practice_id)
+    return practice, versions.text(work.session, practice, number)
 
-    Raises:
-        NotFoundError: there is no such practice or version in this group.
-        NotAllowedError: externals read what is public, and nobody else's versions.
-    """
-    practice = read(db, clock, caller=caller, practice_id=practice_id)
-    if practice.author_id != caller.person.id:
-        require_permission(clock, caller, Permission.READ_PRACTICES)
-    with db.read() as session:
-        return practice, versions.text(session, practice, number)
+
+def _with_versions(work: Asked, practice_id: int) -> Practice:
+    """Return a practice; externals read what is public, and nobody else's versions."""
+    practice = readable(work, practice_id)
+    if practice.author_id != work.caller.person.id:
+        work.require(Permission.READ_PRACTICES)
+    return practice

@@ -1,12 +1,9 @@
 """Changing a practice that is with the group: kept while it is written, then saved."""
 
-from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import datetime
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
 from bot.domain.practices import (
     BEING_REVISED,
     DEFAULT_REVIEWS,
@@ -14,23 +11,27 @@ from bot.domain.practices import (
     Practice,
     PracticeContent,
     PracticeEvent,
+    PracticeStatus,
     change_of,
     changed_fields,
-    check_as_of,
     check_declaration,
     check_lengths,
-    check_submission,
     require_valid,
     tidy,
 )
-from bot.domain.sigs import Sig
-from bot.services.members import Caller, today
 from bot.services.practices.asking import ask_again, ask_reviewers, close
-from bot.services.practices.reading import of_group, require_editable
+from bot.services.practices.ideas import hand_in
+from bot.services.practices.reading import require_editable
 from bot.services.practices.telling import cancel_author_nudges, note
-from bot.services.practices.writing import Change, offered, record_consent
+from bot.services.practices.writing import (
+    Change,
+    Check,
+    check_entry,
+    offered,
+    record_consent,
+)
+from bot.services.work import Asked, saves
 from storage import practices as rows
-from storage.database import Database
 from storage.practices import versions
 
 
@@ -40,67 +41,47 @@ class Edited:
 
     ``others`` names the fields that somebody else changed since this person began
     with version ``since``; then nothing was saved as a version, and both are kept.
+    ``is_submitted``: it was an idea until now.
     """
 
     practice: Practice
     content: PracticeContent
     is_saved: bool = False
+    is_submitted: bool = False
     others: tuple[str, ...] = ()
     since: int = 1
 
 
-def resume(db: Database, clock: Clock, *, caller: Caller, practice_id: int) -> Edited:
-    """Return the text to edit: what the caller has not sent yet, else the newest.
-
-    Raises:
-        NotFoundError: there is no such practice in this group.
-        NotAllowedError: only its author, the chair, secretariat and editors may.
-    """
-    with db.begin() as session:
-        practice = of_group(caller, rows.lock(session, practice_id))
-        require_editable(clock, caller, practice)
-        kept = versions.edit_of(session, practice.id, caller.person.id)
-        if kept is None:
-            return Edited(practice=practice, content=practice.content)
-        others = _others(session, practice, kept.revision)
-        _keep(session, caller, practice, kept.content)
-    return Edited(
-        practice=practice, content=kept.content, others=others, since=kept.revision
-    )
+@saves(None)
+def resume(work: Asked, *, practice_id: int) -> Edited:
+    """Return the text to edit: what the caller has not sent yet, else the newest."""
+    practice = editable(work, practice_id)
+    kept = versions.edit_of(work.session, practice.id, work.caller.person.id)
+    if kept is None:
+        return Edited(practice=practice, content=practice.content)
+    return _keep(work, practice, kept.content, since=kept.revision)
 
 
+@saves(None)
 def keep_edit(
-    db: Database,
-    clock: Clock,
+    work: Asked,
     *,
-    caller: Caller,
     practice_id: int,
     revision: int,
     change: Change,
-    strict: Callable[[PracticeContent], dict[str, str]] = check_lengths,
+    strict: Check = check_lengths,
 ) -> Edited:
-    """Keep what was typed so far of a new text; only its writer sees it.
-
-    Raises:
-        InvalidInputError: a field is not acceptable (nothing is kept).
-        NotFoundError: there is no such practice in this group.
-        NotAllowedError: only its author, the chair, secretariat and editors may.
-    """
-    with db.begin() as session:
-        practice = of_group(caller, rows.lock(session, practice_id))
-        require_editable(clock, caller, practice)
-        content = tidy(change(_base(session, caller, practice)))
-        require_valid(offered(session, caller, strict(content)))
-        others = _others(session, practice, revision)
-        _keep(session, caller, practice, content)
-    return Edited(practice=practice, content=content, others=others, since=revision)
+    """Keep what was typed so far of a new text; only its writer sees it."""
+    practice = editable(work, practice_id)
+    content = tidy(change(written(work, practice)))
+    require_valid(offered(work, strict(content)))
+    return _keep(work, practice, content, since=revision)
 
 
+@saves(None)
 def edit(
-    db: Database,
-    clock: Clock,
+    work: Asked,
     *,
-    caller: Caller,
     practice_id: int,
     revision: int,
     change: Change,
@@ -109,85 +90,69 @@ def edit(
 ) -> Edited:
     """Save a new version of a practice, which waits for acceptance.
 
+    An idea is submitted when its author declares what has to be declared.
+
     ``revision`` is the version that was changed. Where somebody else saved another
     one since, nothing is overwritten: the text is kept, and the result says what they
     changed. ``declaration`` is the author's, renewed; without it the one of before
     holds.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotFoundError: there is no such practice in this group.
-        NotAllowedError: only its author, the chair, secretariat and editors may.
     """
-    now = clock()
-    with db.begin() as session:
-        practice = of_group(caller, rows.lock(session, practice_id))
-        require_editable(clock, caller, practice)
-        content = tidy(change(_base(session, caller, practice)))
-        problems = offered(session, caller, check_submission(content))
-        problems |= check_as_of(content, today(clock, caller.sig))
-        if declaration is not None:
-            problems |= check_declaration(content, declaration)
-        require_valid(problems)
-        if practice.revision != revision and practice.content != content:
-            others = _others(session, practice, revision)
-            _keep(session, caller, practice, content)
-            return Edited(
-                practice=practice, content=content, others=others, since=revision
-            )
-        practice = save_version(
-            session, caller, practice, content, needed=needed, now=now
-        )
-        if declaration is not None:
-            record_consent(session, caller, practice, declaration, now=now)
-            practice = rows.by_id(session, practice.id)
-        versions.drop_edit(session, practice.id, caller.person.id)
-    return Edited(practice=practice, content=content, is_saved=True)
+    practice = editable(work, practice_id)
+    content = tidy(change(written(work, practice)))
+    problems = check_entry(work, content)
+    if declaration is not None:
+        problems |= check_declaration(content, declaration)
+    require_valid(problems)
+    if practice.revision != revision and practice.content != content:
+        return _keep(work, practice, content, since=revision)
+    practice = save_version(work, practice, content, needed=needed)
+    if declaration is not None:
+        record_consent(work, practice, declaration)
+        practice = rows.by_id(work.session, practice.id)
+    is_complete = practice.status is PracticeStatus.IDEA and declaration is not None
+    if is_complete:
+        practice = hand_in(work, practice, needed=needed)
+    versions.drop_edit(work.session, practice.id, work.caller.person.id)
+    return Edited(
+        practice=practice, content=content, is_saved=True, is_submitted=is_complete
+    )
 
 
-def save_version(
-    session: Session,
-    caller: Caller,
-    before: Practice,
-    content: PracticeContent,
-    *,
-    needed: int,
-    now: datetime,
-) -> Practice:
-    """Store a new version; a text that says the same is none, unless one was asked."""
-    event = change_of(before.status)
-    if content == before.content and event is PracticeEvent.EDIT:
-        return before
-    practice = rows.revise(session, before, before.revise(content))
-    cancel_author_nudges(session, before)
-    sig, by = caller.sig, caller.person.id
-    note(session, sig, event=event, practice=practice, by=by, now=now)
-    _ask(session, sig, before, practice, needed=needed, now=now)
+def editable(work: Asked, practice_id: int) -> Practice:
+    """Return a practice that the caller may change, locked until that is done."""
+    practice = rows.lock(work.session, practice_id)
+    require_editable(work.clock, work.caller, practice)
     return practice
 
 
-def _ask(
-    session: Session,
-    sig: Sig,
-    before: Practice,
-    practice: Practice,
-    *,
-    needed: int,
-    now: datetime,
-) -> None:
-    """Ask whoever knows this text already; for a new edition of one, others in turn."""
-    if before.status in BEING_REVISED:
-        ask_again(
-            session, sig, practice, before=before.revision, needed=needed, now=now
-        )
-    else:
-        close(session, practice, before.revision, now=now)
-        ask_reviewers(session, sig, practice, needed=needed, now=now)
-
-
-def _base(session: Session, caller: Caller, practice: Practice) -> PracticeContent:
-    kept = versions.edit_of(session, practice.id, caller.person.id)
+def written(work: Asked, practice: Practice) -> PracticeContent:
+    """Return what the caller has written of it and not sent yet, else its text."""
+    kept = versions.edit_of(work.session, practice.id, work.caller.person.id)
     return kept.content if kept else practice.content
+
+
+def save_version(
+    work: Asked, before: Practice, content: PracticeContent, *, needed: int
+) -> Practice:
+    """Store a new version; a text that says the same is none, unless one was asked.
+
+    Whoever knows the text already is asked again; for a new edition, others in turn.
+    Nobody reviews an idea.
+    """
+    event = change_of(before.status)
+    if content == before.content and event is not PracticeEvent.RESUBMIT:
+        return before
+    practice = rows.revise(work.session, before, before.revise(content))
+    cancel_author_nudges(work.session, before)
+    note(work, event, practice)
+    if practice.status is PracticeStatus.IDEA:
+        return practice
+    if before.status in BEING_REVISED:
+        ask_again(work, practice, before=before.revision, needed=needed)
+    else:
+        close(work, practice, before.revision)
+        ask_reviewers(work, practice, needed=needed)
+    return practice
 
 
 def _others(session: Session, practice: Practice, revision: int) -> tuple[str, ...]:
@@ -199,13 +164,16 @@ def _others(session: Session, practice: Practice, revision: int) -> tuple[str, .
 
 
 def _keep(
-    session: Session, caller: Caller, practice: Practice, content: PracticeContent
-) -> None:
+    work: Asked, practice: Practice, content: PracticeContent, *, since: int
+) -> Edited:
+    """Keep what the caller writes, who began with the version ``since``."""
+    others = _others(work.session, practice, since)
     edit = versions.Edit(
         practice_id=practice.id,
-        person_id=caller.person.id,
+        person_id=work.caller.person.id,
         version=practice.version,
         revision=practice.revision,
         content=content,
     )
-    versions.keep_edit(session, edit)
+    versions.keep_edit(work.session, edit)
+    return Edited(practice=practice, content=content, others=others, since=since)

@@ -2,7 +2,7 @@
 
 from bot.domain.clock import Clock
 from bot.domain.errors import NotAllowedError, NotFoundError
-from bot.domain.permissions import Permission, may
+from bot.domain.permissions import Permission
 from bot.domain.practices import (
     BEING_REVISED,
     DECIDED,
@@ -17,71 +17,62 @@ from bot.domain.practices import (
     after,
     is_possible,
 )
-from bot.services.members import (
-    Caller,
-    require_access,
-    require_permission,
-    today,
-)
+from bot.services.callers import Caller, require_access, require_permission
+from bot.services.work import Asked, reads
 from storage import practices as rows
-from storage.database import Database
 from storage.practices import versions
 
 
-def read(db: Database, clock: Clock, *, caller: Caller, practice_id: int) -> Practice:
+@reads(None)
+def read(work: Asked, *, practice_id: int) -> Practice:
     """Return a practice that the caller may read: the newest text, else the accepted.
+
+    Externals read their own and what is public.
+    """
+    return readable(work, practice_id)
+
+
+@reads(None)
+def find(work: Asked, *, number: int) -> Practice:
+    """Return the practice with that number, if the caller may read it."""
+    return readable(work, rows.get(work.session, work.sig.id, number).id)
+
+
+@reads(None)
+def mine(work: Asked) -> tuple[Practice, ...]:
+    """Return the caller's drafts and practices, drafts first, newest first."""
+    person_id = work.caller.person.id
+    drafts = rows.drafts_of(work.session, work.sig.id, person_id)
+    numbered = rows.numbered(work.session, work.sig.id)
+    own = [each for each in numbered if each.author_id == person_id]
+    return (*drafts, *reversed(own))
+
+
+@reads(None)
+def listed(work: Asked) -> tuple[Practice, ...]:
+    """Return every practice that the caller may read, by number."""
+    return all_readable(work)
+
+
+def readable(work: Asked, practice_id: int) -> Practice:
+    """Return the text of a practice that the caller may read.
 
     Raises:
         NotFoundError: there is none, or it is somebody else's draft.
         NotAllowedError: externals read their own and what is public.
     """
-    require_access(clock, caller)
-    with db.read() as session:
-        practice = of_group(caller, rows.by_id(session, practice_id))
-        printed = versions.printable(session, practice_id)
-    for each in (practice, printed):
-        if may_read(clock, caller, each):
+    practice = of_group(work.caller, rows.by_id(work.session, practice_id))
+    for each in (practice, versions.printable(work.session, practice_id)):
+        if may_read(work.clock, work.caller, each):
             return each
     who = "Its author and the editors" if practice.number else "Its author"
     raise NotAllowedError(f"{who} can read {practice.ref} now, nobody else.")
 
 
-def find(db: Database, clock: Clock, *, caller: Caller, number: int) -> Practice:
-    """Return the practice with that number, if the caller may read it.
-
-    Raises:
-        NotFoundError: there is none.
-        NotAllowedError: externals read their own and what is public.
-    """
-    with db.read() as session:
-        found = rows.get(session, caller.sig.id, number)
-    return read(db, clock, caller=caller, practice_id=found.id)
-
-
-def mine(db: Database, clock: Clock, *, caller: Caller) -> tuple[Practice, ...]:
-    """Return the caller's drafts and practices, drafts first, newest first.
-
-    Raises:
-        NotAllowedError: an external's last day is over.
-    """
-    require_access(clock, caller)
-    with db.read() as session:
-        drafts = rows.drafts_of(session, caller.sig.id, caller.person.id)
-        numbered = rows.numbered(session, caller.sig.id)
-    own = [each for each in numbered if each.author_id == caller.person.id]
-    return (*drafts, *reversed(own))
-
-
-def listed(db: Database, clock: Clock, *, caller: Caller) -> tuple[Practice, ...]:
-    """Return every practice that the caller may read, by number.
-
-    Raises:
-        NotAllowedError: an external's last day is over.
-    """
-    require_access(clock, caller)
-    with db.read() as session:
-        numbered = rows.numbered(session, caller.sig.id)
-    return tuple(each for each in numbered if may_read(clock, caller, each))
+def all_readable(work: Asked) -> tuple[Practice, ...]:
+    """Return every practice that the caller may read, by number."""
+    numbered = rows.numbered(work.session, work.sig.id)
+    return tuple(each for each in numbered if may_read(work.clock, work.caller, each))
 
 
 def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
@@ -97,7 +88,6 @@ def possible(
     clock: Clock, caller: Caller, practice: Practice
 ) -> frozenset[PracticeEvent]:
     """Return what the caller may do with this practice now, by the table of states."""
-    day = today(clock, caller.sig)
     is_author = practice.author_id == caller.person.id
 
     def is_allowed(event: PracticeEvent) -> bool:
@@ -105,7 +95,7 @@ def possible(
         if transition.by_author and is_author:
             return True
         permission = transition.permission
-        return permission is not None and may(caller.actor, permission, today=day)
+        return permission is not None and caller.may(clock, permission)
 
     return frozenset(
         event
@@ -153,10 +143,9 @@ def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
         NotAllowedError: somebody else's, or it is no longer waiting.
     """
     of_group(caller, practice)
-    day = today(clock, caller.sig)
     is_author = practice.author_id == caller.person.id
     allowed = Permission.SUBMIT_PRACTICE if is_author else Permission.ACCEPT_PRACTICE
-    if not may(caller.actor, allowed, today=day):
+    if not caller.may(clock, allowed):
         raise NotAllowedError(f"Only its author and editors can change {practice.ref}.")
     if practice.status not in EDITABLE | {PracticeStatus.DRAFT}:
         state = STATUS_WORDS[practice.status]
@@ -191,17 +180,27 @@ def of_group(caller: Caller, practice: Practice) -> Practice:
     return practice
 
 
+def require_own(caller: Caller, draft: Practice) -> None:
+    """Let pass whose draft it is.
+
+    Raises:
+        NotAllowedError: it is somebody else's.
+    """
+    if draft.author_id != caller.person.id:
+        raise NotAllowedError("This draft belongs to somebody else.")
+
+
 def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
     """Whether the caller may read this practice, of their group, in its state."""
     if practice.sig_id != caller.sig.id:
         return False
     is_own = practice.author_id == caller.person.id
-    day = today(clock, caller.sig)
-    if is_own or may(caller.actor, Permission.ACCEPT_PRACTICE, today=day):
+    if is_own or caller.may(clock, Permission.ACCEPT_PRACTICE):
         return True
     decided = practice.status in DECIDED
-    if may(caller.actor, Permission.REVIEW_PRACTICE, today=day):
-        return decided or practice.status in BEING_REVISED
-    if may(caller.actor, Permission.READ_PRACTICES, today=day):
-        return decided or practice.status in IN_REVIEW
+    is_shared = decided or practice.status is PracticeStatus.IDEA
+    if caller.may(clock, Permission.REVIEW_PRACTICE):
+        return is_shared or practice.status in BEING_REVISED
+    if caller.may(clock, Permission.READ_PRACTICES):
+        return is_shared or practice.status in IN_REVIEW
     return decided and practice.content.visibility is Visibility.PUBLIC

@@ -7,7 +7,6 @@ from typing import NamedTuple
 from sqlmodel import Session
 
 from bot.domain.clock import Clock
-from bot.domain.permissions import Permission
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, Visibility
 from bot.domain.practices.duplicates import folded, gist_of, most_alike
 from bot.domain.practices.search import (
@@ -20,11 +19,12 @@ from bot.domain.practices.search import (
     hit_of,
     parse_query,
 )
-from bot.services.members import Caller, require_access, require_permission
+from bot.services.callers import Caller
 from bot.services.practices.reading import may_read
+from bot.services.work import Asked, reads
 from storage import sigs
 from storage.database import Database
-from storage.practices import gists, loading
+from storage.practices import loading
 from storage.practices import search as rows
 
 
@@ -35,52 +35,35 @@ class LookAlike(NamedTuple):
     score: float
 
 
-def search(
-    db: Database, clock: Clock, *, caller: Caller, words: str, offset: int = 0
-) -> Found:
+@reads(None)
+def search(work: Asked, *, words: str, offset: int = 0) -> Found:
     """Return a page of the practices with all these words that the caller may read.
 
     What they have and what is still their draft is found too. A page beyond the last
     one is the last one.
-
-    Raises:
-        InvalidInputError: there is no word to look for, or too many.
-        NotAllowedError: an external's last day is over.
     """
-    require_access(clock, caller)
-    query, reach = parse_query(words), reach_of(clock, caller)
-    with db.read() as session:
-        found = _page(session, caller, query, reach=reach, offset=max(0, offset))
-        if not found.hits and offset > 0:
-            last = max(0, found.total - 1) // PAGE * PAGE
-            found = _page(session, caller, query, reach=reach, offset=last)
+    query = parse_query(words)
+    found = _page(work, query, offset=max(0, offset))
+    if not found.hits and offset > 0:
+        last = max(0, found.total - 1) // PAGE * PAGE
+        found = _page(work, query, offset=last)
     return found
 
 
 def look_alikes(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    content: PracticeContent,
-    besides: int | None = None,
+    work: Asked, content: PracticeContent, *, besides: int | None = None
 ) -> tuple[LookAlike, ...]:
     """Return up to three practices that a text looks like, the most alike first.
 
     Only those that the caller may read are compared: that there is another one would
     itself tell something of it. ``besides`` is the practice whose text this is.
-
-    Raises:
-        NotAllowedError: the caller may not submit.
     """
-    require_permission(clock, caller, Permission.SUBMIT_PRACTICE)
-    reach = reach_of(clock, caller)
-    with db.read() as session:
-        others = rows.shown(session, caller.sig.id, reach=reach, besides=besides)
-        known = gists.folded_gists(session, others)
-        alike = most_alike(folded(gist_of(content)), known)
-        scores = {rows.Match(one.practice_id, one.revision): one.score for one in alike}
-        loaded = _loaded(session, scores)
+    session, reach = work.session, reach_of(work.clock, work.caller)
+    others = rows.shown(session, work.sig.id, reach=reach, besides=besides)
+    known = rows.folded_gists(session, others)
+    found = most_alike(folded(gist_of(content)), known)
+    scores = {rows.Match(one.practice_id, one.revision): one.score for one in found}
+    loaded = _loaded(session, scores)
     texts = {rows.Match(text.id, text.revision): text for text in loaded.practices}
     return tuple(LookAlike(texts[match], score) for match, score in scores.items())
 
@@ -94,7 +77,7 @@ def remember(db: Database) -> None:
     reach = Reach(person_id=0, own=everything, others=everything)
     with db.read() as session:
         for sig in sigs.all_sigs(session):
-            gists.folded_gists(session, rows.shown(session, sig.id, reach=reach))
+            rows.folded_gists(session, rows.shown(session, sig.id, reach=reach))
 
 
 def reach_of(clock: Clock, caller: Caller) -> Reach:
@@ -127,12 +110,10 @@ def _readable(
     )
 
 
-def _page(
-    session: Session, caller: Caller, query: Query, *, reach: Reach, offset: int
-) -> Found:
-    sig_id = caller.sig.id
+def _page(work: Asked, query: Query, *, offset: int) -> Found:
+    session, reach = work.session, reach_of(work.clock, work.caller)
     total, matches = rows.find(
-        session, sig_id, query, reach=reach, limit=PAGE, offset=offset
+        session, work.sig.id, query, reach=reach, limit=PAGE, offset=offset
     )
     loaded = _loaded(session, matches)
     texts = {rows.Match(text.id, text.revision): text for text in loaded.practices}

@@ -2,11 +2,9 @@
 
 from collections.abc import Callable, Mapping
 from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
 from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import TABLE, Permission
@@ -18,10 +16,8 @@ from bot.domain.practices import (
     PracticeEvent,
     PracticeStatus,
 )
-from bot.domain.quiet import when_awake
-from bot.domain.sigs import Sig
-from bot.services.members import Caller, require_permission
-from storage import audit, outbox
+from bot.services.work import Asked, Work, saves
+from storage import calls, outbox
 from storage import members as member_rows
 from storage import practices as rows
 from storage.database import Database
@@ -38,13 +34,17 @@ _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.RULE: MessageKind.PRACTICE_ACCEPTED,
     PracticeEvent.REJECT: MessageKind.PRACTICE_REJECTED,
     PracticeEvent.PUBLISH: MessageKind.PRACTICE_PUBLISHED,
+    PracticeEvent.COMPLETE: MessageKind.PRACTICE_EDITED,
     PracticeEvent.EDIT: MessageKind.PRACTICE_EDITED,
     PracticeEvent.RESUBMIT: MessageKind.PRACTICE_EDITED,
     PracticeEvent.WITHDRAW: MessageKind.PRACTICE_WITHDRAWN,
     PracticeEvent.SUPERSEDE: MessageKind.PRACTICE_SUPERSEDED,
 }
+# The channel hears of a practice once; later its message changes.
+_ANNOUNCED = {PracticeEvent.SHARE, PracticeEvent.SUBMIT}
 # These are news for the author only when somebody else did it.
 _OWN = {
+    PracticeEvent.COMPLETE,
     PracticeEvent.EDIT,
     PracticeEvent.RESUBMIT,
     PracticeEvent.WITHDRAW,
@@ -95,79 +95,58 @@ def announcement_of(db: Database, practice_id: int) -> Message | None:
         return outbox.by_key(session, _announcement_key(practice_id))
 
 
-def note(
-    session: Session,
-    sig: Sig,
-    *,
-    event: PracticeEvent,
-    practice: Practice,
-    by: int | None,
-    now: datetime,
-) -> None:
-    """Record a step that was just stored, tell the author, and then the channel.
-
-    ``by`` is the person who did it, or None for the program.
-    """
-    audit.record(
-        session,
-        sig.id,
-        by,
-        verb=TRANSITIONS[event].verb,
-        object_kind="practice",
-        object_id=practice.id,
-        now=now,
-    )
-    is_own = by == practice.author_id and event in _OWN
+def note(work: Work, event: PracticeEvent, practice: Practice) -> None:
+    """Record a step that was just stored, tell the author, and then the channel."""
+    work.log(TRANSITIONS[event].verb, "practice", practice.id)
+    is_own = work.actor_id == practice.author_id and event in _OWN
+    place = f"practice:{practice.id}:v{practice.version}"
     if event in _TO_AUTHOR and practice.number and not is_own:
-        _tell_author(session, practice, kind=_TO_AUTHOR[event], now=now)
-    if event is PracticeEvent.SUBMIT:
-        _announce(session, sig, practice, now)
+        kind, author = _TO_AUTHOR[event], practice.author_user_id
+        tell(work, kind, practice.id, to=author, key=f"{place}:{kind}:author")
+    key = _announcement_key(practice.id)
+    is_news = event in _ANNOUNCED and outbox.by_key(work.session, key) is None
+    if is_news:
+        kind = MessageKind.PRACTICE_SUBMITTED
+        tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
     elif practice.number:
-        _refresh(session, sig, practice, now)
+        _refresh(work, practice, f"{place}:refresh")
+    for call in calls.of_practice(work.session, work.sig.id, practice.id):
+        kind, channel = MessageKind.CALL_REFRESH, work.sig.channel_id
+        tell(work, kind, call.id, to=channel, key=f"call:{call.id}:{place}")
 
 
-def refresh(db: Database, clock: Clock, *, caller: Caller, practice: Practice) -> None:
+@saves(Permission.READ_PRACTICES)
+def refresh(work: Asked, *, practice: Practice) -> None:
     """Let the channel's announcement say what is true now, once more.
 
     For a message that somebody still saw as it was before. Many clicks are one.
-
-    Raises:
-        NotFoundError: it is a practice of another group.
-        NotAllowedError: only people inside the group bring its messages up to date.
     """
-    require_permission(clock, caller, Permission.READ_PRACTICES)
-    if practice.sig_id != caller.sig.id:
+    if practice.sig_id != work.sig.id:
         raise NotFoundError("There is no such practice in this group.")
-    now = clock()
-    if caller.sig.channel_id and practice.number:
-        with db.begin() as session:
-            tell(
-                session,
-                practice.sig_id,
-                f"practice:{practice.id}:v{practice.version}:refresh:{now:%Y%m%d%H%M}",
-                kind=MessageKind.PRACTICE_REFRESH,
-                object_id=practice.id,
-                recipient=caller.sig.channel_id,
-                due_at=now,
-            )
+    if practice.number:
+        place = f"practice:{practice.id}:v{practice.version}"
+        _refresh(work, practice, f"{place}:refresh:{work.now:%Y%m%d%H%M}")
 
 
-def plan_author_nudges(
-    session: Session, sig: Sig, practice: Practice, now: datetime
-) -> None:
+def _refresh(work: Work, practice: Practice, key: str) -> None:
+    """Let the channel's announcement say what is true now: title, state, buttons."""
+    kind = MessageKind.PRACTICE_REFRESH
+    tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
+
+
+def plan_author_nudges(work: Work, practice: Practice) -> None:
     """Remind the author, in private and in the morning, of changes that were asked."""
-    if practice.author_id is None or practice.author_user_id is None:
+    if practice.author_id is None:
         return
-    zone = member_rows.person(session, practice.author_id).zone
+    zone = member_rows.person(work.session, practice.author_id).zone
     for days in NUDGE_DAYS:
         tell(
-            session,
-            practice.sig_id,
-            _nudge_key(practice, days),
-            kind=MessageKind.PRACTICE_NUDGE,
-            object_id=practice.id,
-            recipient=practice.author_user_id,
-            due_at=in_the_day(sig, zone, now + timedelta(days=days)),
+            work,
+            MessageKind.PRACTICE_NUDGE,
+            practice.id,
+            to=practice.author_user_id,
+            key=_nudge_key(practice, days),
+            due=work.sig.when_awake(work.now + timedelta(days=days), zone),
             useful=NUDGE_USEFUL,
         )
 
@@ -178,110 +157,27 @@ def cancel_author_nudges(session: Session, practice: Practice) -> None:
         outbox.cancel(session, _nudge_key(practice, days), reason="it moved on")
 
 
-def tell_leaders(
-    session: Session, practice: Practice, *, kind: MessageKind, now: datetime
-) -> None:
+def tell_leaders(work: Work, practice: Practice, kind: MessageKind) -> None:
     """Tell those who lead the group that a practice needs their word."""
     leaders = TABLE[Permission.REJECT_PRACTICE]
-    for person in member_rows.members_with(session, practice.sig_id, leaders):
-        if person.user_id is not None:
-            key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
-            tell(
-                session,
-                practice.sig_id,
-                key,
-                kind=kind,
-                object_id=practice.id,
-                recipient=person.user_id,
-                due_at=now,
-            )
+    for person in member_rows.members_with(work.session, work.sig.id, leaders):
+        key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
+        tell(work, kind, practice.id, to=person.user_id, key=key)
 
 
 def tell(
-    session: Session,
-    sig_id: int,
-    key: str,
-    *,
+    work: Work,
     kind: MessageKind,
-    object_id: int,
-    recipient: str,
-    due_at: datetime,
+    about: int,
+    *,
+    to: str | None,
+    key: str,
+    due: datetime | None = None,
     useful: timedelta = _USEFUL,
 ) -> None:
-    """Put a message into the outbox; the same key again changes nothing."""
-    outbox.enqueue(
-        session,
-        Message(
-            key=key,
-            kind=kind,
-            sig_id=sig_id,
-            object_id=object_id,
-            recipient=recipient,
-            due_at=due_at,
-            not_after=due_at + useful,
-        ),
-    )
-
-
-def in_the_day(sig: Sig, zone: str | None, moment: datetime) -> datetime:
-    """Return the moment, or the morning after it where it is night for the person."""
-    return when_awake(
-        moment,
-        zone if zone and _is_known(zone) else sig.zone,
-        quiet_from=sig.quiet_from,
-        quiet_until=sig.quiet_until,
-    )
-
-
-def _is_known(zone: str) -> bool:
-    """Whether this machine knows the zone; Slack may know more."""
-    try:
-        ZoneInfo(zone)
-    except (ZoneInfoNotFoundError, ValueError, OSError):
-        return False
-    return True
-
-
-def _tell_author(
-    session: Session, practice: Practice, *, kind: MessageKind, now: datetime
-) -> None:
-    if practice.author_user_id:
-        tell(
-            session,
-            practice.sig_id,
-            f"practice:{practice.id}:v{practice.version}:{kind}:author",
-            kind=kind,
-            object_id=practice.id,
-            recipient=practice.author_user_id,
-            due_at=now,
-        )
-
-
-def _announce(session: Session, sig: Sig, practice: Practice, now: datetime) -> None:
-    if sig.channel_id:
-        tell(
-            session,
-            practice.sig_id,
-            _announcement_key(practice.id),
-            kind=MessageKind.PRACTICE_SUBMITTED,
-            object_id=practice.id,
-            recipient=sig.channel_id,
-            due_at=now,
-        )
-
-
-def _refresh(session: Session, sig: Sig, practice: Practice, now: datetime) -> None:
-    """Let the channel's announcement say what is true now: title, state, buttons."""
-    if sig.channel_id:
-        tell(
-            session,
-            practice.sig_id,
-            f"practice:{practice.id}:v{practice.version}:refresh",
-            kind=MessageKind.PRACTICE_REFRESH,
-            object_id=practice.id,
-            recipient=sig.channel_id,
-            due_at=now,
-        )
+    """Let somebody hear of it, as long as it is ``useful`` to know."""
+    due = due or work.now
+    work.send(kind, about, to=to, key=key, due=due, until=due + useful)
 
 
 def _announcement_key(practice_id: int) -> str:

@@ -4,14 +4,11 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Any
 
-from sqlmodel import Session
-
 from bot.domain import consensus as rules
-from bot.domain.clock import Clock
 from bot.domain.clusters import Theme
 from bot.domain.consensus import TEXT_LIMIT, TITLE_LIMIT, Outcome, Proposed, Standing
 from bot.domain.errors import NotAllowedError
-from bot.domain.permissions import Permission, may
+from bot.domain.permissions import Permission
 from bot.domain.recommendations import (
     ADDRESSEES,
     HORIZONS,
@@ -20,13 +17,12 @@ from bot.domain.recommendations import (
 )
 from bot.domain.references import Kind, is_reference, parse
 from bot.domain.registers.typed import Typed, Values
-from bot.services.members import Caller, require_access, require_permission, today
-from bot.services.recommendations.common import asked, done, log, outdated, standing
+from bot.services.recommendations.common import done, outdated, standing
+from bot.services.work import Asked, reads, saves
 from storage import consensus as rows
 from storage import practices as practice_rows
 from storage import recommendations as recommendation_rows
 from storage import themes as theme_rows
-from storage.database import Database
 
 _PRACTICES = 30
 _OVER = {
@@ -45,144 +41,86 @@ class Form:
     proposed: Proposed | None = None
 
 
-def listed(db: Database, clock: Clock, *, caller: Caller) -> tuple[Standing, ...]:
-    """Return the group's recommendations, those that are still open first.
-
-    Raises:
-        NotAllowedError: the caller may not read the paper.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    with db.read() as session:
-        found = [
-            standing(session, clock, caller=caller, proposed=each)
-            for each in rows.listed(session, caller.sig.id)
-        ]
+@reads(Permission.READ_WHITEPAPER)
+def listed(work: Asked) -> tuple[Standing, ...]:
+    """Return the group's recommendations, those that are still open first."""
+    found = [standing(work, each) for each in rows.listed(work.session, work.sig.id)]
     return tuple(sorted(found, key=lambda each: not each.proposed.is_open))
 
 
-def shown(db: Database, clock: Clock, *, caller: Caller, text: str | int) -> Standing:
-    """Return one recommendation as the caller may see it.
-
-    Raises:
-        InvalidInputError: this is no number of a recommendation.
-        NotAllowedError: the caller may not read the paper.
-        NotFoundError: there is none with it.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    with db.read() as session:
-        found = asked(session, caller, text)
-        return standing(session, clock, caller=caller, proposed=found)
+@reads(Permission.READ_WHITEPAPER)
+def shown(work: Asked, *, text: str | int) -> Standing:
+    """Return one recommendation as the caller may see it, by its name or number."""
+    number = text if isinstance(text, int) else parse(text, Kind.RECOMMENDATION)
+    return standing(work, rows.find(work.session, work.sig.id, number))
 
 
-def resting_on(
-    db: Database, clock: Clock, *, caller: Caller, practice: int | None
-) -> tuple[Recommendation, ...]:
+@reads(None)
+def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ...]:
     """Return the recommendations that rest on the practice with this number.
 
     Not those that were rejected, merged or replaced. Nothing for externals:
     what is proposed is for members of the group.
-
-    Raises:
-        NotAllowedError: an external's last day is over.
     """
-    require_access(clock, caller)
-    day = today(clock, caller.sig)
-    if not may(caller.actor, Permission.READ_WHITEPAPER, today=day):
+    if not work.may(Permission.READ_WHITEPAPER):
         return ()
-    with db.read() as session:
-        known = recommendation_rows.all_recommendations(session, caller.sig.id)
+    known = recommendation_rows.all_recommendations(work.session, work.sig.id)
     return tuple(
         each for each in known if practice in each.evidence and each.status not in _OVER
     )
 
 
-def form(
-    db: Database, clock: Clock, *, caller: Caller, number: int | None = None
-) -> Form:
-    """Return what the form offers; with a number, to change that one.
-
-    Raises:
-        InvalidTransitionError: its words cannot be changed now.
-        NotAllowedError: the caller may not.
-        NotFoundError: there is no such recommendation.
-    """
-    require_permission(clock, caller, Permission.PROPOSE_RECOMMENDATION)
-    with db.read() as session:
-        found = None
-        if number is not None:
-            found = _editable(session, clock, caller, number)
-        return Form(themes=theme_rows.themes(session, caller.sig.id), proposed=found)
+@reads(Permission.PROPOSE_RECOMMENDATION)
+def form(work: Asked, *, number: int | None = None) -> Form:
+    """Return what the form offers; with a number, to change that one."""
+    found = None if number is None else _editable(work, number)
+    themes = theme_rows.themes(work.session, work.sig.id)
+    return Form(themes=themes, proposed=found)
 
 
-def propose(
-    db: Database, clock: Clock, *, caller: Caller, nonce: str, typed: Values
-) -> Standing:
-    """Store a new recommendation; the same form twice is one.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.PROPOSE_RECOMMENDATION)
-    now = clock()
-    with db.begin() as session:
-        found = rows.by_source(session, caller.sig.id, nonce)
-        if found is None:
-            wanted = _read(session, caller, typed)
-            found = rows.add(
-                session,
-                caller.sig.id,
-                wanted,
-                source=nonce,
-                author_id=caller.person.id,
-                cluster_id=caller.actor.cluster_id,
-            )
-            log(session, found, caller.person.id, "proposed", now=now)
-        return standing(session, clock, caller=caller, proposed=found)
+@saves(Permission.PROPOSE_RECOMMENDATION)
+def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
+    """Store a new recommendation; the same form twice is one."""
+    found = rows.by_source(work.session, work.sig.id, nonce)
+    if found is None:
+        found = rows.add(
+            work.session,
+            work.sig.id,
+            _read(work, typed),
+            source=nonce,
+            author_id=work.caller.person.id,
+            cluster_id=work.caller.actor.cluster_id,
+        )
+        work.log("proposed", "recommendation", found.id)
+    return standing(work, found)
 
 
+@saves(Permission.PROPOSE_RECOMMENDATION)
 def edit(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    version: int,
-    typed: Values,
-    seen: str = "",
+    work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
 ) -> Outcome:
     """Change the words of a recommendation that nobody decided yet.
 
     Where somebody else changed it since ``version`` nothing is saved: ``seen`` is the
     mark of what the caller read, to say what is different.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        InvalidTransitionError: it is decided, or the clusters are being asked.
-        NotAllowedError: it is somebody else's.
-        NotFoundError: there is no such recommendation.
     """
-    require_permission(clock, caller, Permission.PROPOSE_RECOMMENDATION)
-    now = clock()
-    with db.begin() as session:
-        rows.lock(session, caller.sig.id, number)
-        found = _editable(session, clock, caller, number)
-        wanted = _read(session, caller, typed)
-        if _said(found.recommendation) == _said(wanted):
-            return done(session, clock, caller=caller, proposed=found)
-        if found.version != version:
-            return outdated(session, clock, caller, found, seen=seen)
-        words = replace(found.recommendation, **_said(wanted))
-        saved = rows.save(session, replace(found, recommendation=words))
-        log(session, saved, caller.person.id, "edited", now=now)
-        return done(session, clock, caller=caller, proposed=saved)
+    rows.lock(work.session, work.sig.id, number)
+    found = _editable(work, number)
+    wanted = _read(work, typed)
+    if _said(found.recommendation) == _said(wanted):
+        return done(work, found)
+    if found.version != version:
+        return outdated(work, found, seen=seen)
+    words = replace(found.recommendation, **_said(wanted))
+    saved = rows.save(work.session, replace(found, recommendation=words))
+    work.log("edited", "recommendation", saved.id)
+    return done(work, saved)
 
 
-def _editable(session: Session, clock: Clock, caller: Caller, number: int) -> Proposed:
-    found = rows.find(session, caller.sig.id, number)
-    day = today(clock, caller.sig)
-    is_editor = may(caller.actor, Permission.DRAFT_WHITEPAPER, today=day)
-    if not is_editor and found.author_id != caller.person.id:
+def _editable(work: Asked, number: int) -> Proposed:
+    found = rows.find(work.session, work.sig.id, number)
+    is_author = found.author_id == work.caller.person.id
+    if not is_author and not work.may(Permission.DRAFT_WHITEPAPER):
         raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
     rules.require_editable(found)
     return found
@@ -194,9 +132,9 @@ def _said(value: Recommendation) -> dict[str, Any]:
     return {name: getattr(value, name) for name in (*names, "horizon")}
 
 
-def _read(session: Session, caller: Caller, typed: Values) -> Recommendation:
+def _read(work: Asked, typed: Values) -> Recommendation:
     form = Typed(typed)
-    themes = {each.slug for each in theme_rows.themes(session, caller.sig.id)}
+    themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
     missing = "Say in a sentence what should be done, and by whom."
     wanted = Recommendation(
         number=0,
@@ -204,7 +142,7 @@ def _read(session: Session, caller: Caller, typed: Values) -> Recommendation:
         statement=form.text("statement", TEXT_LIMIT, missing=missing) or "",
         rationale=form.text("rationale", TEXT_LIMIT) or "",
         addressees=form.choices("addressees", ADDRESSEES),
-        evidence=_evidence(session, caller, form),
+        evidence=_evidence(work, form),
         themes=form.choices("themes", themes),
         horizon=form.choice("horizon", HORIZONS),
     )
@@ -214,10 +152,11 @@ def _read(session: Session, caller: Caller, typed: Values) -> Recommendation:
     return wanted
 
 
-def _evidence(session: Session, caller: Caller, form: Typed) -> tuple[int, ...]:
+def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
     """Read the practices it rests on: their numbers, in any order, each once."""
     written = form.raw("evidence").replace(",", " ").replace(";", " ").split()
-    known = {each.number for each in practice_rows.numbered(session, caller.sig.id)}
+    numbered = practice_rows.numbered(work.session, work.sig.id)
+    known = {each.number for each in numbered}
     found: list[int] = []
     for name in written[:_PRACTICES]:
         is_name = name.isdecimal() or is_reference(name, Kind.PRACTICE)

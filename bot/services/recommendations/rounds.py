@@ -1,9 +1,6 @@
 """Asking the clusters about a recommendation, and counting what they said."""
 
 from dataclasses import replace
-from datetime import datetime
-
-from sqlmodel import Session
 
 from bot.domain import consensus as rules
 from bot.domain.clock import Clock
@@ -23,22 +20,18 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.registers.typed import Typed, Values
-from bot.domain.sigs import Sig
 from bot.domain.text import normalise
-from bot.services.decisions import common as decisions
 from bot.services.decisions.voting import cluster_of
-from bot.services.members import Caller, require_permission
 from bot.services.recommendations.common import (
     announce,
     done,
-    end_of,
     for_everybody,
-    log,
     outdated,
     standing,
     tally,
     tell,
 )
+from bot.services.work import Asked, Work, saves
 from storage import consensus as rows
 from storage import decisions as decision_rows
 from storage import sigs as sig_rows
@@ -47,101 +40,64 @@ from storage.database import Database
 _WHY = "Say what you object to, so that the words can be changed."
 
 
+@saves(Permission.RULE_RECOMMENDATIONS)
 def open_round(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    number: int,
-    version: int,
-    typed: Values,
-    seen: str = "",
+    work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
 ) -> Outcome:
     """Ask every cluster until the end of a day; the channel is told once.
 
     Nobody is asked about words that changed since the caller looked: ``version`` and
     ``seen`` are those of then.
-
-    Raises:
-        InvalidInputError: the day is missing, over, or too far.
-        InvalidTransitionError: it is decided, or there is a round already.
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: there is no such recommendation.
     """
-    require_permission(clock, caller, Permission.RULE_RECOMMENDATIONS)
-    form, now = Typed(typed), clock()
+    form = Typed(typed)
     day = form.day("closes_on")
     if day is None:
         form.complain("closes_on", "Choose until when the clusters can answer.")
     form.require()
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        closes_at = end_of(day, caller.sig) if day else now
-        asked = rules.open_round(found, now=now, closes_at=closes_at)
-        if found.version != version:
-            return outdated(session, clock, caller, found, seen=seen)
-        saved = rows.save(session, asked)
-        announce(session, caller.sig, saved, now=now)
-        log(session, saved, caller.person.id, "asked", now=now)
-        return done(session, clock, caller=caller, proposed=saved)
+    found = rows.lock(work.session, work.sig.id, number)
+    closes_at = work.sig.end_of(day) if day else work.now
+    asked = rules.open_round(found, now=work.now, closes_at=closes_at)
+    if found.version != version:
+        return outdated(work, found, seen=seen)
+    saved = rows.save(work.session, asked)
+    announce(work, saved)
+    work.log("asked", "recommendation", saved.id)
+    return done(work, saved)
 
 
-def say(
-    db: Database, clock: Clock, *, caller: Caller, number: int, answer: Answer
-) -> Outcome:
+@saves(Permission.VOTE)
+def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
     """Store what the caller's cluster says; its latest word counts, whoever says it.
 
     What was said to other words than those of today, by the button of an earlier
     round, is not stored.
-
-    Raises:
-        InvalidInputError: an objection has no reason, or it is too long.
-        InvalidTransitionError: nobody is asked, or the round is over.
-        NotAllowedError: the caller speaks for no cluster.
-        NotFoundError: there is no such recommendation.
     """
-    require_permission(clock, caller, Permission.VOTE)
-    now, reason = clock(), _reason(answer)
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        rules.require_answerable(found, now)
-        cluster = cluster_of(session, caller)
-        if not rules.WORDS.isdisjoint(rules.changed_since(found, answer.seen)):
-            return outdated(session, clock, caller, found, seen=answer.seen)
-        position = Position(
-            cluster=cluster.key,
-            stance=answer.stance,
-            reason=reason,
-            is_printed=answer.is_printed and answer.stance is Stance.OBJECT,
-            said_at=now,
-        )
-        rows.say(
-            session,
-            found,
-            position,
-            cluster_id=cluster.id,
-            person_id=caller.person.id,
-        )
-        log(session, found, caller.person.id, "answered", now=now)
-        found = rows.find(session, caller.sig.id, number)
-        return done(session, clock, caller=caller, proposed=found)
+    reason = _reason(answer)
+    found = rows.lock(work.session, work.sig.id, number)
+    rules.require_answerable(found, work.now)
+    cluster = cluster_of(work.session, work.caller)
+    if not rules.WORDS.isdisjoint(rules.changed_since(found, answer.seen)):
+        return outdated(work, found, seen=answer.seen)
+    position = Position(
+        cluster=cluster.key,
+        stance=answer.stance,
+        reason=reason,
+        is_printed=answer.is_printed and answer.stance is Stance.OBJECT,
+        said_at=work.now,
+    )
+    person_id = work.caller.person.id
+    rows.say(work.session, found, position, cluster_id=cluster.id, person_id=person_id)
+    work.log("answered", "recommendation", found.id)
+    return done(work, rows.find(work.session, work.sig.id, number))
 
 
-def end(db: Database, clock: Clock, *, caller: Caller, number: int) -> Standing:
-    """Count a round before its time; ended twice is once.
-
-    Raises:
-        NotAllowedError: only the chair and the secretariat may.
-        NotFoundError: there is no such recommendation.
-    """
-    require_permission(clock, caller, Permission.RULE_RECOMMENDATIONS)
-    with db.begin() as session:
-        found = rows.lock(session, caller.sig.id, number)
-        if found.has_open_round:
-            found = _counted(
-                session, caller.sig, found, by=caller.person.id, now=clock()
-            )
-        return standing(session, clock, caller=caller, proposed=found)
+@saves(Permission.RULE_RECOMMENDATIONS)
+def end(work: Asked, *, number: int) -> Standing:
+    """Count a round before its time; ended twice is once."""
+    found = rows.lock(work.session, work.sig.id, number)
+    if found.has_open_round:
+        found = _counted(work, found)
+    return standing(work, found)
 
 
 def count_what_is_over(db: Database, clock: Clock) -> int:
@@ -160,7 +116,7 @@ def count_what_is_over(db: Database, clock: Clock) -> int:
             sig = sig_rows.get(session, sig_id)
             found = rows.lock(session, sig_id, number)
             if rules.is_overdue(found, now):
-                _counted(session, sig, found, by=None, now=now)
+                _counted(Work(session=session, sig=sig, now=now), found)
                 counted += 1
     return counted
 
@@ -180,9 +136,7 @@ def for_message(db: Database, message: Message) -> Standing | None:
         return for_everybody(session, sig_rows.get(session, message.sig_id), found)
 
 
-def adopted(
-    session: Session, sig: Sig, proposed: Proposed, *, by: int | None, now: datetime
-) -> Proposed:
+def adopted(work: Work, proposed: Proposed) -> Proposed:
     """Give what was adopted its decision, so that it can be traced.
 
     The decision of the chair is a ruling, that of a round a written procedure.
@@ -195,28 +149,25 @@ def adopted(
         text=f"{proposed.ref} is adopted: {proposed.recommendation.title}",
         kind=kind.value,
         status=DecisionStatus.ADOPTED,
-        decided_on=decisions.day_of(sig, now),
-        author_id=by,
+        decided_on=work.today,
+        author_id=work.actor_id,
     )
-    source = f"recommendation:{proposed.id}"
-    recorded = decision_rows.by_source(session, sig.id, source) or decision_rows.add(
-        session, sig.id, decision, meeting_id=None, source=source
+    session, sig_id, source = work.session, work.sig.id, f"recommendation:{proposed.id}"
+    recorded = decision_rows.by_source(session, sig_id, source) or decision_rows.add(
+        session, sig_id, decision, meeting_id=None, source=source
     )
     words = replace(proposed.recommendation, decision=recorded.decision.number)
     return rows.save(session, replace(proposed, recommendation=words))
 
 
-def _counted(
-    session: Session, sig: Sig, found: Proposed, *, by: int | None, now: datetime
-) -> Proposed:
-    counted = tally(session, sig, found)
-    saved = rows.save(session, rules.end_round(found, counted, now=now))
+def _counted(work: Work, found: Proposed) -> Proposed:
+    counted = tally(work.session, work.sig, found)
+    saved = rows.save(work.session, rules.end_round(found, counted, now=work.now))
     kind = MessageKind.ROUND_DISPUTED
     if saved.status is RecommendationStatus.ADOPTED:
-        saved = adopted(session, sig, saved, by=by, now=now)
-        kind = MessageKind.ROUND_ENDED
-    tell(session, sig, saved, kind, now=now)
-    log(session, saved, by, "counted", now=now)
+        saved, kind = adopted(work, saved), MessageKind.ROUND_ENDED
+    tell(work, saved, kind)
+    work.log("counted", "recommendation", saved.id)
     return saved
 
 

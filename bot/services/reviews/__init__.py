@@ -12,18 +12,3 @@ from bot.services.reviews.reading import (
     said_of,
     task_of,
 )
-
-__all__ = [
-    "Said",
-    "Sent",
-    "Task",
-    "asked",
-    "give",
-    "keep",
-    "of_practice",
-    "queue",
-    "remarks",
-    "said_of",
-    "take_up",
-    "task_of",
-]

@@ -6,7 +6,6 @@ from enum import StrEnum
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
@@ -18,9 +17,9 @@ from bot.domain.practices import (
     ReviewState,
     remarks_of,
 )
-from bot.services.members import Caller, require_permission
 from bot.services.practices import telling
 from bot.services.practices.reading import of_group, require_editable
+from bot.services.work import Asked, reads
 from storage import clusters as cluster_rows
 from storage import practices as practice_rows
 from storage import reviews as rows
@@ -64,31 +63,18 @@ class Said:
         return tuple(each for each in found if each is not None)
 
 
-def queue(db: Database, clock: Clock, *, caller: Caller) -> tuple[Task, ...]:
-    """Return what the caller was asked to review, longest waiting first.
-
-    Raises:
-        NotAllowedError: only reviewers, editors and those who lead the group review.
-    """
-    require_permission(clock, caller, Permission.REVIEW_PRACTICE)
-    with db.read() as session:
-        found = rows.queue(session, caller.sig.id, caller.person.id)
+@reads(Permission.REVIEW_PRACTICE)
+def queue(work: Asked) -> tuple[Task, ...]:
+    """Return what the caller was asked to review, longest waiting first."""
+    found = rows.queue(work.session, work.sig.id, work.caller.person.id)
     return tuple(Task(review=review, practice=practice) for review, practice in found)
 
 
-def of_practice(
-    db: Database, clock: Clock, *, caller: Caller, practice_id: int
-) -> Said:
-    """Return what reviewers said about the newest text, for those who decide.
-
-    Raises:
-        NotFoundError: there is no such practice in this group.
-        NotAllowedError: only chair, secretariat and editors read reviews.
-    """
-    require_permission(clock, caller, Permission.ACCEPT_PRACTICE)
-    with db.read() as session:
-        practice = of_group(caller, practice_rows.by_id(session, practice_id))
-        return _said(session, practice)
+@reads(Permission.ACCEPT_PRACTICE)
+def of_practice(work: Asked, *, practice_id: int) -> Said:
+    """Return what reviewers said about the newest text, for those who decide."""
+    found = practice_rows.by_id(work.session, practice_id)
+    return _said(work.session, of_group(work.caller, found))
 
 
 def asked(db: Database, practice: Practice) -> int:
@@ -97,21 +83,13 @@ def asked(db: Database, practice: Practice) -> int:
         return len(_said(session, practice).reviews)
 
 
-def remarks(
-    db: Database, clock: Clock, *, caller: Caller, practice: Practice
-) -> dict[str, tuple[str, ...]]:
-    """Return what should change in the text that the caller is editing, by field.
-
-    Raises:
-        NotFoundError: it is a practice of another group.
-        NotAllowedError: only its author, the chair, secretariat and editors edit it.
-    """
-    of_group(caller, practice)
-    require_editable(clock, caller, practice)
+@reads(None)
+def remarks(work: Asked, *, practice: Practice) -> dict[str, tuple[str, ...]]:
+    """Return what should change in the text that the caller is editing, by field."""
+    require_editable(work.clock, work.caller, practice)
     if practice.status is not PracticeStatus.CHANGES_REQUESTED:
         return {}
-    with db.read() as session:
-        return remarks_of(rows.of_text(session, practice.id, practice.revision))
+    return remarks_of(rows.of_text(work.session, practice.id, practice.revision))
 
 
 def said_of(db: Database, message: Message) -> Said | None:

@@ -7,6 +7,7 @@ from bot.services.sigs.channels import (
     homes,
     is_free,
     seen,
+    welcome,
 )
 from bot.services.sigs.configured import only, set_up
 from bot.services.sigs.founding import (
@@ -24,30 +25,3 @@ from bot.services.sigs.founding import (
     take_over,
 )
 from bot.services.sigs.settings import Settings, conflict, read, save
-
-__all__ = [
-    "Founded",
-    "Founder",
-    "Settings",
-    "at",
-    "check",
-    "conflict",
-    "follow",
-    "for_message",
-    "found",
-    "greet",
-    "homes",
-    "is_free",
-    "is_leaderless",
-    "move",
-    "offers",
-    "only",
-    "read",
-    "require_founder",
-    "require_free",
-    "require_successor",
-    "save",
-    "seen",
-    "set_up",
-    "take_over",
-]

@@ -1,15 +1,16 @@
 """What happens to a group's channel, and who has to know."""
 
 from dataclasses import replace
-from datetime import datetime
 
 from sqlmodel import Session
 
 from bot.domain.clock import Clock
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.sigs import ChannelStatus, Sig, Sighting, SigState
+from bot.services.members import Origin
 from bot.services.sigs.leading import tell_leaders
-from storage import audit, outbox
+from bot.services.work import Work
+from storage import outbox
 from storage import sigs as rows
 from storage.database import Database
 
@@ -38,9 +39,14 @@ def seen(
     with db.begin() as session:
         home = rows.by_channel(session, team_id, channel_id)
         if home is not None:
-            _see_home(session, rows.lock(session, home.id), sighting, clock())
+            _see_home(_work(session, home, clock), sighting)
         for sig in rows.by_chairs_channel(session, team_id, channel_id):
-            _see_chairs_channel(session, rows.lock(session, sig.id), sighting, clock())
+            _see_chairs_channel(_work(session, sig, clock), sighting)
+
+
+def _work(session: Session, sig: Sig, clock: Clock) -> Work:
+    """Return work on a group that nobody else changes until the commit."""
+    return Work(session=session, sig=rows.lock(session, sig.id), now=clock())
 
 
 def follow(db: Database, clock: Clock, *, team_id: str, old: str, new: str) -> None:
@@ -52,7 +58,8 @@ def follow(db: Database, clock: Clock, *, team_id: str, old: str, new: str) -> N
             return  # told before, or none of ours
         outbox.readdress(session, team_id, old=old, new=new)
         if affected is not None:
-            _log(session, affected, "followed_channel", clock())
+            work = Work(session=session, sig=affected, now=clock())
+            work.log("followed_channel", "sig", affected.id)
 
 
 def greet(db: Database, clock: Clock, *, team_id: str, channel_id: str) -> None:
@@ -73,6 +80,21 @@ def greet(db: Database, clock: Clock, *, team_id: str, channel_id: str) -> None:
         )
 
 
+def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
+    """Greet, once and alone, who comes into a group's channel and is not in it yet."""
+    with db.begin() as session:
+        sig = rows.by_channel(session, origin.team_id, origin.channel_id or "")
+        mine = rows.of_person(session, origin.home_team_id, origin.user_id)
+        if sig is None or sig.id in {each.id for each in mine}:
+            return
+        Work(session=session, sig=sig, now=clock()).send(
+            MessageKind.MEMBER_GREETING,
+            sig.id,
+            to=origin.user_id,
+            key=f"welcome:{sig.id}:{origin.user_id}",
+        )
+
+
 def is_free(db: Database, channel_id: str) -> bool:
     """Say whether no group uses the channel yet."""
     with db.read() as session:
@@ -85,6 +107,7 @@ def for_message(db: Database, message: Message) -> Sig | None:
         sig = rows.get(session, message.object_id)
     reasons = {
         MessageKind.GROUP_SET_UP: sig.channel_id == message.recipient,
+        MessageKind.MEMBER_GREETING: sig.state is SigState.ACTIVE,
         MessageKind.CHANNEL_SHARED: sig.is_shared,
         MessageKind.CHAIRS_CHANNEL_LOST: sig.chairs_channel_id is None,
     }
@@ -92,7 +115,8 @@ def for_message(db: Database, message: Message) -> Sig | None:
     return sig if holds else None
 
 
-def _see_home(session: Session, sig: Sig, sighting: Sighting, now: datetime) -> None:
+def _see_home(work: Work, sighting: Sighting) -> None:
+    sig = work.sig
     after = replace(
         sig,
         state=_state(sig, sighting),
@@ -100,27 +124,24 @@ def _see_home(session: Session, sig: Sig, sighting: Sighting, now: datetime) -> 
     )
     if after == sig:
         return
-    after = rows.save(session, after)
+    work = replace(work, sig=rows.save(work.session, after))
+    is_lost = after.state is SigState.ARCHIVED
     if after.state is not sig.state:
-        is_lost = after.state is SigState.ARCHIVED
-        _log(session, after, "lost_channel" if is_lost else "regained_channel", now)
-    if after.state is SigState.ARCHIVED and sig.state is SigState.ACTIVE:
-        kind = _LOST[sighting.status or ChannelStatus.ARCHIVED]
-        tell_leaders(session, after, kind, now=now)
+        work.log("lost_channel" if is_lost else "regained_channel", "sig", sig.id)
+    if is_lost and sig.state is SigState.ACTIVE:
+        tell_leaders(work, _LOST[sighting.status or ChannelStatus.ARCHIVED])
     if after.is_shared and not sig.is_shared:
-        tell_leaders(session, after, MessageKind.CHANNEL_SHARED, now=now)
+        tell_leaders(work, MessageKind.CHANNEL_SHARED)
 
 
-def _see_chairs_channel(
-    session: Session, sig: Sig, sighting: Sighting, now: datetime
-) -> None:
+def _see_chairs_channel(work: Work, sighting: Sighting) -> None:
     """Give up a chairs' channel that is gone, or that others can read."""
     is_open = sighting.status in {None, ChannelStatus.OPEN}
     if is_open and not sighting.is_shared:
         return
-    after = rows.save(session, replace(sig, chairs_channel_id=None))
-    _log(session, after, "lost_chairs_channel", now)
-    tell_leaders(session, after, MessageKind.CHAIRS_CHANNEL_LOST, now=now)
+    after = rows.save(work.session, replace(work.sig, chairs_channel_id=None))
+    work.log("lost_chairs_channel", "sig", after.id)
+    tell_leaders(replace(work, sig=after), MessageKind.CHAIRS_CHANNEL_LOST)
 
 
 def _state(sig: Sig, sighting: Sighting) -> SigState:
@@ -128,15 +149,3 @@ def _state(sig: Sig, sighting: Sighting) -> SigState:
         return sig.state
     is_open = sighting.status is ChannelStatus.OPEN
     return SigState.ACTIVE if is_open else SigState.ARCHIVED
-
-
-def _log(session: Session, sig: Sig, verb: str, now: datetime) -> None:
-    audit.record(
-        session,
-        sig.id,
-        None,
-        verb=verb,
-        object_kind="sig",
-        object_id=sig.id,
-        now=now,
-    )

@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
-from datetime import datetime
 
 from sqlmodel import Session
 
@@ -20,8 +19,9 @@ from bot.domain.setup import FIELDS, Typed
 from bot.domain.sigs import Person, PersonState, Sig, SigState
 from bot.services.members import today
 from bot.services.sigs.leading import announce_home, give_themes, leaders, make_chair
-from storage import audit, outbox
+from bot.services.work import Work
 from storage import members as member_rows
+from storage import outbox
 from storage import sigs as rows
 from storage.database import Database, alone
 
@@ -179,7 +179,6 @@ def move(
         InvalidInputError: the channel belongs to another group.
         SetupNeededError: it is the channel in which a group is led.
     """
-    now = clock()
     with db.begin() as session:
         alone(session)
         sig = rows.lock(session, sig_id)
@@ -207,8 +206,9 @@ def move(
             person = _chair(session, moved, founder)
         if sig.channel_id is not None:
             outbox.redirect(session, sig.id, old=sig.channel_id, new=channel_id)
-        _log(session, moved, person, verb="moved", now=now)
-        announce_home(session, moved, now=now)
+        work = _work(session, moved, person, clock)
+        work.log("moved", "sig", moved.id)
+        announce_home(work)
     return moved
 
 
@@ -234,7 +234,7 @@ def take_over(db: Database, clock: Clock, *, founder: Founder, channel_id: str) 
         there = leaders(session, sig.id)
         if not there:
             person = _chair(session, sig, founder)
-            _log(session, sig, person, verb="took_over", now=clock())
+            _work(session, sig, person, clock).log("took_over", "sig", sig.id)
         elif founder.user_id not in {person.user_id for person in there}:
             raise NotAllowedError(f"{sig.name} has somebody who leads it by now.")
     return sig
@@ -297,14 +297,14 @@ def keep_objectives(
 
 
 def _add(session: Session, clock: Clock, wanted: Sig, founder: Founder) -> Sig:
-    now = clock()
     sig = rows.add(session, wanted)
     give_themes(session, sig)
     person = _chair(session, sig, founder)
     if sig.objectives:
         keep_objectives(session, clock, sig, author=person)
-    _log(session, sig, person, verb="set_up", now=now)
-    announce_home(session, sig, now=now)
+    work = _work(session, sig, person, clock)
+    work.log("set_up", "sig", sig.id)
+    announce_home(work)
     return sig
 
 
@@ -347,15 +347,6 @@ def _chair(session: Session, sig: Sig, founder: Founder) -> Person:
     )
 
 
-def _log(
-    session: Session, sig: Sig, person: Person | None, *, verb: str, now: datetime
-) -> None:
-    audit.record(
-        session,
-        sig.id,
-        person.id if person else None,
-        verb=verb,
-        object_kind="sig",
-        object_id=sig.id,
-        now=now,
-    )
+def _work(session: Session, sig: Sig, person: Person | None, clock: Clock) -> Work:
+    actor_id = person.id if person else None
+    return Work(session=session, sig=sig, now=clock(), actor_id=actor_id)

@@ -1,15 +1,13 @@
 """Who leads a group, and what every new group gets."""
 
-from datetime import datetime
-
 from sqlmodel import Session
 
-from bot.domain.outbox import Message, MessageKind
+from bot.domain.outbox import MessageKind
 from bot.domain.permissions import TABLE, Permission, Role
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Membership, Person, Sig
-from bot.domain.themes import DEFAULT_THEMES
+from bot.services.work import Work
 from storage import members as member_rows
-from storage import outbox
 from storage import themes as theme_rows
 
 LEADERS = TABLE[Permission.CHANGE_GROUP]
@@ -45,36 +43,16 @@ def give_themes(session: Session, sig: Sig) -> None:
         theme_rows.ensure_themes(session, sig.id, DEFAULT_THEMES)
 
 
-def tell_leaders(
-    session: Session, sig: Sig, kind: MessageKind, *, now: datetime
-) -> None:
+def tell_leaders(work: Work, kind: MessageKind) -> None:
     """Tell those who lead a group, each alone, what this version of it is about."""
-    for person in leaders(session, sig.id):
-        if person.user_id is None:
-            continue
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"sig:{sig.id}:{kind}:{sig.version}:{person.id}",
-                kind=kind,
-                sig_id=sig.id,
-                object_id=sig.id,
-                recipient=person.user_id,
-                due_at=now,
-            ),
-        )
+    sig = work.sig
+    for person in leaders(work.session, sig.id):
+        key = f"sig:{sig.id}:{kind}:{sig.version}:{person.id}"
+        work.send(kind, sig.id, to=person.user_id, key=key)
 
 
-def announce_home(session: Session, sig: Sig, *, now: datetime) -> None:
+def announce_home(work: Work) -> None:
     """Let the channel know that it is home of the group, once."""
-    outbox.enqueue(
-        session,
-        Message(
-            key=f"sig:{sig.id}:home:{sig.channel_id}",
-            kind=MessageKind.GROUP_SET_UP,
-            sig_id=sig.id,
-            object_id=sig.id,
-            recipient=str(sig.channel_id),
-            due_at=now,
-        ),
-    )
+    sig = work.sig
+    key = f"sig:{sig.id}:home:{sig.channel_id}"
+    work.send(MessageKind.GROUP_SET_UP, sig.id, to=sig.channel_id, key=key)

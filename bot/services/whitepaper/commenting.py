@@ -1,11 +1,8 @@
-"""Comments on sections: reading and saying them, positions of clusters, answers."""
+"""What the group says about sections: comments, positions of clusters, answers."""
 
+from collections.abc import Iterable
 from dataclasses import replace
-from datetime import datetime
 
-from sqlmodel import Session
-
-from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
@@ -16,17 +13,143 @@ from bot.domain.whitepaper.comments import (
     Comment,
     CommentKind,
     CommentState,
+    Said,
+    Window,
 )
-from bot.domain.whitepaper.desk import Position
-from bot.domain.whitepaper.sections import Kept
-from bot.services.members import Caller, require_permission
+from bot.domain.whitepaper.desk import Board, Overview, Position
+from bot.domain.whitepaper.sections import Kept, may_write
 from bot.services.whitepaper import windows
-from bot.services.whitepaper.boards import seen, window_of
-from bot.services.whitepaper.common import find, log, prepare
+from bot.services.whitepaper.common import SOMEBODY, find, people, reads_outline
+from bot.services.work import Asked, reads, saves
 from storage import clusters as cluster_rows
 from storage import comments as rows
 from storage import sections as section_rows
-from storage.database import Database
+
+
+@reads_outline(Permission.READ_WHITEPAPER)
+def overview(work: Asked) -> Overview:
+    """Return where comments are, and the times for comments that are open."""
+    sections = section_rows.listed(work.session, work.sig.id)
+    shown = [each.comment for kept in sections for each in seen(work, kept)]
+    found = rows.windows(work.session, work.sig.id)
+    return Overview(
+        sections=tuple(
+            (kept, _count(shown, kept), _count(shown, kept, CommentState.OPEN))
+            for kept in sections
+        ),
+        windows=tuple(each for each in found if each.is_open(work.now)),
+        may_open=work.may(Permission.OUTLINE_WHITEPAPER),
+    )
+
+
+def _count(
+    comments: Iterable[Comment], kept: Kept, state: CommentState | None = None
+) -> int:
+    return sum(
+        each.section_id == kept.id and state in {None, each.state} for each in comments
+    )
+
+
+@reads_outline(Permission.READ_WHITEPAPER)
+def board(work: Asked, *, name: str | int) -> Board:
+    """Return the comments on a section: to its writers all of them.
+
+    Others see their own, those of their cluster, and the positions of clusters.
+    """
+    return _board(work, name)
+
+
+@reads_outline(Permission.COMMENT_WHITEPAPER)
+def to_comment(work: Asked, *, name: str | int) -> Board:
+    """Return what the form of a comment is about."""
+    return _board(work, name)
+
+
+def _board(work: Asked, name: str | int) -> Board:
+    kept = find(work, name)
+    window, is_late = window_of(work, kept)
+    return Board(
+        kept=kept,
+        said=seen(work, kept),
+        window=window,
+        is_late=is_late,
+        may_comment=work.may(Permission.COMMENT_WHITEPAPER),
+        may_answer=work.may(Permission.ANSWER_COMMENTS),
+        has_cluster=work.caller.actor.cluster_id is not None,
+    )
+
+
+@reads(Permission.READ_WHITEPAPER)
+def waiting(work: Asked, *, section_id: int) -> int:
+    """Return how many comments on a section wait for an answer."""
+    return rows.open_counts(work.session, work.sig.id).get(section_id, 0)
+
+
+def window_of(work: Asked, kept: Kept) -> tuple[Window | None, bool]:
+    """Return the time for comments that one of now belongs to, and if it is over."""
+    known = rows.windows(work.session, work.sig.id)
+    return rules.window_for(known, kept.section.key, work.now)
+
+
+def seen(work: Asked, kept: Kept) -> tuple[Said, ...]:
+    """Return the comments on a section that the caller may see."""
+    found = rows.listed(work.session, work.sig.id, section_id=kept.id)
+    if not found:
+        return ()
+    by = _names(work)
+    consolidated = {
+        number
+        for each in found
+        if each.kind is CommentKind.POSITION
+        for number in each.consolidates
+    }
+    said = tuple(_said(work, each, by, consolidated) for each in found)
+    if work.may(Permission.ANSWER_COMMENTS) or may_write(work.caller.actor, kept):
+        return said
+    return tuple(
+        each
+        for each in said
+        if each.is_mine or each.is_ours or each.comment.kind is CommentKind.POSITION
+    )
+
+
+def _names(work: Asked) -> dict[tuple[str, int | None], str]:
+    clusters = cluster_rows.clusters(work.session, work.sig.id)
+    named: dict[tuple[str, int | None], str] = {
+        ("cluster", each.id): each.name for each in clusters
+    }
+    return named | {("person", each): words for each, words in people(work).items()}
+
+
+def _said(
+    work: Asked,
+    comment: Comment,
+    by: dict[tuple[str, int | None], str],
+    consolidated: set[int],
+) -> Said:
+    is_position = comment.kind is CommentKind.POSITION
+    who = (
+        ("cluster", comment.cluster_id)
+        if is_position
+        else ("person", comment.person_id)
+    )
+    ours = work.caller.actor.cluster_id
+    return Said(
+        comment=comment,
+        by=by.get(who, SOMEBODY),
+        is_mine=not is_position and comment.person_id == work.actor_id,
+        is_ours=ours is not None and comment.cluster_id == ours,
+        taken_up=comment.id in consolidated,
+    )
+
+
+@reads(Permission.ANSWER_COMMENTS)
+def to_answer(work: Asked, *, comment_id: int) -> tuple[Kept, Said]:
+    """Return a comment with its section, for the form that answers it."""
+    found = rows.find(work.session, work.sig.id, comment_id)
+    kept = section_rows.find(work.session, work.sig.id, found.section_id)
+    return kept, _said(work, found, _names(work), set())
+
 
 _NO_CLUSTER = (
     "You speak for no cluster in this group, so there is no position to write. You "
@@ -37,56 +160,33 @@ _FIRST = 2
 _MISSING = "Please write what you think, or the text you propose."
 
 
-def comment(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    section_id: int,
-    nonce: str,
-    typed: Values,
-) -> Comment:
+@saves(Permission.COMMENT_WHITEPAPER)
+def comment(work: Asked, *, section_id: int, nonce: str, typed: Values) -> Comment:
     """Say something about a section; too late it is kept for the next edition.
 
     The same nonce is the same comment.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: only those who may speak for a cluster comment.
-        NotFoundError: there is no such section.
     """
-    require_permission(clock, caller, Permission.COMMENT_WHITEPAPER)
-    text, proposal = _read(Typed(typed))
-    now = clock()
-    with db.begin() as session:
-        kept = section_rows.find(session, caller.sig.id, section_id)
-        return say(session, caller, kept, said=(text, proposal), nonce=nonce, now=now)
+    said = _read(Typed(typed))
+    kept = section_rows.find(work.session, work.sig.id, section_id)
+    return say(work, kept, said=said, nonce=nonce)
 
 
-def say(
-    session: Session,
-    caller: Caller,
-    kept: Kept,
-    *,
-    said: tuple[str, str],
-    nonce: str,
-    now: datetime,
-) -> Comment:
+def say(work: Asked, kept: Kept, *, said: tuple[str, str], nonce: str) -> Comment:
     """Store a comment on a section: its text and what it proposes."""
-    window, is_late = window_of(session, caller, kept, now=now)
+    window, is_late = window_of(work, kept)
     text, proposal = said
     new = Comment(
         section_id=kept.id,
         window_id=window.id if window else None,
-        person_id=caller.person.id,
-        cluster_id=caller.actor.cluster_id,
+        person_id=work.actor_id,
+        cluster_id=work.caller.actor.cluster_id,
         text=text,
         proposal=proposal,
         is_late=is_late,
         state=rules.state_of_new(is_late=is_late),
     )
-    added = rows.add(session, caller.sig.id, new, nonce=nonce)
-    log(session, caller, "said", kind="comment", object_id=added.id, now=now)
+    added = rows.add(work.session, work.sig.id, new, nonce=nonce)
+    work.log("said", "comment", added.id)
     return added
 
 
@@ -99,33 +199,22 @@ def _read(form: Typed) -> tuple[str, str]:
     return text, proposal
 
 
-def position(
-    db: Database, clock: Clock, *, caller: Caller, name: str | int
-) -> Position:
-    """Return what the caller's cluster says of a section so far, for the form.
-
-    Raises:
-        InvalidInputError: the caller speaks for no cluster.
-        NotAllowedError: only those who may speak for a cluster write its position.
-        NotFoundError: there is no such section.
-    """
-    require_permission(clock, caller, Permission.COMMENT_WHITEPAPER)
-    _require_cluster(caller)
-    prepare(db, clock, caller=caller)
-    with db.read() as session:
-        kept = find(session, caller.sig, name)
-        return _position(session, clock, caller, kept)
+@reads_outline(Permission.COMMENT_WHITEPAPER)
+def position(work: Asked, *, name: str | int) -> Position:
+    """Return what the caller's cluster says of a section so far, for the form."""
+    cluster_id = _cluster_of(work)
+    return _position(work, find(work, name), cluster_id)
 
 
-def _require_cluster(caller: Caller) -> int:
-    if caller.actor.cluster_id is None:
+def _cluster_of(work: Asked) -> int:
+    cluster_id = work.caller.actor.cluster_id
+    if cluster_id is None:
         raise InvalidInputError({"text": _NO_CLUSTER})
-    return caller.actor.cluster_id
+    return cluster_id
 
 
-def _position(session: Session, clock: Clock, caller: Caller, kept: Kept) -> Position:
-    cluster_id = _require_cluster(caller)
-    window, is_late = window_of(session, caller, kept, now=clock())
+def _position(work: Asked, kept: Kept, cluster_id: int) -> Position:
+    window, is_late = window_of(work, kept)
     nonce = rules.position_nonce(kept.id, cluster_id, window)
     blank = Comment(
         section_id=kept.id,
@@ -136,63 +225,48 @@ def _position(session: Session, clock: Clock, caller: Caller, kept: Kept) -> Pos
     )
     return Position(
         kept=kept,
-        cluster=cluster_rows.cluster(session, caller.sig.id, cluster_id).name,
-        comment=rows.by_nonce(session, caller.sig.id, nonce) or blank,
+        cluster=cluster_rows.cluster(work.session, work.sig.id, cluster_id).name,
+        comment=rows.by_nonce(work.session, work.sig.id, nonce) or blank,
         colleagues=tuple(
             each
-            for each in seen(session, clock, caller=caller, kept=kept)
+            for each in seen(work, kept)
             if each.is_ours and each.comment.kind is CommentKind.COMMENT
         ),
         is_late=is_late,
     )
 
 
+@saves(Permission.COMMENT_WHITEPAPER)
 def save_position(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    section_id: int,
-    version: int,
-    typed: Values,
+    work: Asked, *, section_id: int, version: int, typed: Values
 ) -> Position:
     """Save the one position of the caller's cluster; ``version`` 1 is a new one.
 
     Where a colleague saved meanwhile nothing is overwritten: the answer has both.
-
-    Raises:
-        InvalidInputError: with a sentence per field, or the caller has no cluster.
-        NotAllowedError: only those who may speak for a cluster write its position.
-        NotFoundError: there is no such section.
     """
-    require_permission(clock, caller, Permission.COMMENT_WHITEPAPER)
-    cluster_id, form = _require_cluster(caller), Typed(typed)
+    cluster_id, form = _cluster_of(work), Typed(typed)
     text, proposal = _read(form)
-    now = clock()
-    with db.begin() as session:
-        cluster_rows.lock(session, caller.sig.id, cluster_id)
-        kept = section_rows.find(session, caller.sig.id, section_id)
-        known = _position(session, clock, caller, kept)
-        taken = {str(each.comment.id): each.comment.id for each in known.colleagues}
-        wanted = replace(
-            known.comment,
-            person_id=caller.person.id,
-            text=text,
-            proposal=proposal,
-            consolidates=tuple(
-                taken[each] for each in form.choices("consolidates", taken)
-            ),
-            is_late=known.is_late,
-            state=rules.state_of_new(is_late=known.is_late),
-        )
-        form.require()
-        if _is_same(wanted, known.comment):
-            return known
-        if known.comment.version != version:
-            return replace(known, refused=wanted)
-        saved = _store(session, caller, kept, wanted)
-        log(session, caller, "stated", kind="comment", object_id=saved.id, now=now)
-        return replace(known, comment=saved)
+    cluster_rows.lock(work.session, work.sig.id, cluster_id)
+    kept = section_rows.find(work.session, work.sig.id, section_id)
+    known = _position(work, kept, cluster_id)
+    taken = {str(each.comment.id): each.comment.id for each in known.colleagues}
+    wanted = replace(
+        known.comment,
+        person_id=work.actor_id,
+        text=text,
+        proposal=proposal,
+        consolidates=tuple(taken[each] for each in form.choices("consolidates", taken)),
+        is_late=known.is_late,
+        state=rules.state_of_new(is_late=known.is_late),
+    )
+    form.require()
+    if _is_same(wanted, known.comment):
+        return known
+    if known.comment.version != version:
+        return replace(known, refused=wanted)
+    saved = _store(work, kept, wanted)
+    work.log("stated", "comment", saved.id)
+    return replace(known, comment=saved)
 
 
 def _is_same(wanted: Comment, known: Comment) -> bool:
@@ -200,59 +274,35 @@ def _is_same(wanted: Comment, known: Comment) -> bool:
     return said == (wanted.text, wanted.proposal, wanted.consolidates)
 
 
-def _store(session: Session, caller: Caller, kept: Kept, wanted: Comment) -> Comment:
+def _store(work: Asked, kept: Kept, wanted: Comment) -> Comment:
     if wanted.id:
-        return rows.save(session, wanted)
-    window = next(
-        (
-            each
-            for each in rows.windows(session, caller.sig.id)
-            if each.id == wanted.window_id
-        ),
-        None,
-    )
+        return rows.save(work.session, wanted)
+    window, _ = window_of(work, kept)
     nonce = rules.position_nonce(kept.id, wanted.cluster_id or 0, window)
-    return rows.add(
-        session, caller.sig.id, replace(wanted, version=_FIRST), nonce=nonce
-    )
+    new = replace(wanted, version=_FIRST)
+    return rows.add(work.session, work.sig.id, new, nonce=nonce)
 
 
-def answer(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    comment_id: int,
-    version: int,
-    typed: Values,
-) -> Comment:
-    """Say what became of a comment; whoever made it is told privately.
-
-    Raises:
-        InvalidInputError: with a sentence per field; nothing is saved.
-        NotAllowedError: only editors and those who lead the group answer.
-        NotFoundError: there is no such comment.
-        StaleVersionError: somebody else changed it meanwhile.
-    """
-    require_permission(clock, caller, Permission.ANSWER_COMMENTS)
-    form, now = Typed(typed), clock()
+@saves(Permission.ANSWER_COMMENTS)
+def answer(work: Asked, *, comment_id: int, version: int, typed: Values) -> Comment:
+    """Say what became of a comment; whoever made it is told privately."""
+    form = Typed(typed)
     state = form.choice("state", list(CommentState))
     if state is None:
         form.complain("state", "Please say what became of it.")
     said = form.text("answer", ANSWER_LIMIT) or ""
     form.require()
-    with db.begin() as session:
-        found = rows.find(session, caller.sig.id, comment_id)
-        if (found.state, found.answer) == (state, said):
-            return found  # nothing new, or the same save twice
-        changed = replace(
-            found,
-            state=CommentState(state or found.state),
-            answer=said,
-            answered_by=caller.person.id,
-            version=version,
-        )
-        saved = rows.save(session, changed)
-        windows.tell_answer(session, caller, saved, now)
-        log(session, caller, saved.state, kind="comment", object_id=saved.id, now=now)
-        return saved
+    found = rows.find(work.session, work.sig.id, comment_id)
+    if (found.state, found.answer) == (state, said):
+        return found  # nothing new, or the same save twice
+    changed = replace(
+        found,
+        state=CommentState(state or found.state),
+        answer=said,
+        answered_by=work.actor_id,
+        version=version,
+    )
+    saved = rows.save(work.session, changed)
+    windows.tell_answer(work, saved)
+    work.log(saved.state, "comment", saved.id)
+    return saved

@@ -1,7 +1,6 @@
-"""What all steps of writing the paper share: its sections, who is who, the log."""
+"""What all steps of writing the paper share: its sections, and who is who."""
 
-from collections.abc import Mapping, Sequence
-from datetime import datetime
+from collections.abc import Callable, Mapping, Sequence
 
 from sqlmodel import Session
 
@@ -16,8 +15,9 @@ from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from bot.domain.whitepaper.sections import Kept, may_write, named
-from bot.services.members import Caller, require_permission
-from storage import audit
+from bot.services.callers import Caller, require_permission
+from bot.services.work import Asked, Does, P, T, UseCase, reads
+from bot.services.work import named as called
 from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import sections as rows
@@ -48,21 +48,35 @@ def ensure(session: Session, sig: Sig) -> int:
     return known.id
 
 
-def prepare(db: Database, clock: Clock, *, caller: Caller) -> None:
-    """Give a group that has no outline yet the default one.
+def reads_outline(
+    permission: Permission,
+) -> Callable[[Does[P, T]], UseCase[P, T]]:
+    """Do as ``reads``; a group that has no outline yet gets the default one first."""
 
-    Raises:
-        NotAllowedError: only people inside the group may read the paper.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    with db.read() as session:
-        is_there = bool(rows.listed(session, caller.sig.id))
-    if not is_there:
-        with db.begin() as session:
-            ensure(session, caller.sig)
+    def make(does: Does[P, T]) -> UseCase[P, T]:
+        read = reads(permission)(does)
+
+        def run(
+            db: Database,
+            clock: Clock,
+            caller: Caller,
+            *args: P.args,
+            **kwargs: P.kwargs,
+        ) -> T:
+            require_permission(clock, caller, permission)
+            with db.read() as session:
+                is_there = bool(rows.listed(session, caller.sig.id))
+            if not is_there:
+                with db.begin() as session:
+                    ensure(session, caller.sig)
+            return read(db, clock, caller, *args, **kwargs)
+
+        return called(run, does)
+
+    return make
 
 
-def find(session: Session, sig: Sig, name: str | int) -> Kept:
+def find(work: Asked, name: str | int) -> Kept:
     """Return a section by its id, or by what somebody typed.
 
     Raises:
@@ -70,19 +84,19 @@ def find(session: Session, sig: Sig, name: str | int) -> Kept:
         NotFoundError: there is none.
     """
     if isinstance(name, int):
-        return rows.find(session, sig.id, name)
-    return named(name, rows.listed(session, sig.id))
+        return rows.find(work.session, work.sig.id, name)
+    return named(name, rows.listed(work.session, work.sig.id))
 
 
-def require_writer(session: Session, caller: Caller, kept: Kept) -> None:
+def require_writer(work: Asked, kept: Kept) -> None:
     """Let editors pass, and whoever the section is given to.
 
     Raises:
         NotAllowedError: it is somebody else's.
     """
-    if may_write(caller.actor, kept):
+    if may_write(work.caller.actor, kept):
         return
-    who = owner_words(kept, people(session, caller.sig))
+    who = owner_words(kept, people(work))
     raise NotAllowedError(
         f"{kept.section.title} is written by {who} and the editors. You can say what "
         f"you think of it: /whitepaper comment {kept.section.key}"
@@ -97,9 +111,10 @@ def check_title(form: Typed, title: str, others: Sequence[Kept]) -> None:
         form.complain("title", said)
 
 
-def everything(session: Session, sig: Sig) -> tuple[Kept, ...]:
+def everything(work: Asked) -> tuple[Kept, ...]:
     """Return all sections of the paper, those taken out last."""
-    return rows.listed(session, sig.id) + rows.listed(session, sig.id, is_removed=True)
+    here = rows.listed(work.session, work.sig.id)
+    return here + rows.listed(work.session, work.sig.id, is_removed=True)
 
 
 def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
@@ -109,12 +124,13 @@ def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
     return kept.section.owner_name or "nobody yet"
 
 
-def people(session: Session, sig: Sig) -> Mapping[int, str]:
+def people(work: Asked) -> Mapping[int, str]:
     """Return what everybody of the group is, by cluster and role."""
-    clusters = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
+    found = cluster_rows.clusters(work.session, work.sig.id)
+    clusters = {each.id: each for each in found}
     return {
         each.person.id: _words(each, clusters)
-        for each in member_rows.roster(session, sig.id)
+        for each in member_rows.roster(work.session, work.sig.id)
     }
 
 
@@ -123,24 +139,3 @@ def _words(member: Member, clusters: Mapping[int, Cluster]) -> str:
     role = place.role.replace("_", " ")
     cluster = clusters.get(place.cluster_id or 0)
     return f"{cluster.name} ({role})" if cluster else f"the {role}"
-
-
-def log(
-    session: Session,
-    caller: Caller,
-    verb: str,
-    *,
-    kind: str,
-    object_id: int,
-    now: datetime,
-) -> None:
-    """Record a step in the audit trail."""
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind=kind,
-        object_id=object_id,
-        now=now,
-    )

@@ -1,26 +1,22 @@
-"""The white paper: what a draft is made of, and keeping each edition."""
+"""The white paper: what a draft is made of, its editions, what changed in them."""
 
 from collections.abc import Sequence
 from datetime import date
 
-from bot.domain.clock import Clock
+from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.whitepaper import Edition, Picture, Snapshot
-from bot.services.members import Caller, require_permission, today
-from storage import audit, editions
+from bot.domain.whitepaper import Document, Edition, Picture, Snapshot, assemble
+from bot.domain.whitepaper.changes import Changes, between
+from bot.services.work import Asked, reads, saves
+from storage import editions
 from storage import whitepaper as rows
 from storage.database import Database
 
 
-def material(db: Database, clock: Clock, *, caller: Caller) -> tuple[Snapshot, date]:
-    """Return what the paper is assembled from, and the day it speaks of.
-
-    Raises:
-        NotAllowedError: only chair, secretariat and editors draft the paper.
-    """
-    require_permission(clock, caller, Permission.DRAFT_WHITEPAPER)
-    with db.read() as session:
-        return rows.snapshot(session, caller.sig.id), today(clock, caller.sig)
+@reads(Permission.DRAFT_WHITEPAPER)
+def material(work: Asked) -> tuple[Snapshot, date]:
+    """Return what the paper is assembled from, and the day it speaks of."""
+    return rows.snapshot(work.session, work.sig.id), work.today
 
 
 def material_of(db: Database, sig_id: int) -> Snapshot:
@@ -33,33 +29,65 @@ def material_of(db: Database, sig_id: int) -> Snapshot:
         return rows.snapshot(session, sig_id)
 
 
-def keep(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    edition: Edition,
-    pictures: Sequence[Picture] = (),
-) -> Edition:
+@reads(Permission.READ_WHITEPAPER)
+def covered(work: Asked) -> Document:
+    """Return the paper as it would be assembled today, to see what it covers."""
+    return assemble(rows.snapshot(work.session, work.sig.id), as_of=work.today)
+
+
+@saves(Permission.DRAFT_WHITEPAPER)
+def keep(work: Asked, *, edition: Edition, pictures: Sequence[Picture] = ()) -> Edition:
     """Store an edition as it was assembled; the same one twice is one.
 
-    Raises:
-        NotAllowedError: only chair, secretariat and editors draft the paper.
-        StaleVersionError: another draft took this edition number meanwhile.
+    It is refused where another draft took this number meanwhile.
     """
-    require_permission(clock, caller, Permission.DRAFT_WHITEPAPER)
-    with db.begin() as session:
-        for known in editions.all_editions(session, caller.sig.id):
-            if known.version == edition.version and known.sha256 == edition.sha256:
-                return known
-        kept = editions.add(session, caller.sig.id, edition, pictures=pictures)
-        audit.record(
-            session,
-            caller.sig.id,
-            caller.person.id,
-            verb="drafted",
-            object_kind="edition",
-            object_id=kept.id,
-            now=clock(),
-        )
+    for known in editions.all_editions(work.session, work.sig.id):
+        if known.version == edition.version and known.sha256 == edition.sha256:
+            return known
+    kept = editions.add(work.session, work.sig.id, edition, pictures=pictures)
+    work.log("drafted", "edition", kept.id)
     return kept
+
+
+_TWO = 2
+_HOW = "Write two numbers, for example: /whitepaper diff 0.3 0.4"
+
+
+@reads(Permission.READ_WHITEPAPER)
+def listed(work: Asked) -> tuple[Edition, ...]:
+    """Return the group's editions, newest first."""
+    return editions.all_editions(work.session, work.sig.id)[::-1]
+
+
+@reads(Permission.READ_WHITEPAPER)
+def edition(work: Asked, *, version: str) -> tuple[Edition, Sequence[Picture]]:
+    """Return a stored edition as it was kept, and its pictures; "" is the newest."""
+    found = editions.find(work.session, work.sig.id, version)
+    return found, editions.pictures(work.session, found.id)
+
+
+@reads(Permission.READ_WHITEPAPER)
+def compare(work: Asked, *, text: str) -> tuple[Changes, Edition]:
+    """Return what changed between two editions, and the newer one.
+
+    ``text`` names them; with one it is compared with the edition before it, with none
+    it is the newest two.
+    """
+    names = text.replace("..", " ").split()
+    if len(names) > _TWO or len(set(names)) < len(names):
+        raise InvalidInputError({"edition": _HOW})
+    chosen = [editions.find(work.session, work.sig.id, name) for name in names or [""]]
+    if len(chosen) < _TWO:
+        known = editions.all_editions(work.session, work.sig.id)
+        chosen.append(_before(chosen[0], known))
+    older, newer = sorted(chosen, key=lambda each: each.id)
+    labels = (older.version, newer.version)
+    return between(older.markdown, newer.markdown, names=labels), newer
+
+
+def _before(edition: Edition, known: tuple[Edition, ...]) -> Edition:
+    earlier = [each for each in known if each.id < edition.id]
+    if not earlier:
+        message = f"Edition {edition.version} is the first: there is nothing before it."
+        raise InvalidInputError({"edition": message})
+    return earlier[-1]

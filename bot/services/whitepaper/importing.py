@@ -1,7 +1,8 @@
 """Taking an edited draft back: looked at first, then all of it or nothing."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import timedelta
 
 from sqlmodel import Session
 
@@ -9,30 +10,40 @@ from bot.domain.clock import Clock
 from bot.domain.errors import InvalidTransitionError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper import Edition, Section, SectionMode
+from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.conflicts import (
+    MOST_REMARKS,
+    Choice,
+    Chosen,
     Conflict,
+    ConflictState,
     ImportState,
     PaperImport,
+    Pick,
+    nonce,
     preview_of,
+    remark,
 )
-from bot.domain.whitepaper.incoming import Incoming, decoded, read, rejected
-from bot.domain.whitepaper.markers import protect
-from bot.domain.whitepaper.roundtrip import UNPLACED, BodyEdit, Plan, plan
+from bot.domain.whitepaper.incoming import decoded, read
+from bot.domain.whitepaper.roundtrip import (
+    UNPLACED,
+    GeneratedEdit,
+    Plan,
+    plan,
+)
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
-from bot.services.members import Caller, require_permission
+from bot.services.callers import Caller, require_permission
+from bot.services.whitepaper import bases
+from bot.services.whitepaper.commenting import say
 from bot.services.whitepaper.common import ensure
-from storage import audit, editions, sections
+from bot.services.work import Asked, Work, reads, saves
 from storage import paper_imports as rows
+from storage import sections
 from storage.database import Database
 
 # Long enough for a holiday; what nobody wanted then is not kept any longer.
 _KEPT = timedelta(days=60)
 _UNPLACED_TITLE = "Unplaced text"
-_UNKNOWN = (
-    "It is a draft of another group, or of an edition that this group does not have. "
-    "Export the newest one and put your changes into it: /whitepaper export md"
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -45,14 +56,6 @@ class Looked:
     is_taken: bool = False
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Author:
-    """Who brings a draft: a person, or the operator."""
-
-    sig: Sig
-    person_id: int | None = None
-
-
 def require_importable(clock: Clock, caller: Caller) -> None:
     """Let pass whoever may take an edited draft back.
 
@@ -63,30 +66,64 @@ def require_importable(clock: Clock, caller: Caller) -> None:
 
 
 def look(
-    db: Database, clock: Clock, *, caller: Caller, file_name: str, data: bytes
+    db: Database,
+    clock: Clock,
+    caller: Caller,
+    *,
+    file_name: str,
+    data: bytes,
+    notes: Sequence[GeneratedEdit] = (),
 ) -> Looked:
     """Read an edited draft and keep it until somebody says yes to what it changes.
+
+    ``notes`` are what it says beside its text, if it was a Word file.
 
     Raises:
         ImportRejectedError: it is no draft of this group, or its markers are broken.
         NotAllowedError: the caller may not.
     """
     require_importable(clock, caller)
-    return _look(
-        db, _Author(sig=caller.sig, person_id=caller.person.id), file_name, data
+    return look_for(
+        db,
+        caller.sig,
+        file_name=file_name,
+        data=data,
+        notes=notes,
+        by=caller.person.id,
     )
 
 
-def look_for(db: Database, sig: Sig, *, file_name: str, data: bytes) -> Looked:
-    """Read an edited draft, as the operator.
+def look_for(
+    db: Database,
+    sig: Sig,
+    *,
+    file_name: str,
+    data: bytes,
+    notes: Sequence[GeneratedEdit] = (),
+    by: int | None = None,
+) -> Looked:
+    """Read an edited draft; without a person it is the operator who brings it.
 
     Raises:
         ImportRejectedError: it is no draft of this group, or its markers are broken.
     """
-    return _look(db, _Author(sig=sig), file_name, data)
+    # Nobody waits for a large draft to be compared: that is before the writing begins.
+    with db.read() as session:
+        found = planned(session, sig.id, data, notes)
+    with db.begin() as session:
+        kept = rows.add(
+            session,
+            sig.id,
+            person_id=by,
+            name=file_name,
+            text=decoded(data),
+            preview=preview_of(found),
+            notes=notes,
+        )
+    return Looked(import_id=kept.id, name=file_name, plan=found)
 
 
-def take(db: Database, clock: Clock, *, caller: Caller, import_id: int) -> Looked:
+def take(db: Database, clock: Clock, caller: Caller, *, import_id: int) -> Looked:
     """Change what the preview said, all of it or nothing; twice is once.
 
     If the paper was changed since, nothing is done and the result is a new preview:
@@ -98,30 +135,33 @@ def take(db: Database, clock: Clock, *, caller: Caller, import_id: int) -> Looke
         NotFoundError: it is not kept any more.
     """
     require_importable(clock, caller)
-    author = _Author(sig=caller.sig, person_id=caller.person.id)
-    return _take(db, clock(), author, import_id)
+    return take_for(db, clock, caller.sig, import_id=import_id, by=caller.person.id)
 
 
-def take_for(db: Database, clock: Clock, sig: Sig, *, import_id: int) -> Looked:
-    """Change what the preview said, as the operator."""
-    return _take(db, clock(), _Author(sig=sig), import_id)
+def take_for(
+    db: Database, clock: Clock, sig: Sig, *, import_id: int, by: int | None = None
+) -> Looked:
+    """Change what the preview said; without a person it is the operator who does."""
+
+    def once() -> Looked:
+        with db.begin() as session:
+            work = Work(session=session, sig=sig, now=clock(), actor_id=by)
+            return _take(work, import_id)
+
+    try:
+        return once()
+    except StaleTextError:
+        # Somebody saved a text just then: the second look finds it.
+        return once()
 
 
-def discard(db: Database, clock: Clock, *, caller: Caller, import_id: int) -> str:
-    """Say no to an edited draft; return its name.
-
-    Raises:
-        InvalidTransitionError: it was taken already.
-        NotAllowedError: the caller may not.
-        NotFoundError: it is not kept any more.
-    """
-    require_importable(clock, caller)
-    with db.begin() as session:
-        kept = rows.lock(session, caller.sig.id, import_id)
-        if kept.state is ImportState.TAKEN:
-            message = f"{kept.name} is in the paper already."
-            raise InvalidTransitionError(message)
-        rows.change(session, replace(kept, state=ImportState.DISCARDED))
+@saves(Permission.IMPORT_WHITEPAPER)
+def discard(work: Asked, *, import_id: int) -> str:
+    """Say no to an edited draft, unless it was taken already; return its name."""
+    kept = rows.lock(work.session, work.sig.id, import_id)
+    if kept.state is ImportState.TAKEN:
+        raise InvalidTransitionError(f"{kept.name} is in the paper already.")
+    rows.change(work.session, replace(kept, state=ImportState.DISCARDED))
     return kept.name
 
 
@@ -131,22 +171,9 @@ def forget_old(db: Database, clock: Clock) -> int:
         return rows.forget_before(session, clock() - _KEPT)
 
 
-def _look(db: Database, author: _Author, name: str, data: bytes) -> Looked:
-    with db.read() as session:
-        found = planned(session, author.sig.id, data)
-    with db.begin() as session:
-        kept = rows.add(
-            session,
-            author.sig.id,
-            person_id=author.person_id,
-            name=name,
-            text=decoded(data),
-            preview=preview_of(found),
-        )
-    return Looked(import_id=kept.id, name=name, plan=found)
-
-
-def planned(session: Session, sig_id: int, data: bytes) -> Plan:
+def planned(
+    session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit] = ()
+) -> Plan:
     """Return what an edited draft would change in the paper of today.
 
     Raises:
@@ -154,110 +181,75 @@ def planned(session: Session, sig_id: int, data: bytes) -> Plan:
     """
     incoming = read(data)
     current = [kept.section for kept in sections.listed(session, sig_id)]
-    return plan(incoming, _base(session, sig_id, incoming), current)
+    base = bases.find(session, sig_id, incoming)
+    found = plan(incoming, base.edition, current, is_exact=base.is_exact)
+    return replace(found, generated=(*found.generated, *notes))
 
 
-def _base(session: Session, sig_id: int, incoming: Incoming) -> Edition:
-    """Return what the file was made from: an edition, or sections given out alone."""
-    if not incoming.snapshot:
-        return _given_out(session, sig_id, incoming)
-    edition = editions.of_snapshot(
-        session, sig_id, version=incoming.version, snapshot=incoming.snapshot
-    )
-    if edition is None:
-        raise rejected(_UNKNOWN)
-    return edition
+def kept_file(work: Work, import_id: int) -> PaperImport:
+    """Return an edited draft that nobody else takes or discards until the commit.
+
+    Raises:
+        InvalidTransitionError: it was discarded.
+        NotFoundError: it is not kept any more.
+    """
+    kept = rows.lock(work.session, work.sig.id, import_id)
+    if kept.state is ImportState.DISCARDED:
+        message = f"{kept.name} was discarded. Add it again: /whitepaper import"
+        raise InvalidTransitionError(message)
+    return kept
 
 
-def _given_out(session: Session, sig_id: int, incoming: Incoming) -> Edition:
-    # A whole draft without its number: nobody can tell what was edited in it.
-    if any(part.text.strip() for part in incoming.texts):
-        raise rejected(_UNKNOWN)
-    there = {
-        kept.section.key: kept
-        for is_removed in (True, False)
-        for kept in sections.listed(session, sig_id, is_removed=is_removed)
-    }
-    regions = []
-    for body in incoming.bodies:
-        kept = there.get(body.key)
-        if kept is None:
-            raise rejected(_UNKNOWN)
-        text = _text(session, kept, body.revision)
-        section = replace(kept.section, revision=body.revision, body=text)
-        regions.append(protect(section))
-    markdown = "\n".join(regions)
-    return Edition(
-        version="", as_of=date.min, sha256="", fingerprint="", markdown=markdown
-    )
-
-
-def _text(session: Session, kept: Kept, number: int) -> str:
-    """Return what a section said; one that nobody wrote in has no revision yet."""
-    texts = {each.number: each.body for each in sections.revisions(session, kept.id)}
-    if number not in texts and number > min(texts, default=number):
-        raise rejected(_UNKNOWN)
-    return texts.get(number, "")
-
-
-def _take(db: Database, now: datetime, author: _Author, import_id: int) -> Looked:
-    try:
-        return _taken(db, now, author, import_id)
-    except StaleTextError:
-        # Somebody saved a text just then: the second look finds it.
-        return _taken(db, now, author, import_id)
-
-
-def _taken(db: Database, now: datetime, author: _Author, import_id: int) -> Looked:
-    sig_id = author.sig.id
-    with db.begin() as session:
-        kept = rows.lock(session, sig_id, import_id)
-        if kept.state is ImportState.DISCARDED:
-            message = f"{kept.name} was discarded. Add it again: /whitepaper import"
-            raise InvalidTransitionError(message)
-        found = planned(session, sig_id, kept.text.encode())
-        looked = Looked(import_id=kept.id, name=kept.name, plan=found)
-        if kept.state is ImportState.TAKEN:
-            return replace(looked, is_taken=True)
+def _take(work: Work, import_id: int) -> Looked:
+    kept = kept_file(work, import_id)
+    found = planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
+    looked = Looked(import_id=kept.id, name=kept.name, plan=found)
+    if kept.state is not ImportState.TAKEN:
         if preview_of(found) != kept.preview:
-            rows.change(session, replace(kept, preview=preview_of(found)))
+            rows.change(work.session, replace(kept, preview=preview_of(found)))
             return looked
-        _store(session, author, kept, found=found, now=now)
+        _store(work, kept, found)
     return replace(looked, is_taken=True)
 
 
-def _store(
-    session: Session,
-    author: _Author,
-    kept: PaperImport,
-    *,
-    found: Plan,
-    now: datetime,
-) -> None:
-    ensure(session, author.sig)
-    there = {each.section.key: each for each in sections.listed(session, author.sig.id)}
-    writing = _Writing(
-        session, author, f"Edited draft {found.version}: {kept.name}", now
-    )
+def _store(work: Work, kept: PaperImport, found: Plan) -> None:
+    session, sig = work.session, work.sig
+    ensure(session, sig)
+    there = {each.section.key: each for each in sections.listed(session, sig.id)}
+    reason = f"Edited draft {found.version}: {kept.name}"[:REASON_LIMIT]
     for edit in found.taken:
-        writing.write(there[edit.key], edit.result, base_revision=edit.revision)
+        _write(work, there[edit.key], edit.result, edit.revision, reason=reason)
     for edit in found.conflicts:
         section = there.get(edit.key)
-        conflict = _conflict(edit, section.id if section else None)
-        rows.add_conflict(session, author.sig.id, kept.id, conflict=conflict)
+        conflict = Conflict(
+            id=0,
+            section_id=section.id if section else None,
+            key=edit.key,
+            title=edit.title,
+            fate=edit.fate,
+            base=edit.base,
+            current=edit.current,
+            edited=edit.edited,
+            revision=edit.revision,
+        )
+        rows.add_conflict(session, sig.id, kept.id, conflict=conflict)
     if found.unplaced:
-        unplaced = there.get(UNPLACED) or _make_room(session, author.sig)
+        unplaced = there.get(UNPLACED) or _make_room(session, sig)
         text = "\n\n".join(filter(None, [unplaced.body, found.unplaced]))
-        writing.write(unplaced, text, base_revision=unplaced.section.revision)
+        _write(work, unplaced, text, unplaced.section.revision, reason=reason)
     rows.change(session, replace(kept, state=ImportState.TAKEN))
-    audit.record(
-        session,
-        author.sig.id,
-        author.person_id,
-        verb="imported",
-        object_kind="paper_import",
-        object_id=kept.id,
-        now=now,
+    work.log("imported", "paper_import", kept.id)
+
+
+def _write(work: Work, kept: Kept, body: str, revision: int, *, reason: str) -> None:
+    sections.write(
+        work.session,
+        kept.id,
+        body,
+        author_id=work.actor_id,
+        reason=reason,
+        base_revision=revision,
+        now=work.now,
     )
 
 
@@ -277,34 +269,97 @@ def _make_room(session: Session, sig: Sig) -> Kept:
     return sections.find(session, sig.id, sections.add(session, paper_id, new))
 
 
-@dataclass(frozen=True, slots=True)
-class _Writing:
-    session: Session
-    author: _Author
-    reason: str
-    at: datetime
+_REASON = "Chosen between two texts"
 
-    def write(self, kept: Kept, body: str, *, base_revision: int) -> None:
+
+@reads(Permission.IMPORT_WHITEPAPER)
+def waiting(work: Asked) -> tuple[Conflict, ...]:
+    """Return the sections for which nobody has chosen a text yet."""
+    return rows.conflicts(work.session, work.sig.id)
+
+
+@reads(Permission.IMPORT_WHITEPAPER)
+def to_settle(work: Asked, *, conflict_id: int) -> Choice:
+    """Return both texts, for the form, unless somebody chose already."""
+    return _choice(work, conflict_id)
+
+
+def _choice(work: Asked, conflict_id: int) -> Choice:
+    found = rows.conflict(work.session, work.sig.id, conflict_id)
+    found.require_open()
+    there = sections.listed(work.session, work.sig.id)
+    kept = next((each for each in there if each.section.key == found.key), None)
+    return Choice(conflict=found, kept=kept)
+
+
+@saves(Permission.IMPORT_WHITEPAPER)
+def settle(work: Asked, *, chosen: Chosen) -> Choice:
+    """Make a text the section's newest and close the conflict.
+
+    What the section says already is kept without a new revision, also where it takes
+    none because it is locked or out of the paper. If the section has a newer text than
+    the person looked at, nothing is done and the result is not settled.
+    """
+    choice = _choice(work, chosen.conflict_id)
+    if choice.revision != chosen.base_revision:
+        return choice
+    chosen.require_nothing_lost(choice)
+    body, state = _text(choice, chosen), ConflictState.KEPT
+    if choice.kept is not None and body != choice.current:
+        state = ConflictState.TAKEN
         sections.write(
-            self.session,
-            kept.id,
+            work.session,
+            choice.kept.id,
             body,
-            author_id=self.author.person_id,
-            reason=self.reason[:REASON_LIMIT],
-            base_revision=base_revision,
-            now=self.at,
+            author_id=work.actor_id,
+            reason=_REASON,
+            base_revision=choice.revision,
+            now=work.now,
         )
-
-
-def _conflict(edit: BodyEdit, section_id: int | None) -> Conflict:
-    return Conflict(
-        id=0,
-        section_id=section_id,
-        key=edit.key,
-        title=edit.title,
-        fate=edit.fate,
-        base=edit.base,
-        current=edit.current,
-        edited=edit.edited,
-        revision=edit.revision,
+    rows.settle(
+        work.session, choice.conflict, state=state, person_id=work.caller.person.id
     )
+    work.log("settled", "section_conflict", choice.conflict.id)
+    return replace(choice, is_settled=True)
+
+
+def _text(choice: Choice, chosen: Chosen) -> str:
+    match chosen.pick:
+        case Pick.STORED:
+            return choice.current
+        case Pick.FROM_FILE:
+            return choice.conflict.edited
+        case Pick.MINE:
+            return chosen.body
+
+
+_FIRST = "title_page"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Remarked:
+    """The sections that have comments now, and how many edits were too many."""
+
+    titles: tuple[str, ...]
+    left: int
+
+
+@saves(Permission.IMPORT_WHITEPAPER)
+def keep_as_comments(
+    work: Asked, *, import_id: int, most: int = MOST_REMARKS
+) -> Remarked:
+    """Make a comment of each edit that an import does not take; twice is once."""
+    kept = kept_file(work, import_id)
+    found = planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
+    ensure(work.session, work.sig)
+    listed = sections.listed(work.session, work.sig.id)
+    there = {each.section.key: each for each in listed}
+    titles = []
+    for edit in found.generated[:most]:
+        # A section that was taken out since has no comments any more.
+        about = there.get(edit.section) or there.get(_FIRST) or listed[0]
+        said = remark(edit, file_name=kept.name)
+        say(work, about, said=said, nonce=nonce(edit, version=found.version))
+        titles.append(about.section.title)
+    left = max(0, len(found.generated) - most)
+    return Remarked(titles=tuple(dict.fromkeys(titles)), left=left)

@@ -2,18 +2,17 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date
 
 from sqlmodel import Session
 
-from bot.domain.clock import Clock
 from bot.domain.errors import (
     InvalidInputError,
     InvalidTransitionError,
     StaleVersionError,
 )
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission, may
+from bot.domain.permissions import Permission
 from bot.domain.text import normalise
 from bot.domain.whitepaper import (
     DRAFTING,
@@ -34,9 +33,9 @@ from bot.domain.whitepaper.readiness import (
 from bot.domain.whitepaper.sections import Kept, may_write
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
-from bot.services.members import Caller, require_permission, today
-from bot.services.whitepaper.common import prepare
-from storage import audit, comments, editions, outbox, paper_imports, sections
+from bot.services.whitepaper.common import reads_outline
+from bot.services.work import Asked, reads, saves
+from storage import comments, editions, paper_imports, sections
 from storage import practices as practice_rows
 from storage import whitepaper as rows
 from storage.database import Database
@@ -58,106 +57,72 @@ class Publication:
     pictures: tuple[Picture, ...] = ()
 
 
-def status(db: Database, clock: Clock, *, caller: Caller) -> Readiness:
-    """Return how far the paper is, for everybody who may read it.
-
-    Raises:
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    prepare(db, clock, caller=caller)
-    with db.read() as session:
-        return _readiness(session, caller, today(clock, caller.sig))
+@reads_outline(Permission.READ_WHITEPAPER)
+def status(work: Asked) -> Readiness:
+    """Return how far the paper is, for everybody who may read it."""
+    return _readiness(work, rows.snapshot(work.session, work.sig.id))
 
 
-def to_publish(
-    db: Database, clock: Clock, *, caller: Caller
-) -> tuple[Snapshot, date, Readiness]:
-    """Return what would be published, the day it speaks of, and what is in the way.
-
-    Raises:
-        NotAllowedError: only chair and secretariat publish.
-    """
-    require_permission(clock, caller, Permission.PUBLISH_WHITEPAPER)
-    day = today(clock, caller.sig)
-    with db.read() as session:
-        snapshot = rows.snapshot(session, caller.sig.id)
-        found = _readiness(session, caller, day)
+@reads(Permission.PUBLISH_WHITEPAPER)
+def to_publish(work: Asked) -> tuple[Snapshot, date, Readiness]:
+    """Return what would be published, the day it speaks of, and what is in the way."""
+    snapshot = rows.snapshot(work.session, work.sig.id)
+    found = _readiness(work, snapshot)
     if not _is_published(snapshot):
         paper = replace(snapshot.paper, status=PUBLISHED, version=found.version)
         snapshot = replace(snapshot, paper=paper)
-    return snapshot, day, found
+    return snapshot, work.today, found
 
 
-def publish(
-    db: Database, clock: Clock, *, caller: Caller, publication: Publication
-) -> Edition:
+@saves(Permission.PUBLISH_WHITEPAPER)
+def publish(work: Asked, *, publication: Publication) -> Edition:
     """Keep an edition as the paper itself; the same one twice is one.
 
-    Authors of the practices that it prints hear of it.
-
-    Raises:
-        InvalidTransitionError: texts wait for a choice or a place, or it has nothing.
-        NotAllowedError: only chair and secretariat publish.
-        StaleVersionError: what may be printed changed while it was assembled.
+    Authors of the practices that it prints hear of it. It is refused where texts wait
+    for a choice or a place, and where what may be printed changed meanwhile.
     """
-    require_permission(clock, caller, Permission.PUBLISH_WHITEPAPER)
-    now, sig = clock(), caller.sig
-    with db.begin() as session:
-        edition = publication.edition
-        for known in editions.all_editions(session, sig.id):
-            if known.is_published and known.sha256 == edition.sha256:
-                return known
-        printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
-        if not printed or _waits(session, sig.id):
-            raise InvalidTransitionError(_BLOCKED)
-        if {each.number for each in printed} != set(publication.practices):
-            raise StaleVersionError(_CHANGED)
-        settled = replace(edition, state=EditionState.PUBLISHED, settled_at=now)
-        kept = editions.add(session, sig.id, settled, pictures=publication.pictures)
-        for practice in printed:
-            practices.publish(session, sig, practice.id, by=caller.person.id, now=now)
-        _set_status(session, sig.id, PUBLISHED, version=kept.version)
-        _log(session, caller, "published", kept, now=now)
+    session, sig, edition = work.session, work.sig, publication.edition
+    for known in editions.all_editions(session, sig.id):
+        if known.is_published and known.sha256 == edition.sha256:
+            return known
+    printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
+    if not printed or _waits(session, sig.id):
+        raise InvalidTransitionError(_BLOCKED)
+    if {each.number for each in printed} != set(publication.practices):
+        raise StaleVersionError(_CHANGED)
+    settled = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
+    kept = editions.add(session, sig.id, settled, pictures=publication.pictures)
+    for practice in printed:
+        practices.publish(work, practice.id)
+    _set_status(session, sig.id, PUBLISHED, version=kept.version)
+    work.log("published", "edition", kept.id)
     return kept
 
 
-def to_withdraw(db: Database, clock: Clock, *, caller: Caller, version: str) -> Edition:
-    """Return a published edition, for the form; "" is the newest.
-
-    Raises:
-        InvalidTransitionError: it is a draft, or withdrawn already.
-        NotAllowedError: only chair and secretariat withdraw.
-        NotFoundError: there is none.
-    """
-    require_permission(clock, caller, Permission.PUBLISH_WHITEPAPER)
-    with db.read() as session:
-        return _withdrawable(session, caller.sig.id, version)
+@reads(Permission.PUBLISH_WHITEPAPER)
+def to_withdraw(work: Asked, *, version: str) -> Edition:
+    """Return a published edition, for the form; "" is the newest."""
+    return _withdrawable(work.session, work.sig.id, version)
 
 
-def withdraw(
-    db: Database, clock: Clock, *, caller: Caller, version: str, reason: str
-) -> Edition:
+@saves(Permission.PUBLISH_WHITEPAPER)
+def withdraw(work: Asked, *, version: str, reason: str) -> Edition:
     """Take a published edition back; the group is told why.
 
     Copies that people have cannot be recalled.
-
-    Raises:
-        InvalidInputError: there is no reason, or it is too long.
-        InvalidTransitionError: it is a draft, or withdrawn already.
-        NotAllowedError: only chair and secretariat withdraw.
-        NotFoundError: there is none.
-        StaleVersionError: somebody else changed it meanwhile.
     """
-    require_permission(clock, caller, Permission.PUBLISH_WHITEPAPER)
-    said, now = _reason(reason), clock()
-    with db.begin() as session:
-        found = _withdrawable(session, caller.sig.id, version)
-        editions.settle(session, found, EditionState.WITHDRAWN, said=said, now=now)
-        _set_status(session, caller.sig.id, DRAFTING)
-        _log(session, caller, "withdrew", found, now=now)
-        _tell(session, caller, found, now=now)
-    return replace(found, state=EditionState.WITHDRAWN, said=said, settled_at=now)
+    session, said, gone = work.session, _reason(reason), EditionState.WITHDRAWN
+    found = _withdrawable(session, work.sig.id, version)
+    editions.settle(session, found, gone, said=said, now=work.now)
+    _set_status(session, work.sig.id, DRAFTING)
+    work.log("withdrew", "edition", found.id)
+    work.send(
+        MessageKind.EDITION_WITHDRAWN,
+        found.id,
+        to=work.sig.channel_id,
+        key=f"edition:{found.id}:withdrawn",
+    )
+    return replace(found, state=gone, said=said, settled_at=work.now)
 
 
 def for_message(db: Database, message: Message) -> Edition | None:
@@ -172,14 +137,13 @@ def _is_published(snapshot: Snapshot) -> bool:
     return newest is not None and newest.is_published and snapshot.paper.is_published
 
 
-def _readiness(session: Session, caller: Caller, day: date) -> Readiness:
-    sig_id, actor = caller.sig.id, caller.actor
-    snapshot = rows.snapshot(session, sig_id)
-    document = assemble(snapshot, as_of=day)
-    allowed = frozenset(each for each in Permission if may(actor, each, today=day))
+def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
+    session, sig_id = work.session, work.sig.id
+    document = assemble(snapshot, as_of=work.today)
+    allowed = frozenset(each for each in Permission if work.may(each))
     listed = sections.listed(session, sig_id)
     return Readiness(
-        today=day,
+        today=work.today,
         version=next_publication(snapshot.editions),
         newest=snapshot.editions[-1] if snapshot.editions else None,
         sections=listed,
@@ -191,15 +155,15 @@ def _readiness(session: Session, caller: Caller, day: date) -> Readiness:
         to_write=tuple(
             each.section.key
             for each in listed
-            if each.section.is_unwritten and _takes_text(caller, each, allowed)
+            if each.section.is_unwritten and _takes_text(work, each)
         ),
     )
 
 
-def _takes_text(caller: Caller, kept: Kept, allowed: Collection[Permission]) -> bool:
+def _takes_text(work: Asked, kept: Kept) -> bool:
     """Whether the caller could write this section now."""
-    is_theirs = may_write(caller.actor, kept) and not kept.section.locked
-    return is_theirs and Permission.WRITE_SECTION in allowed
+    is_theirs = may_write(work.caller.actor, kept) and not kept.section.locked
+    return is_theirs and work.may(Permission.WRITE_SECTION)
 
 
 def _waits(session: Session, sig_id: int) -> bool:
@@ -239,33 +203,3 @@ def _set_status(
         known = rows.add_paper(session, sig_id, Paper(title=title))
     changed = replace(known, status=status, version=version or known.version)
     rows.update_paper(session, sig_id, replace(changed, sections=()))
-
-
-def _log(
-    session: Session, caller: Caller, verb: str, edition: Edition, *, now: datetime
-) -> None:
-    audit.record(
-        session,
-        caller.sig.id,
-        caller.person.id,
-        verb=verb,
-        object_kind="edition",
-        object_id=edition.id,
-        now=now,
-    )
-
-
-def _tell(session: Session, caller: Caller, edition: Edition, *, now: datetime) -> None:
-    if caller.sig.channel_id is None:
-        return
-    outbox.enqueue(
-        session,
-        Message(
-            key=f"edition:{edition.id}:withdrawn",
-            kind=MessageKind.EDITION_WITHDRAWN,
-            sig_id=caller.sig.id,
-            object_id=edition.id,
-            recipient=caller.sig.channel_id,
-            due_at=now,
-        ),
-    )

@@ -1,14 +1,11 @@
 """Writing a section: reading it, saving a text, its history, taking an old one back."""
 
 from bot.domain.clock import Clock
-from bot.domain.errors import (
-    InvalidInputError,
-    InvalidTransitionError,
-    NotFoundError,
-)
-from bot.domain.permissions import Permission, may
+from bot.domain.errors import InvalidInputError, InvalidTransitionError, NotFoundError
+from bot.domain.permissions import Permission
 from bot.domain.text import normalise_line
 from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper.aligning import compared
 from bot.domain.whitepaper.desk import Difference, Editing, History, Saved
 from bot.domain.whitepaper.handwriting import structure_remarks
 from bot.domain.whitepaper.sections import (
@@ -19,46 +16,42 @@ from bot.domain.whitepaper.sections import (
     may_write,
     require_writable,
 )
-from bot.domain.whitepaper.wording import compared
-from bot.services.members import Caller, require_permission, today
+from bot.services.callers import Caller
 from bot.services.whitepaper.common import (
     find,
-    log,
     owner_words,
     people,
-    prepare,
+    reads_outline,
     require_writer,
 )
+from bot.services.work import Asked, reads, saves
 from storage import sections as rows
 from storage.database import Database
 
 _TOO_LONG = "A reason may have {} characters; this one has {}."
 
 
-def to_edit(db: Database, clock: Clock, *, caller: Caller, name: str | int) -> Editing:
-    """Return a section for the form; ``name`` is its id, key, place or title.
-
-    Raises:
-        InvalidInputError: several are called that.
-        InvalidTransitionError: it is locked, taken out, or generated.
-        NotAllowedError: it is somebody else's to write.
-        NotFoundError: there is no such section.
-    """
-    require_permission(clock, caller, Permission.WRITE_SECTION)
-    prepare(db, clock, caller=caller)
-    with db.read() as session:
-        kept = find(session, caller.sig, name)
-        require_writer(session, caller, kept)
-        require_writable(kept.section, leads=_leads(clock, caller))
-        unsaved = rows.unsaved(session, kept.id, caller.person.id)
+@reads_outline(Permission.WRITE_SECTION)
+def to_edit(work: Asked, *, name: str | int) -> Editing:
+    """Return a section for the form; ``name`` is its id, key, place or title."""
+    kept = find(work, name)
+    _require_writable(work, kept)
+    unsaved = rows.unsaved(work.session, kept.id, work.caller.person.id)
     return Editing(kept=kept, unsaved=unsaved)
+
+
+def _require_writable(work: Asked, kept: Kept) -> None:
+    require_writer(work, kept)
+    # Whoever leads can unlock a section, and put it back, themselves.
+    leads = work.may(Permission.OUTLINE_WHITEPAPER)
+    require_writable(kept.section, leads=leads)
 
 
 def save(
     db: Database,
     clock: Clock,
-    *,
     caller: Caller,
+    *,
     section_id: int,
     base_revision: int,
     body: str,
@@ -74,21 +67,14 @@ def save(
         NotAllowedError: it is somebody else's to write.
         NotFoundError: there is no such section.
     """
-    require_permission(clock, caller, Permission.WRITE_SECTION)
     typed = Unsaved(body=body, reason=_reason(reason), base_revision=base_revision)
     try:
         return _save(db, clock, caller, section_id, typed)
     except (InvalidTransitionError, InvalidInputError, StaleTextError) as error:
-        kept = _keep(db, caller, section_id, typed)
+        kept = _keep(db, clock, caller, section_id, typed)
         if not isinstance(error, StaleTextError):
             raise
         return Saved(kept=kept, refused=typed)
-
-
-def _leads(clock: Clock, caller: Caller) -> bool:
-    """Whether the caller can unlock a section, and put it back, themselves."""
-    day = today(clock, caller.sig)
-    return may(caller.actor, Permission.OUTLINE_WHITEPAPER, today=day)
 
 
 def _reason(typed: str) -> str:
@@ -99,39 +85,38 @@ def _reason(typed: str) -> str:
     return reason
 
 
-def _save(
-    db: Database, clock: Clock, caller: Caller, section_id: int, typed: Unsaved
-) -> Saved:
-    now = clock()
-    with db.begin() as session:
-        before = rows.find(session, caller.sig.id, section_id)
-        require_writer(session, caller, before)
-        require_writable(before.section, leads=_leads(clock, caller))
-        number = rows.write(
-            session,
-            section_id,
-            typed.body,
-            author_id=caller.person.id,
-            reason=typed.reason,
-            base_revision=typed.base_revision,
-            now=now,
-        )
-        rows.drop_unsaved(session, section_id, caller.person.id)
-        kept = rows.find(session, caller.sig.id, section_id)
-        is_new = number != before.section.revision
-        if is_new:
-            log(session, caller, "wrote", kind="section", object_id=kept.id, now=now)
+def _write(work: Asked, section_id: int, typed: Unsaved) -> Saved:
+    before = rows.find(work.session, work.sig.id, section_id)
+    _require_writable(work, before)
+    number = rows.write(
+        work.session,
+        section_id,
+        typed.body,
+        author_id=work.actor_id,
+        reason=typed.reason,
+        base_revision=typed.base_revision,
+        now=work.now,
+    )
+    rows.drop_unsaved(work.session, section_id, work.caller.person.id)
+    kept = rows.find(work.session, work.sig.id, section_id)
+    is_new = number != before.section.revision
+    if is_new:
+        work.log("wrote", "section", kept.id)
     was_agreed = is_new and before.section.state is SectionState.AGREED
     remarks = tuple(structure_remarks(kept.section))
     return Saved(kept=kept, was_agreed=was_agreed, remarks=remarks)
 
 
-def _keep(db: Database, caller: Caller, section_id: int, typed: Unsaved) -> Kept:
+_save = saves(Permission.WRITE_SECTION)(_write)
+
+
+@saves(Permission.WRITE_SECTION)
+def _keep(work: Asked, section_id: int, typed: Unsaved) -> Kept:
     """Keep a text that was refused, and return the section as it is now."""
-    with db.begin() as session:
-        kept = rows.find(session, caller.sig.id, section_id)
-        if _is_storable(typed.body):
-            rows.keep_unsaved(session, section_id, caller.person.id, unsaved=typed)
+    kept = rows.find(work.session, work.sig.id, section_id)
+    if _is_storable(typed.body):
+        person_id = work.caller.person.id
+        rows.keep_unsaved(work.session, section_id, person_id, unsaved=typed)
     return kept
 
 
@@ -143,57 +128,34 @@ def _is_storable(body: str) -> bool:
     return "\x00" not in body
 
 
-def discard(db: Database, clock: Clock, *, caller: Caller, section_id: int) -> Kept:
-    """Forget the caller's own text that was not saved; the section stays as it is.
-
-    Raises:
-        NotAllowedError: only members of the group write.
-        NotFoundError: there is no such section.
-    """
-    require_permission(clock, caller, Permission.WRITE_SECTION)
-    with db.begin() as session:
-        kept = rows.find(session, caller.sig.id, section_id)
-        rows.drop_unsaved(session, section_id, caller.person.id)
+@saves(Permission.WRITE_SECTION)
+def discard(work: Asked, *, section_id: int) -> Kept:
+    """Forget the caller's own text that was not saved; the section stays as it is."""
+    kept = rows.find(work.session, work.sig.id, section_id)
+    rows.drop_unsaved(work.session, section_id, work.caller.person.id)
     return kept
 
 
-def history(db: Database, clock: Clock, *, caller: Caller, name: str | int) -> History:
-    """Return a section with all its texts.
-
-    Raises:
-        InvalidInputError: several are called that.
-        NotAllowedError: only people inside the group may read it.
-        NotFoundError: there is no such section.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    may_it = may(caller.actor, Permission.WRITE_SECTION, today=today(clock, caller.sig))
-    prepare(db, clock, caller=caller)
-    with db.read() as session:
-        kept = find(session, caller.sig, name)
-        authors = people(session, caller.sig)
-        return History(
-            kept=kept,
-            owner=owner_words(kept, authors),
-            revisions=rows.revisions(session, kept.id),
-            authors=authors,
-            may_write=may_it and may_write(caller.actor, kept),
-            unsaved=rows.unsaved(session, kept.id, caller.person.id),
-        )
+@reads_outline(Permission.READ_WHITEPAPER)
+def history(work: Asked, *, name: str | int) -> History:
+    """Return a section with all its texts."""
+    kept, authors = find(work, name), people(work)
+    may_it = work.may(Permission.WRITE_SECTION)
+    return History(
+        kept=kept,
+        owner=owner_words(kept, authors),
+        revisions=rows.revisions(work.session, kept.id),
+        authors=authors,
+        may_write=may_it and may_write(work.caller.actor, kept),
+        unsaved=rows.unsaved(work.session, kept.id, work.caller.person.id),
+    )
 
 
-def difference(
-    db: Database, clock: Clock, *, caller: Caller, section_id: int, number: int
-) -> Difference:
-    """Return what a revision changed in the one before it.
-
-    Raises:
-        NotAllowedError: only people inside the group may read it.
-        NotFoundError: there is no such section, or it never had this revision.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    with db.read() as session:
-        kept = rows.find(session, caller.sig.id, section_id)
-        texts = rows.revisions(session, section_id)
+@reads(Permission.READ_WHITEPAPER)
+def difference(work: Asked, *, section_id: int, number: int) -> Difference:
+    """Return what a revision changed in the one before it."""
+    kept = rows.find(work.session, work.sig.id, section_id)
+    texts = rows.revisions(work.session, section_id)
     later = next((each for each in texts if each.number == number), None)
     if later is None:
         raise NotFoundError(f"{kept.section.title} has no revision {number}.")
@@ -201,42 +163,20 @@ def difference(
     return Difference(kept=kept, revision=later, pieces=compared(earlier, later.body))
 
 
-def restore(
-    db: Database,
-    clock: Clock,
-    *,
-    caller: Caller,
-    section_id: int,
-    number: int,
-    base_revision: int,
-) -> Saved:
+@saves(Permission.WRITE_SECTION)
+def restore(work: Asked, *, section_id: int, number: int, base_revision: int) -> Saved:
     """Make an older text the newest again, as a revision of its own.
 
-    Raises:
-        InvalidTransitionError: the section is locked, taken out, or generated.
-        NotAllowedError: it is somebody else's to write.
-        NotFoundError: there is no such section, or it never had this revision.
-        StaleVersionError: somebody saved another text since the list was shown.
+    It is refused where somebody saved another text since the list was shown.
     """
-    require_permission(clock, caller, Permission.WRITE_SECTION)
-    with db.read() as session:
-        rows.find(session, caller.sig.id, section_id)
-        old = rows.revision(session, section_id, number)
-    typed = Unsaved(
-        body=old.body,
-        reason=f"Revision {number} restored",
-        base_revision=base_revision,
-    )
-    return _save(db, clock, caller, section_id, typed)
+    rows.find(work.session, work.sig.id, section_id)
+    old = rows.revision(work.session, section_id, number)
+    reason = f"Revision {number} restored"
+    typed = Unsaved(body=old.body, reason=reason, base_revision=base_revision)
+    return _write(work, section_id, typed)
 
 
-def text(db: Database, clock: Clock, *, caller: Caller, section_id: int) -> Kept:
-    """Return a section whose text goes out as a file.
-
-    Raises:
-        NotAllowedError: only people inside the group may read it.
-        NotFoundError: there is no such section.
-    """
-    require_permission(clock, caller, Permission.READ_WHITEPAPER)
-    with db.read() as session:
-        return rows.find(session, caller.sig.id, section_id)
+@reads(Permission.READ_WHITEPAPER)
+def text(work: Asked, *, section_id: int) -> Kept:
+    """Return a section whose text goes out as a file."""
+    return rows.find(work.session, work.sig.id, section_id)

@@ -10,11 +10,6 @@ TABLES = ("outbox", "inbound")
 
 def create() -> None:
     """Create the tables, each after those it refers to."""
-    _create_outbox()
-    _create_inbound()
-
-
-def _create_outbox() -> None:
     op.create_table(
         "outbox",
         *columns(sa.Integer(), "id"),
@@ -46,9 +41,6 @@ def _create_outbox() -> None:
     op.create_index(
         op.f("ix_outbox_sig_id_state"), "outbox", ["sig_id", "state"], unique=False
     )
-
-
-def _create_inbound() -> None:
     op.create_table(
         "inbound",
         *columns(sa.String(), "key"),

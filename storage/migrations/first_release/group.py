@@ -22,20 +22,6 @@ TABLES = (
 
 def create() -> None:
     """Create the tables, each after those it refers to."""
-    _create_sig()
-    _create_sig_counter()
-    _create_organisation()
-    _create_network()
-    _create_theme()
-    _create_person()
-    _create_source()
-    _create_audit_event()
-    _create_cluster()
-    _create_cluster_network()
-    _create_membership()
-
-
-def _create_sig() -> None:
     op.create_table(
         "sig",
         *columns(sa.Integer(), "id"),
@@ -48,9 +34,6 @@ def _create_sig() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_sig"),
         unique("sig", "team_id", "channel_id"),
     )
-
-
-def _create_sig_counter() -> None:
     op.create_table(
         "sig_counter",
         reference("sig_counter", "sig_id", "sig", "CASCADE"),
@@ -59,9 +42,6 @@ def _create_sig_counter() -> None:
         *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
         sa.PrimaryKeyConstraint("sig_id", "kind", name="pk_sig_counter"),
     )
-
-
-def _create_organisation() -> None:
     op.create_table(
         "organisation",
         *columns(sa.Integer(), "id"),
@@ -75,9 +55,6 @@ def _create_organisation() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_organisation"),
         unique("organisation", "sig_id", "key"),
     )
-
-
-def _create_network() -> None:
     op.create_table(
         "network",
         *columns(sa.Integer(), "id"),
@@ -90,9 +67,6 @@ def _create_network() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_network"),
         unique("network", "sig_id", "slug"),
     )
-
-
-def _create_theme() -> None:
     op.create_table(
         "theme",
         *columns(sa.Integer(), "id"),
@@ -104,9 +78,6 @@ def _create_theme() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_theme"),
         unique("theme", "sig_id", "slug"),
     )
-
-
-def _create_person() -> None:
     op.create_table(
         "person",
         *columns(sa.Integer(), "id"),
@@ -119,9 +90,6 @@ def _create_person() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_person"),
         unique("person", "team_id", "user_id"),
     )
-
-
-def _create_source() -> None:
     op.create_table(
         "source",
         *columns(sa.Integer(), "id"),
@@ -133,9 +101,6 @@ def _create_source() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_source"),
         unique("source", "sig_id", "key"),
     )
-
-
-def _create_audit_event() -> None:
     op.create_table(
         "audit_event",
         *columns(sa.Integer(), "id"),
@@ -150,9 +115,6 @@ def _create_audit_event() -> None:
     op.create_index(
         op.f("ix_audit_event_sig_id_at"), "audit_event", ["sig_id", "at"], unique=False
     )
-
-
-def _create_cluster() -> None:
     op.create_table(
         "cluster",
         *columns(sa.Integer(), "id"),
@@ -169,9 +131,6 @@ def _create_cluster() -> None:
         unique("cluster", "organisation_id"),
     )
     op.create_index(op.f("ix_cluster_sig_id"), "cluster", ["sig_id"], unique=False)
-
-
-def _create_cluster_network() -> None:
     op.create_table(
         "cluster_network",
         reference("cluster_network", "cluster_id", "cluster", "CASCADE"),
@@ -180,9 +139,6 @@ def _create_cluster_network() -> None:
         *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
         sa.PrimaryKeyConstraint("cluster_id", "network_id", name="pk_cluster_network"),
     )
-
-
-def _create_membership() -> None:
     op.create_table(
         "membership",
         reference("membership", "sig_id", "sig", "CASCADE"),

@@ -10,13 +10,6 @@ TABLES = ("white_paper", "section", "section_revision", "edition")
 
 def create() -> None:
     """Create the tables, each after those it refers to."""
-    _create_white_paper()
-    _create_section()
-    _create_section_revision()
-    _create_edition()
-
-
-def _create_white_paper() -> None:
     op.create_table(
         "white_paper",
         *columns(sa.Integer(), "id"),
@@ -31,9 +24,6 @@ def _create_white_paper() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_white_paper"),
         unique("white_paper", "sig_id"),
     )
-
-
-def _create_section() -> None:
     op.create_table(
         "section",
         *columns(sa.Integer(), "id"),
@@ -54,9 +44,6 @@ def _create_section() -> None:
         ),
         unique("section", "paper_id", "key"),
     )
-
-
-def _create_section_revision() -> None:
     op.create_table(
         "section_revision",
         *columns(sa.Integer(), "id"),
@@ -69,9 +56,6 @@ def _create_section_revision() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_section_revision"),
         unique("section_revision", "section_id", "revision"),
     )
-
-
-def _create_edition() -> None:
     op.create_table(
         "edition",
         *columns(sa.Integer(), "id"),

@@ -16,14 +16,6 @@ TABLES = (
 
 def create() -> None:
     """Create the tables, each after those it refers to."""
-    _create_practice()
-    _create_practice_revision()
-    _create_practice_theme()
-    _create_practice_network()
-    _create_consent()
-
-
-def _create_practice() -> None:
     op.create_table(
         "practice",
         *columns(sa.Integer(), "id"),
@@ -62,9 +54,6 @@ def _create_practice() -> None:
     op.create_index(
         op.f("ix_practice_cluster_id"), "practice", ["cluster_id"], unique=False
     )
-
-
-def _create_practice_revision() -> None:
     op.create_table(
         "practice_revision",
         *columns(sa.Integer(), "id"),
@@ -127,9 +116,6 @@ def _create_practice_revision() -> None:
         sa.PrimaryKeyConstraint("id", name="pk_practice_revision"),
         unique("practice_revision", "practice_id", "revision"),
     )
-
-
-def _create_practice_theme() -> None:
     op.create_table(
         "practice_theme",
         reference("practice_theme", "revision_id", "practice_revision", "CASCADE"),
@@ -141,9 +127,6 @@ def _create_practice_theme() -> None:
     op.create_index(
         op.f("ix_practice_theme_theme_id"), "practice_theme", ["theme_id"], unique=False
     )
-
-
-def _create_practice_network() -> None:
     op.create_table(
         "practice_network",
         reference("practice_network", "revision_id", "practice_revision", "CASCADE"),
@@ -160,9 +143,6 @@ def _create_practice_network() -> None:
         ["network_id"],
         unique=False,
     )
-
-
-def _create_consent() -> None:
     op.create_table(
         "consent",
         *columns(sa.Integer(), "id"),

@@ -20,18 +20,6 @@ TABLES = (
 
 def create() -> None:
     """Create the tables, each after those it refers to."""
-    _create_meeting()
-    _create_agenda_item()
-    _create_attendance()
-    _create_decision()
-    _create_action_item()
-    _create_action_co_owner()
-    _create_recommendation()
-    _create_recommendation_practice()
-    _create_recommendation_theme()
-
-
-def _create_meeting() -> None:
     op.create_table(
         "meeting",
         *columns(sa.Integer(), "id"),
@@ -58,9 +46,6 @@ def _create_meeting() -> None:
     op.create_index(
         op.f("ix_meeting_starts_at"), "meeting", ["starts_at"], unique=False
     )
-
-
-def _create_agenda_item() -> None:
     op.create_table(
         "agenda_item",
         *columns(sa.Integer(), "id"),
@@ -81,9 +66,6 @@ def _create_agenda_item() -> None:
     op.create_index(
         op.f("ix_agenda_item_meeting_id"), "agenda_item", ["meeting_id"], unique=False
     )
-
-
-def _create_attendance() -> None:
     op.create_table(
         "attendance",
         *columns(sa.Integer(), "id"),
@@ -101,9 +83,6 @@ def _create_attendance() -> None:
         unique("attendance", "meeting_id", "cluster_id"),
         unique("attendance", "meeting_id", "person_id"),
     )
-
-
-def _create_decision() -> None:
     op.create_table(
         "decision",
         *columns(sa.Integer(), "id"),
@@ -126,9 +105,6 @@ def _create_decision() -> None:
     op.create_index(
         op.f("ix_decision_meeting_id"), "decision", ["meeting_id"], unique=False
     )
-
-
-def _create_action_item() -> None:
     op.create_table(
         "action_item",
         *columns(sa.Integer(), "id"),
@@ -165,9 +141,6 @@ def _create_action_item() -> None:
         ["owner_person_id"],
         unique=False,
     )
-
-
-def _create_action_co_owner() -> None:
     op.create_table(
         "action_co_owner",
         *columns(sa.Integer(), "id"),
@@ -188,9 +161,6 @@ def _create_action_co_owner() -> None:
         ["action_id"],
         unique=False,
     )
-
-
-def _create_recommendation() -> None:
     op.create_table(
         "recommendation",
         *columns(sa.Integer(), "id"),
@@ -217,9 +187,6 @@ def _create_recommendation() -> None:
         unique("recommendation", "sig_id", "key"),
         unique("recommendation", "sig_id", "number"),
     )
-
-
-def _create_recommendation_practice() -> None:
     op.create_table(
         "recommendation_practice",
         reference(
@@ -238,9 +205,6 @@ def _create_recommendation_practice() -> None:
         ["practice_id"],
         unique=False,
     )
-
-
-def _create_recommendation_theme() -> None:
     op.create_table(
         "recommendation_theme",
         reference(

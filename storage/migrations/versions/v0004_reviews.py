@@ -28,20 +28,6 @@ def upgrade() -> None:
             *growing.empty(sa.Integer(), "superseded_by"),
         ],
     )
-    _create_review()
-    op.create_table(
-        "practice_edit",
-        reference("practice_edit", "practice_id", "practice", "CASCADE"),
-        reference("practice_edit", "person_id", "person", "CASCADE"),
-        *columns(sa.Integer(), "version", "revision"),
-        *columns(sa.JSON(), "content"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("practice_id", "person_id", name="pk_practice_edit"),
-    )
-    op.create_index(op.f("ix_practice_edit_person_id"), "practice_edit", ["person_id"])
-
-
-def _create_review() -> None:
     table = "practice_review"
     op.create_table(
         table,
@@ -67,6 +53,16 @@ def _create_review() -> None:
     )
     for column in ("sig_id", "reviewer_id"):
         op.create_index(op.f(f"ix_practice_review_{column}"), table, [column])
+    op.create_table(
+        "practice_edit",
+        reference("practice_edit", "practice_id", "practice", "CASCADE"),
+        reference("practice_edit", "person_id", "person", "CASCADE"),
+        *columns(sa.Integer(), "version", "revision"),
+        *columns(sa.JSON(), "content"),
+        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
+        sa.PrimaryKeyConstraint("practice_id", "person_id", name="pk_practice_edit"),
+    )
+    op.create_index(op.f("ix_practice_edit_person_id"), "practice_edit", ["person_id"])
 
 
 def downgrade() -> None:

@@ -12,7 +12,7 @@ from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
 from storage import actions, networks
 from storage.tables import AgendaItemRow
 
-from scenarios_forms import seen
+from scenarios_forms import fill, seen
 
 CHANNEL = "CSIG"
 
@@ -37,7 +37,7 @@ def form(slack, user, text):
 
 
 def send(slack, person, words, **typed):
-    person.fill(typed)
+    fill(slack, person, typed)
     assert person.submit().errors == {}
     slack.wait_until(lambda: seen(person, CHANNEL, words))
     return seen(person, CHANNEL, words)[-1]
@@ -103,7 +103,7 @@ def test_a_form_moves_puts_off_and_withdraws(slack, db, sig, meeting, ask):
     def edit(item, **typed):
         chair.press(shown, "Edit", block_id=f"agenda_{item.id}")
         slack.wait_until(lambda: chair.view is not None)
-        chair.fill(typed)
+        fill(slack, chair, typed)
         assert chair.submit().errors == {}
         slack.wait_until(lambda: chair.view is None)
 
@@ -186,19 +186,21 @@ def test_bad_input_is_answered_beside_its_field_and_changes_nothing(
     slack, db, sig, meeting
 ):
     member = form(slack, "UMEMBER", "agenda A word")
-    member.fill(
+    fill(
+        slack,
+        member,
         {
             "title": " ",
             "minutes": "half an h",
             "practice": "P-99",
             "person": "UEXT",
-        }
+        },
     )
     errors = member.submit().errors
 
     assert set(errors) == {"title", "minutes", "practice", "person"}
     assert "P-99" in errors["practice"]
-    member.fill({"title": "A word", "minutes": "0"})
+    fill(slack, member, {"title": "A word", "minutes": "0"})
     assert "from 1 to 480" in member.submit().errors["minutes"]
     assert read(db, sig.id, meeting).agenda == ()
 
@@ -237,7 +239,7 @@ def test_of_two_chairs_the_second_sees_both_texts(slack, db, sig, meeting, ask):
     with db.begin() as session:
         from_elsewhere = read_item(session, item.id)
         from_elsewhere.title, from_elsewhere.version = "Second words", 2
-    chair.fill({"title": "Third words"})
+    fill(slack, chair, {"title": "Third words"})
 
     assert chair.submit().errors == {}
     assert "It now says: *Second words*" in str(chair.view["blocks"][0])

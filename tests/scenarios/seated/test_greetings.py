@@ -39,12 +39,16 @@ def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, me
     member = slack.person("UMEMBER")
     member.say(CHANNEL, f"{bot} hello there")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "I look after *"))
-    answer = seen(member, CHANNEL, "I look after *")[-1]
+    slack.wait_until(lambda: seen(member, CHANNEL, "waits for you"))
+    answer = seen(member, CHANNEL, "waits for you")[-1]
     assert answer.ephemeral
-    assert member.press(answer, "Next meeting").ok
-    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))
-    assert not seen(slack.person("UOTHER"), CHANNEL, "I look after *")
+    assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
+    assert member.press(answer, "More").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "I look after *"))
+    more = seen(member, CHANNEL, "I look after *")[-1]
+    assert member.press(more, "Next meeting").ok
+    slack.wait_until(lambda: seen(member, CHANNEL, "1 h 30 min"))
+    assert not seen(slack.person("UOTHER"), CHANNEL, "waits for you")
     assert slack.complaints == []
 
 
@@ -61,9 +65,9 @@ def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
         ("/meeting list", "Meetings to come"),
         ("practice import", "That needs a form"),
         ("help practice", "`/practice`"),
-        ("help", "I look after *"),
-        ("<!channel> & <b>", "I look after *"),
-        ("?", "I look after *"),
+        ("help", "waits for you"),
+        ("<!channel> & <b>", "waits for you"),
+        ("?", "waits for you"),
     )
 
     for number, (text, answer) in enumerate(expected, start=1):
@@ -89,11 +93,11 @@ def test_an_event_that_slack_repeats_is_answered_once(slack, sig):
     member = slack.person("UMEMBER")
 
     write(slack, member, "hello")
-    directly(slack, member, "I look after *")
+    directly(slack, member, "waits for you")
     write(slack, member, "next meeting")
 
     directly(slack, member, "meeting")
-    assert len(_of_bot(slack, member, "I look after *")) == 1
+    assert len(_of_bot(slack, member, "waits for you")) == 1
 
 
 def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
@@ -113,14 +117,14 @@ def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
     ):
         told = event | {"ts": f"170000000{number}.000100"} | changes
         delivery = slack.site.emit({k: v for k, v in told.items() if v})
-        delivery.wait(20)
+        delivery.wait()
 
     alone = slack.workspace.direct_channel(member.id).id
     member.upload(alone, "form.txt", b"nothing", comment="hello")
 
     write(slack, member, "next meeting")
     directly(slack, member, "meeting")
-    assert not _of_bot(slack, member, "I look after *")
+    assert not _of_bot(slack, member, "waits for you")
 
 
 def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
@@ -151,7 +155,35 @@ def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
     assert newcomer.view["callback_id"] == "members_welcome"
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "You are in. My *Home* tab"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "waits for you"))
+
+
+def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meeting):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "when is the next call?", channel=CHANNEL)
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Press *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "M-1: Monthly meeting"))
+
+
+def test_what_somebody_new_would_change_is_not_done_unasked(
+    slack, convenor, sig, meeting
+):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/meeting", "put data protection on the agenda", channel=CHANNEL)
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "Press *Start*"))
+    newcomer.press(seen(newcomer, CHANNEL, "Press *Start*")[-1], "Start")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+    assert newcomer.submit().errors == {}
+
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "waits for you"))
+    assert not seen(newcomer, CHANNEL, "data protection")
 
 
 def test_outside_of_a_groups_channel(slack, bot, sig, meeting):
@@ -197,6 +229,8 @@ def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
     slack.wait_until(lambda: member.home is not None)
     member.choose(member.home, "home_group", str(second.id))
     slack.wait_until(lambda: member.home["private_metadata"].startswith('{"g":2'))
+    member.press(member.home, "More")
+    slack.wait_until(lambda: "'Less'" in str(member.home))
     slack.faults.refuse("fatal_error", method="views.open")
     member.press(member.home, "Next meeting")
     card = directly(slack, member, "Of the second")
@@ -206,3 +240,33 @@ def test_buttons_of_an_answer_know_the_group(slack, convenor, sig):
     slack.wait_until(
         lambda: any("you come" in m.text for m in member.direct_messages())
     )
+
+
+def test_what_needs_a_form_opens_it_with_one_press(slack, sig):
+    member = slack.person("UMEMBER")
+    write(slack, member, "I would like to share a practice of our hospital")
+    question = directly(slack, member, "Share a practice?")
+
+    member.press(question, "Yes")
+
+    slack.wait_until(lambda: member.view is not None)
+    assert member.view["callback_id"] == "practice_idea"
+    assert slack.complaints == []
+
+
+def test_what_may_mean_two_things_is_asked(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+    write(slack, member, "when")
+    question = directly(slack, member, "What do you mean?")
+
+    member.press(question, "Show how far the paper is")
+
+    assert directly(slack, member, "There is no edition yet")
+
+
+def test_a_question_behind_a_command(slack, sig, meeting):
+    member = slack.person("UMEMBER")
+
+    member.command("/meeting", "when is the next call?", channel=CHANNEL)
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "M-1: Monthly meeting"))

@@ -45,6 +45,14 @@ def opened(slack, user):
     return person
 
 
+def unfolded(slack, user):
+    """Open Home, and press *More*."""
+    person = opened(slack, user)
+    assert person.press(person.home, "More").ok
+    shows(slack, person, "Less")
+    return person
+
+
 def said(view):
     """Return every text of a view, in one."""
     found = []
@@ -103,7 +111,7 @@ def test_the_answer_to_an_invitation_is_given_on_home(slack, sig, meeting):
 
 def test_an_action_is_done_and_put_off_on_home(slack, convenor, sig):
     give(convenor, "UMEMBER", actions=3)
-    member = opened(slack, "UMEMBER")
+    member = unfolded(slack, "UMEMBER")
     assert "*Your actions* (3)" in said(member.home)
 
     assert member.press(member.home, "Done", value=f"{sig.id}:2").ok
@@ -115,7 +123,7 @@ def test_an_action_is_done_and_put_off_on_home(slack, convenor, sig):
 
 
 def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
-    member = opened(slack, "UMEMBER")
+    member = unfolded(slack, "UMEMBER")
     assert member.press(member.home, "Next meeting").ok
     slack.wait_until(lambda: member.view is not None)
     assert "M-1: Monthly meeting" in said(member.view)
@@ -124,7 +132,7 @@ def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
     member.close_view()
 
     for button, form in (
-        ("Propose a practice", "practice_step_1"),
+        ("Share a practice", "practice_idea"),
         ("Help", "answer"),
         ("New action", "action_new"),
     ):
@@ -144,7 +152,7 @@ def test_cards_and_forms_are_opened_from_home(slack, sig, meeting):
 
 def test_home_follows_what_others_do(slack, convenor, clock, sig, meeting):
     member = opened(slack, "UMEMBER")
-    other, watcher = opened(slack, "UOTHER"), opened(slack, "UWATCH")
+    other, watcher = unfolded(slack, "UOTHER"), unfolded(slack, "UWATCH")
     before = homes(slack, "UWATCH")
     clock.later(seconds=10)
     member.press(member.home, "Yes")
@@ -237,14 +245,15 @@ def test_slack_may_be_busy(slack, convenor, clock, sig, meeting):
 
 def test_long_lists_have_pages_that_stay(slack, convenor, clock, sig):
     give(convenor, "UMEMBER", actions=30)
-    member = opened(slack, "UMEMBER")
+    member = unfolded(slack, "UMEMBER")
     assert "*Your actions*, 1 to 10 of 24" in said(member.home)
 
     member.press(member.home, "More (14)")
 
     shows(slack, member, "*Your actions*, 11 to 20 of 24")
-    opened(slack, "UMEMBER")
-    assert "*Your actions*, 11 to 20 of 24" in said(member.home)
+    assert "*Your actions*" not in said(opened(slack, "UMEMBER").home)
+    member.press(member.home, "More")
+    shows(slack, member, "*Your actions*, 11 to 20 of 24")
     member.press(member.home, "Back")
     shows(slack, member, "*Your actions*, 1 to 10 of 24")
 

@@ -9,8 +9,8 @@ from bot.domain.meetings import MeetingStatus, Rsvp
 from bot.domain.outbox import Message, MessageKind
 from storage import outbox
 from storage.tables import OutboxRow, RsvpRow
+from templates import rsvps
 from templates.messages import Post, section
-from templates.rsvps.buttons import buttons
 
 from scenarios_forms import seen
 
@@ -21,7 +21,7 @@ CHANNEL = "CSIG"
 def card(slack, meeting):
     """A message in the channel with the buttons; pressed by whoever is given."""
     client = WebClient(slack.bot_token, base_url=slack.api_url)
-    post = Post(text="Come?", blocks=[section("Come?"), buttons(meeting)])
+    post = Post(text="Come?", blocks=[section("Come?"), rsvps.buttons(meeting)])
     client.chat_postMessage(channel=CHANNEL, **post.arguments())
 
     def press(user, button, words):

@@ -19,6 +19,7 @@ from bot.domain.permissions import Role
 from bot.domain.schedules import typed_of_meeting
 from bot.domain.sigs import Sig
 from bot.services.meetings import changing, telling
+from bot.services.work import Work
 from storage import meeting_rows, meetings, outbox, sigs
 from storage.tables import AuditEventRow, OutboxRow
 
@@ -51,7 +52,7 @@ def chair(database, sig):
 @pytest.fixture
 def planned(database, sig, chair):
     with database.begin() as session:
-        return changing.create(session, sig, a_meeting(), actor_id=None, now=NOW)
+        return changing.create(Work(session=session, sig=sig, now=NOW), a_meeting())
 
 
 def add_group(database, channel):

@@ -14,6 +14,7 @@ from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from bot.services.meetings import reminding
+from bot.services.work import Work
 from storage import meeting_rows, members, outbox, sigs
 from storage.tables import OutboxRow
 from templates.meetings import reminders as views
@@ -146,7 +147,7 @@ def test_a_word_on_its_way_is_not_said_once_it_is_untrue(database, sig, held, ch
 
 def test_a_group_that_comes_with_its_history_is_not_asked_about_it(database, sig, held):
     with database.begin() as session:
-        reminding.replan(session, sig.id, now=START + timedelta(days=61))
+        reminding.replan(Work(session=session, sig=sig, now=START + timedelta(days=61)))
 
     assert nags(database) == []
 

@@ -24,6 +24,7 @@ from bot.domain.outbox import MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from bot.services.meetings import reminding
+from bot.services.work import Work
 from storage import meeting_rows, members, outbox, sigs
 from storage.tables import MeetingRow, MeetingSeriesRow
 from templates.meetings import reminders as views
@@ -51,7 +52,7 @@ def test_planning_again_changes_nothing(database, sig):
     for _ in range(3):
         reminding.plan_all(database, lambda: LONG_BEFORE)
         with database.begin() as session:
-            reminding.replan(session, sig.id, now=LONG_BEFORE)
+            reminding.replan(Work(session=session, sig=sig, now=LONG_BEFORE))
 
     assert everything(database) == before
 
@@ -206,7 +207,7 @@ def test_a_group_never_plans_for_another(database, sig):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         sigs.bind(session, other.id, team_id=TEAM, channel_id="COTHER")
-        reminding.replan(session, other.id, numbers=[1], now=LONG_BEFORE)
+        reminding.replan(Work(session=session, sig=other, now=LONG_BEFORE), [1])
 
     assert planned(database) == ladder()
 
@@ -237,7 +238,7 @@ def test_the_first_asks_who_comes_and_what_to_talk_about(database, sig):
     assert "*Will you come?*" in post.text
     assert "`/meeting agenda`" in post.text
     assert "Monthly &lt;meeting&gt;" in post.text
-    assert "Tuesday 8 December 2026, 14:00 Brussels time" in post.text
+    assert "8 December 2026, 13:00 UTC" in post.text
     assert [each.type for each in post.blocks] == ["section", "actions", "actions"]
 
 

@@ -16,6 +16,7 @@ from bot.domain.outbox import MessageState
 from bot.domain.reminders import LADDER, Occasion
 from bot.domain.sigs import Sig
 from bot.services.meetings import reminding
+from bot.services.work import Work
 from storage import meeting_rows, outbox, sigs
 from storage.database import open_database
 from storage.tables import OutboxRow
@@ -44,13 +45,13 @@ class Story:
         self.said = []
         with database.begin() as session:
             self.sig = sigs.add(session, Sig(name="Group"))
-            sigs.bind(session, self.sig.id, team_id=TEAM, channel_id="CSIG")
+            self.sig = sigs.bind(session, self.sig.id, team_id=TEAM, channel_id="CSIG")
             self.meeting = meeting_rows.add(session, self.sig.id, a_meeting())
             self.replan(session)
 
     def replan(self, session):
         numbers = [self.meeting.number]
-        reminding.replan(session, self.sig.id, numbers=numbers, now=self.now)
+        reminding.replan(Work(session=session, sig=self.sig, now=self.now), numbers)
 
     def change(self, **changes):
         with self.database.begin() as session:
@@ -128,7 +129,7 @@ def folder(tmp_path_factory):
     return tmp_path_factory.mktemp("stories")
 
 
-@settings(max_examples=25, deadline=None)
+@settings(max_examples=25)
 @given(steps=STEPS)
 def test_the_planner_plans_the_same_however_often_it_runs(
     steps, migrated_sqlite, folder

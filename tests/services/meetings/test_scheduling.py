@@ -9,6 +9,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from sqlmodel import select
 
+from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.meeting_views import Choice, Which
 from bot.domain.meetings import MeetingStatus
@@ -16,8 +17,8 @@ from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Role
 from bot.domain.recurrence import OnHoliday
 from bot.domain.sigs import Sig
-from bot.services.meetings import changing, listing, resting, scheduling
-from storage import meetings, sigs
+from bot.services.meetings import changing, listing, scheduling
+from storage import clusters, meetings, sigs
 from storage.database import open_database
 from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 
@@ -109,7 +110,6 @@ def test_making_them_again_changes_nothing(database, chair, sig):
 
 @settings(
     max_examples=15,
-    deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(
@@ -308,6 +308,23 @@ def on_may_day(database, chair, does):
     schedule(database, chair, on_holiday=does.value, ahead="1", **typed)
 
 
+def test_a_holiday_of_a_cluster_s_region_is_one(database, chair, sig):
+    # 3 June 2021 is a holiday in Bavaria, and not in all of Germany.
+    typed = {"day": "2021-06-03", "repeats": "day", "holiday_countries": ["DE"]}
+    with database.begin() as session:
+        bavarian = Cluster(key="by", name="Munich", country="DE", nuts="DE212")
+        clusters.add_cluster(session, sig.id, bavarian)
+
+    shown = scheduling.preview(
+        database, clock, caller=chair, typed=TYPED | typed | {"on_holiday": "ask"}
+    )
+    schedule(database, chair, ahead="1", **typed)
+
+    assert [each.where for each in shown.turns[0].holidays] == ["Bayern, Germany"]
+    (meeting,) = of_group(database, sig)
+    assert meeting.starts_local.date() == date(2021, 7, 3)
+
+
 @pytest.mark.parametrize(
     ("choice", "status", "day"),
     [
@@ -325,7 +342,7 @@ def test_the_chair_is_asked_about_a_holiday_and_decides_once(
     assert kinds(sqlite_database).count(MessageKind.MEETING_HOLIDAY) == 1
 
     for _ in range(2):
-        asked = resting.decide(
+        asked = changing.decide(
             sqlite_database, clock, caller=chair, number=1, choice=choice
         )
 

@@ -7,7 +7,7 @@ import pytest
 from bot.domain.errors import InvalidInputError, NotAllowedError, StaleVersionError
 from bot.domain.outbox import MessageState
 from bot.domain.whitepaper.comments import CommentState
-from bot.services.whitepaper import boards, commenting, windows
+from bot.services.whitepaper import commenting, windows
 
 
 def say(group, who, text="I agree.", key="analysis", nonce=None, **typed):
@@ -41,7 +41,7 @@ def state(group, who, text, *, version, consolidates=()):
 
 
 def board(group, who, key="analysis"):
-    return group.do(boards.board, who, name=key)
+    return group.do(commenting.board, who, name=key)
 
 
 def texts(found):
@@ -207,7 +207,7 @@ def test_the_overview_counts_what_the_reader_sees(group):
     say(group, "member")
 
     for who, expected in (("editor", 1), ("other", 0)):
-        found = group.do(boards.overview, who)
+        found = group.do(commenting.overview, who)
         counts = {kept.section.key: count for kept, count, _ in found.sections}
         assert counts["analysis"] == expected
     assert found.windows[0].is_open(group.clock())

@@ -3,7 +3,7 @@
 from exchange_files import give, take
 
 from bot.domain.whitepaper import SectionState
-from bot.services.whitepaper import assigning, outlining, writing
+from bot.services.whitepaper import outlining, writing
 from storage import sections as section_rows
 
 
@@ -20,7 +20,7 @@ def test_states_and_what_was_taken_out_survive_a_file(group, second_database, tm
     agreed = group.section("analysis")
     revision = agreed.section.revision
     group.do(
-        assigning.step,
+        outlining.step,
         "chair",
         section_id=agreed.id,
         revision=revision,
@@ -45,7 +45,7 @@ def test_states_and_what_was_taken_out_survive_a_file(group, second_database, tm
 def test_a_file_that_does_not_speak_of_a_state_changes_none(group, tmp_path):
     kept = group.section("practices")
     group.do(
-        assigning.step,
+        outlining.step,
         "chair",
         section_id=kept.id,
         revision=kept.section.revision,

@@ -9,7 +9,7 @@ from hostile_texts import MORE_TEXTS, TEXTS
 from bot.domain.errors import ConvenorError
 from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.markers import split
-from bot.services.whitepaper import adding, boards, commenting, outlining, writing
+from bot.services.whitepaper import commenting, outlining, writing
 from storage import sections as section_rows
 from storage import whitepaper
 from templates import documents
@@ -76,7 +76,7 @@ def test_titles_and_comments_ping_nobody_and_forge_no_heading(group):
     for number, text in enumerate(TEXTS):
         with suppress(ConvenorError):
             typed = {"title": text[:150]}
-            added = group.do(adding.add, "chair", nonce=str(number), typed=typed)
+            added = group.do(outlining.add, "chair", nonce=str(number), typed=typed)
             group.do(
                 commenting.comment,
                 "member",
@@ -84,7 +84,7 @@ def test_titles_and_comments_ping_nobody_and_forge_no_heading(group):
                 nonce=str(number),
                 typed={"text": text[:3000], "proposal": text[:3000]},
             )
-            board = group.do(boards.board, "editor", name=added.id)
+            board = group.do(commenting.board, "editor", name=added.id)
             shown = json.dumps(comment_views.board(board).arguments())
             assert not any(ping in shown for ping in PINGS)
 

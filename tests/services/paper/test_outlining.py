@@ -15,8 +15,8 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import SectionMode, SectionState
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, Template
-from bot.services.whitepaper import adding, assigning, outlining, writing
-from storage import former_members, sigs, whitepaper
+from bot.services.whitepaper import outlining, writing
+from storage import members, sigs, whitepaper
 from storage import sections as section_rows
 
 from groups import a_caller
@@ -44,7 +44,7 @@ def settings(kept, **changes):
 def change(group, key, **changes):
     kept = group.section(key)
     return group.do(
-        assigning.change,
+        outlining.change,
         "chair",
         section_id=kept.id,
         version=kept.version,
@@ -55,7 +55,7 @@ def change(group, key, **changes):
 def step(group, key, state, who="chair"):
     kept = group.section(key)
     return group.do(
-        assigning.step,
+        outlining.step,
         who,
         section_id=kept.id,
         revision=kept.section.revision,
@@ -117,8 +117,8 @@ def test_a_title_of_ones_own_survives_a_template(group):
 
 def test_a_section_with_a_new_title_gets_a_key_for_ever(group):
     typed = {"title": "Ética y datos", "after": str(group.section("practices").id)}
-    added = group.do(adding.add, "chair", nonce="n", typed=typed)
-    again = group.do(adding.add, "chair", nonce="n", typed=typed)
+    added = group.do(outlining.add, "chair", nonce="n", typed=typed)
+    again = group.do(outlining.add, "chair", nonce="n", typed=typed)
     change(group, added.section.key, title="Ethics")
 
     assert (added.section.key, again.id) == ("etica_y_datos", added.id)
@@ -133,7 +133,7 @@ def test_a_known_section_that_was_taken_out_comes_back_with_its_text(group):
     assert "outlook" not in group.order()
 
     typed = {"known": "outlook"}
-    group.do(adding.add, "chair", nonce="n", typed=typed)
+    group.do(outlining.add, "chair", nonce="n", typed=typed)
 
     assert group.section("outlook").body == BODY
     assert not group.section("outlook").section.is_removed
@@ -142,7 +142,7 @@ def test_a_known_section_that_was_taken_out_comes_back_with_its_text(group):
 @pytest.mark.parametrize("title", ["", "!!!", "practices", "Рractices"])
 def test_a_title_that_is_taken_or_says_nothing_is_refused(group, title):
     with pytest.raises(InvalidInputError) as refused:
-        group.do(adding.add, "chair", nonce="n", typed={"title": title})
+        group.do(outlining.add, "chair", nonce="n", typed={"title": title})
 
     assert "title" in refused.value.fields
 
@@ -163,7 +163,7 @@ def test_taking_out_keeps_text_and_place_and_can_be_taken_back(group):
 
 def test_the_title_page_and_locked_sections_stay(group):
     locked = group.section("outlook").id
-    group.do(assigning.lock, "chair", section_id=locked, locked=True)
+    group.do(outlining.lock, "chair", section_id=locked, locked=True)
 
     for section_id in (group.section("title_page").id, locked):
         with pytest.raises(InvalidTransitionError):
@@ -215,7 +215,7 @@ def test_an_owner_who_left_is_missed(group):
     other = group.people["other"].person.id
     with group.database.begin() as session:
         chair = group.people["chair"].person.id
-        former_members.end(session, group.sig.id, other, by=chair, now=group.clock())
+        members.end(session, group.sig.id, other, by=chair, now=group.clock())
 
     kept = group.section("analysis")
 
@@ -229,7 +229,7 @@ def test_two_chairs_who_change_one_section_are_told(group):
 
     with pytest.raises(StaleVersionError):
         group.do(
-            assigning.change,
+            outlining.change,
             "chair",
             section_id=kept.id,
             version=kept.version,
@@ -258,7 +258,7 @@ def test_nobody_agrees_to_a_text_they_have_not_seen(group):
 
     with pytest.raises(StaleVersionError):
         group.do(
-            assigning.step,
+            outlining.step,
             "chair",
             section_id=seen.id,
             revision=seen.section.revision,
@@ -289,7 +289,7 @@ def test_a_section_of_another_group_is_not_there(group, database):
     for use_case, arguments in (
         (outlining.card, {}),
         (outlining.remove, {}),
-        (assigning.settings, {}),
+        (outlining.settings, {}),
         (writing.history, {"name": section_id}),
     ):
         given = arguments or {"section_id": section_id}

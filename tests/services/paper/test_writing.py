@@ -14,9 +14,9 @@ from bot.domain.errors import (
     StaleVersionError,
 )
 from bot.domain.whitepaper.outline import Template
-from bot.services.whitepaper import assigning, importing, outlining, writing
+from bot.services.whitepaper import importing, outlining, writing
 from storage import sections as section_rows
-from templates.whitepaper import files
+from templates.whitepaper import writing as views
 
 BODY = "  Line one.  \r\n\r\n\tTwo | three\u00a0\n"
 
@@ -38,7 +38,7 @@ def change_owner(group, who):
     person = group.people[who].person.user_id
     typed = {"title": "Analysis", "mode": "handwritten", "person": person}
     about = {"section_id": kept.id, "version": kept.version}
-    group.do(assigning.change, "chair", **about, typed=typed)
+    group.do(outlining.change, "chair", **about, typed=typed)
 
 
 def test_a_text_is_kept_byte_for_byte_with_author_and_reason(group):
@@ -78,7 +78,7 @@ def test_of_two_editors_the_second_is_told_and_both_texts_are_kept(group):
 
 def test_a_text_that_was_refused_waits_for_its_author(group):
     kept = group.section("analysis")
-    group.do(assigning.lock, "chair", section_id=kept.id, locked=True)
+    group.do(outlining.lock, "chair", section_id=kept.id, locked=True)
 
     with pytest.raises(InvalidTransitionError, match="locked"):
         save(group, "editor", "Mine.")
@@ -99,7 +99,7 @@ def test_a_text_that_was_refused_waits_for_its_author(group):
 )
 def test_everybody_hears_of_a_lock_what_they_can_do(group, who, words):
     kept = group.section("analysis")
-    group.do(assigning.lock, "chair", section_id=kept.id, locked=True)
+    group.do(outlining.lock, "chair", section_id=kept.id, locked=True)
 
     with pytest.raises(InvalidTransitionError, match=words):
         group.do(writing.to_edit, who, name="analysis")
@@ -146,7 +146,7 @@ def test_only_owner_and_editors_write(group):
     kept = group.section("analysis")
     cluster = group.people["member"].actor.cluster_id
     group.do(
-        assigning.change,
+        outlining.change,
         "chair",
         section_id=kept.id,
         version=kept.version,
@@ -217,7 +217,6 @@ STEPS = st.lists(
 
 @settings(
     max_examples=12,
-    deadline=None,
     suppress_health_check=[HealthCheck.function_scoped_fixture],
 )
 @given(steps=STEPS)
@@ -261,7 +260,7 @@ def _do(group, name, key, body, known):
 
 def test_the_file_of_one_section_comes_back_as_its_next_text(group):
     saved = save(group, "editor", "Too long for a form.", key="outlook")
-    file = files.file_of(saved.kept)
+    file = views.file_of(saved.kept)
     edited = file.content.replace(b"Too long", b"Now short enough")
 
     looked = group.do(importing.look, "editor", file_name=file.name, data=edited)

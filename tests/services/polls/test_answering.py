@@ -16,9 +16,9 @@ from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.polls import PollAnswer
 from bot.services import polls
-from storage import members, sigs
+from storage import sigs
 
-from groups import a_caller
+from groups import a_caller, remove_membership
 
 REMINDER = MessageKind.POLL_REMINDER
 
@@ -180,7 +180,7 @@ def test_who_left_does_not_count_any_more(asking):
     asking.answer(asking.one, poll, "yes", "yes")
 
     with asking.database.begin() as session:
-        members.remove_membership(session, asking.group.sig.id, asking.one.person.id)
+        remove_membership(session, asking.group.sig.id, asking.one.person.id)
 
     assert asking.shown(poll).tally.answered == frozenset()
 
@@ -222,11 +222,8 @@ def test_no_reminder_where_the_poll_is_shorter_than_a_day(asking):
 
 def test_suggestions_know_the_members_and_the_holidays(asking):
     asking.live_in(asking.one, "Asia/Tokyo")
-    draft = asking.do(polls.blank, asking.chair)
 
-    found = asking.do(
-        polls.suggest, asking.chair, values=draft.values, shown=draft.shown
-    )
+    found = asking.do(polls.blank, asking.chair)
 
     assert found.zones == {"Asia/Tokyo": 1, "Europe/Brussels": 1}
     assert len(list(found.times())) == 4

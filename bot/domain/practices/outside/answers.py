@@ -1,66 +1,245 @@
-"""From answers as they were typed to the text of a practice."""
+"""The questions of the form for people without Slack, and what was answered."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from enum import Enum, StrEnum
+from typing import Any, NamedTuple
 
-from bot.domain import names
-from bot.domain.countries import COUNTRIES, from_nuts_prefix
-from bot.domain.practices.checks import check_limits, tidy
-from bot.domain.practices.facts import check_details, read_amount
-from bot.domain.practices.outside.questions import Kind, Question
-from bot.domain.practices.outside.values import Filled, Given, Outside, Problem
-from bot.domain.practices.values import (
-    EvidenceLevel,
-    Funding,
-    PracticeContent,
-    PracticeType,
-    Scope,
-    Stage,
-    TransferReadiness,
-    TwinningRole,
-)
+from bot.domain import country_names, currencies, languages, money, names
+from bot.domain.encodings import Way
+from bot.domain.errors import InvalidInputError
+from bot.domain.practices.checks import check_limits, is_web_link, read_links, tidy
+from bot.domain.practices.facts import check_details, read_funding
+from bot.domain.practices.values import FIELDS, PracticeContent
+from bot.domain.records import Choice, Count
 from bot.domain.text import normalise, normalise_line
 
-COUNTRY = "country"
-_ENUMS: Mapping[str, Callable[[str], Any]] = {
-    "stage": Stage,
-    "evidence_level": EvidenceLevel,
-    "transfer_readiness": TransferReadiness,
-    "scope": Scope,
-    "type": PracticeType,
-    "twinning_role": TwinningRole,
-    "trl": int,
+
+class Kind(StrEnum):
+    """What the answer to a question is."""
+
+    LINE = "line"
+    TEXT = "text"
+    CHOICE = "choice"
+    CHOICES = "choices"
+    LINKS = "links"
+    DATE = "date"
+    AMOUNT = "amount"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Question:
+    """One question: its name in the program, its words, and what fits.
+
+    ``words`` are what can be chosen, by what is stored; too many are not listed.
+    ``limit`` counts characters, or choices.
+    """
+
+    name: str
+    label: str
+    kind: Kind = Kind.TEXT
+    help: str = ""
+    limit: int | None = None
+    is_required: bool = False
+    words: Mapping[str, str] = field(default_factory=dict)
+    is_listed: bool = True
+
+    @property
+    def hints(self) -> tuple[str, ...]:
+        """What a person who fills it in is told, a line each."""
+        said = [self.help] if self.help else []
+        if self.kind is Kind.CHOICE and self.is_listed:
+            said.append(f"Choose one: {'; '.join(self.words.values())}.")
+        if self.kind is Kind.CHOICES:
+            most = f"up to {self.limit}" if self.limit else "any"
+            listed = "; ".join(self.words.values())
+            said.append(f"Choose {most}, one per line: {listed}.")
+        if self.is_required:
+            said.append("Needed before it can be submitted.")
+        return tuple(said)
+
+
+def known_by(questions: Sequence[Question]) -> Mapping[str, Question]:
+    """Return the questions by every spelling that is the same to a human."""
+    return {
+        key: question
+        for question in reversed(questions)
+        for name in (question.name, question.label)
+        for key in names.keys(name)
+    }
+
+
+def find(heading: str, known: Mapping[str, Question]) -> Question | None:
+    """Return the question that a heading asks."""
+    return next((known[key] for key in names.keys(heading) if key in known), None)
+
+
+# A form has about thirty questions; more mistakes than this are one mistake.
+MOST_PROBLEMS = 60
+MOST_PRACTICES = 20
+
+
+class Place(NamedTuple):
+    """Where something stands in a file: its line, or in a table its row and cell."""
+
+    line: int = 0
+    cell: str = ""
+
+    def __str__(self) -> str:
+        """Name it as an editor or a spreadsheet does."""
+        return f"Cell {self.cell}" if self.cell else f"Line {self.line}"
+
+
+class Given(NamedTuple):
+    """An answer as it was typed, and where it begins."""
+
+    place: Place
+    text: str
+
+
+class Problem(NamedTuple):
+    """What is wrong: the place, what the question is called, and a sentence."""
+
+    place: Place
+    field: str
+    said: str
+
+    def __str__(self) -> str:
+        """Name the place and say it."""
+        place = str(self.place) if self.place.line else ""
+        where = ", ".join(filter(None, (place, self.field)))
+        return f"{where}: {self.said}" if where else self.said
+
+
+# The answers about one practice, by the name of the question.
+Filled = Mapping[str, Given]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Found:
+    """What stands in a file: answers, what could not be placed, what was left out."""
+
+    practices: Sequence[Filled] = ()
+    problems: Sequence[Problem] = ()
+    notes: Sequence[str] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outside:
+    """One practice from a form, and the labels of what is still needed."""
+
+    content: PracticeContent
+    missing: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reading:
+    """What a form says; with a problem nothing of it may be stored.
+
+    ``digest`` stands for the bytes of the file; ``notes`` are worth a look. Where there
+    are ``ways``, a person has to say which one reads the file's letters right.
+    """
+
+    digest: str
+    practices: Sequence[Outside] = ()
+    problems: Sequence[Problem] = ()
+    notes: Sequence[str] = ()
+    ways: Sequence[Way] = ()
+
+    @property
+    def is_fine(self) -> bool:
+        """Whether it can be taken in."""
+        return bool(self.practices) and not self.problems and not self.ways
+
+
+MAX_BYTES = 200_000
+SAVE_AS = "Please save the form as plain text (.md) or as CSV UTF-8 (.csv)."
+
+
+class Shape(Enum):
+    """How the answers stand in a file."""
+
+    MARKDOWN = ("md", "markdown", "txt")
+    TABLE = ("csv", "tsv")
+
+
+def shape_of(name: str) -> Shape:
+    """Return how to read a file of this name.
+
+    Raises:
+        InvalidInputError: forms have another ending.
+    """
+    ending = name.rpartition(".")[2].lower() if "." in name else ""
+    for shape in Shape:
+        if ending in shape.value:
+            return shape
+    raise _refused(f"I read forms that end in .md or .csv. {SAVE_AS}")
+
+
+def require_small(size: int) -> None:
+    """Let pass what is not larger than a form can be.
+
+    Raises:
+        InvalidInputError: it is.
+    """
+    if size > MAX_BYTES:
+        raise _refused(
+            f"This file has {size // 1000} kB; I read up to {MAX_BYTES // 1000} kB. A "
+            "form that is filled in is far smaller."
+        )
+
+
+def _refused(sentence: str) -> InvalidInputError:
+    return InvalidInputError({"file": sentence})
+
+
+_LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
+# Choices of which people have many names.
+_NAMED: Mapping[str, Callable[[str], Sequence[str]]] = {
+    "country": country_names.meant,
+    "language": languages.meant,
+    "funding_currency": currencies.meant,
+    "trl": _LEVEL.findall,
 }
-_WRONG_AMOUNT = "Write a whole amount in figures, for example 1 200 000."
-# Texts that the record has none of.
-_OPTIONAL = {"title_original", "language", "valid_as_of"}
+# What people write where they have nothing to say.
+_NOTHING = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
+_GOES_ON = {"ongoing", "continuing", "goeson"}
+_AND = (["and"], ["&"])
+_IN_TEXTS = {Kind.LINE, Kind.TEXT}
 _MONEY = "funding_"
-# As a spreadsheet shows a date in most of Europe.
-_WITH_DOTS = re.compile(r"(?:(\d{1,2})\.)?(\d{1,2})\.(\d{4})", re.ASCII)
-_BULLET = re.compile(r"^\s*[-*•+]\s+")
+# Bullets of editors and, as Word copies them, of its own fonts.
+_BULLET = re.compile(r"^\s*(?:[-\u2013—*•+·◦▪‣§o\uf0b7\uf0a7]|\d+[.)])\s+")
 _SHOWN = 60
+# Words of a choice, and of all that one line can hold.
+_LONGEST = 12
+_MOST_WORDS = 300
 
 
 def understand(
     filled: Filled, questions: Sequence[Question]
 ) -> tuple[Outside, list[Problem]]:
     """Return the practice that was described, and what is wrong with it."""
-    reader = _Reader(filled.answers)
+    reader = _Reader(filled, questions)
     values = {question.name: reader.read(question) for question in questions}
-    content = tidy(_content(values))
-    wrong = check_limits(content) | check_details(content)
+    said_of_money = {
+        name.removeprefix(_MONEY): values.pop(name)
+        for name in [*values]
+        if name.startswith(_MONEY)
+    }
+    funding, wrong = read_funding(said_of_money, values.get("country"))
+    content = tidy(PracticeContent(**values, funding=funding))
+    wrong = check_limits(content) | check_details(content) | wrong
     # That a currency is missing is said at the amount, which is there.
     said = wrong.get("funding_currency")
-    if said and "funding_currency" not in filled.answers:
-        has_total = "funding_total" in filled.answers
-        wrong["funding_total" if has_total else "funding_eu"] = said
+    if said and "funding_currency" not in filled:
+        has_total = "funding_total" in filled
+        wrong.setdefault("funding_total" if has_total else "funding_eu", said)
     for name, sentence in wrong.items():
         reader.complain(name, sentence)
     labels = {question.name: question.label for question in questions}
     problems = [
-        Problem(filled.answers[name].line, labels.get(name, name), said)
+        Problem(filled[name].place, labels.get(name, name), said)
         for name, said in reader.problems.items()
     ]
     missing = tuple(
@@ -73,20 +252,10 @@ def understand(
     return Outside(content=content, missing=missing), sorted(problems)
 
 
-def _content(values: Mapping[str, Any]) -> PracticeContent:
-    money = {
-        name.removeprefix(_MONEY): value
-        for name, value in values.items()
-        if name.startswith(_MONEY)
-    }
-    plain = {name: v for name, v in values.items() if not name.startswith(_MONEY)}
-    has_money = any(value is not None for value in money.values())
-    return PracticeContent(**plain, funding=Funding(**money) if has_money else None)
-
-
 @dataclass(slots=True)
 class _Reader:
     answers: Mapping[str, Given]
+    questions: Sequence[Question]
     problems: dict[str, str] = field(default_factory=dict)
 
     def complain(self, name: str, said: str) -> None:
@@ -96,95 +265,94 @@ class _Reader:
 
     def read(self, question: Question) -> Any:
         """Return the value of one answer; a wrong one is noted and left out."""
-        given = self.answers.get(question.name, Given(0, "")).text
+        given = self.answers.get(question.name, Given(Place(), "")).text
         if question.kind is Kind.TEXT:
             return normalise(given)
-        if question.kind is Kind.LINKS:
-            return _links(given)
-        if question.kind is Kind.CHOICES:
-            return self._choices(question, given)
         line = normalise_line(given)
-        if not line:
-            return "" if _is_text(question) else None
-        if question.kind is Kind.LINE:
-            self._check_length(question, line)
-            return line
-        return self._short(question, line)
-
-    def _short(self, question: Question, line: str) -> Any:
+        nothing = _NOTHING | _GOES_ON if question.kind is Kind.DATE else _NOTHING
+        if question.kind not in _IN_TEXTS and not names.keys(line) - nothing:
+            line = line if currencies.meant(line) else ""  # a sign such as €
+        if question.kind is Kind.LINKS:
+            return read_links(given) if line else ()
+        if question.kind is Kind.CHOICES:
+            return self._choices(question, given) if line else ()
         if question.kind is Kind.CHOICE:
-            return self._choice(question, line)
-        if question.kind is Kind.DATE:
-            return _date(line)
-        amount = read_amount(line)
-        if amount is None:
-            self.complain(question.name, _WRONG_AMOUNT)
-        return amount
-
-    def _check_length(self, question: Question, line: str) -> None:
-        if question.limit and len(line) > question.limit:
+            return self._choice(question, line.rstrip(".")) if line else None
+        if question.kind is Kind.LINE and question.limit and len(line) > question.limit:
             said = f"That is {len(line)} characters; {question.limit} fit here."
             self.complain(question.name, said)
+        known = FIELDS.get(question.name)
+        return line or (known.default if known else "")
 
     def _choice(self, question: Question, line: str) -> Any:
-        found = _meant(question, line.rstrip("."))
-        if found is None:
-            self.complain(question.name, _not_known(question, line))
-            return None
-        return _ENUMS[question.name](found) if question.name in _ENUMS else found
+        found = _meant(question, line)
+        if len(found) == 1:
+            return _stored(question.name, found[0])
+        if found:
+            listed = " or ".join(question.words[each] for each in found)
+            self.complain(question.name, f"Please write one of them: {listed}.")
+        else:
+            self.complain(question.name, self._not_known(question, line))
+        return None
 
     def _choices(self, question: Question, given: str) -> tuple[str, ...]:
         found: dict[str, None] = {}
         for line in normalise(given).split("\n"):
-            entry = normalise_line(_BULLET.sub("", line)).rstrip(".;")
-            whole = _meant(question, entry)
-            parts = [entry] if whole is not None else entry.split(";")
-            for part in filter(None, map(str.strip, parts)):
-                value = _meant(question, part)
-                if value is None:
-                    self.complain(question.name, _not_known(question, part))
-                else:
-                    found[value] = None
+            words = normalise_line(_BULLET.sub("", line)).split()[:_MOST_WORDS]
+            while words:  # several may stand in one line, whatever is between them
+                ends = range(min(len(words), _LONGEST), 0, -1)
+                known = ((end, _meant(question, " ".join(words[:end]))) for end in ends)
+                end, values = next((each for each in known if each[1]), (0, ()))
+                if not values:
+                    rest = " ".join(words).rstrip(".;")
+                    self.complain(question.name, self._not_known(question, rest))
+                    return tuple(found)
+                found |= dict.fromkeys(values)
+                words = words[end + (words[end : end + 1] in _AND) :]
         if question.limit and len(found) > question.limit:
             self.complain(question.name, f"Choose up to {question.limit}.")
         return tuple(found)
 
+    def _not_known(self, question: Question, typed: str) -> str:
+        """Say what can be chosen, or which other question this answers."""
+        shown = typed if len(typed) <= _SHOWN else typed[: _SHOWN - 1] + "…"
+        said = f"I do not know “{shown}”."
+        others = [each for each in self.questions if _answers(each, typed)]
+        if len(others) == 1:
+            return f"{said} Does it belong to “{others[0].label}”?"
+        every = question.words.values()
+        listed = list(every) if question.is_listed else names.close(typed, every)
+        return f"{said} There are: {'; '.join(listed)}." if listed else said
 
-def _meant(question: Question, typed: str) -> str | None:
+
+def _stored(name: str, slug: str) -> Any:
+    """Return what was chosen as the record holds it."""
+    match FIELDS[name].kind if name in FIELDS else None:
+        case Choice(of=of):
+            return of(slug)
+        case Count():
+            return int(slug)
+    return slug
+
+
+def _meant(question: Question, typed: str) -> Sequence[str]:
+    """Return what of the choices somebody may mean."""
     if typed in question.words:
-        return typed
-    if question.name == COUNTRY and len(typed) == len("EE"):
-        code = from_nuts_prefix(typed)
-        return code if code in COUNTRIES else None
+        return (typed,)
+    if question.name in _NAMED:
+        meant = _NAMED[question.name](typed)
+        if meant or not question.is_listed:
+            return meant
     ways = [(slug, slug) for slug in question.words]
     ways += [(words, slug) for slug, words in question.words.items()]
-    return names.same_as(typed, ways)
+    found = names.same_as(typed, ways)
+    return (found,) if found else ()
 
 
-def _not_known(question: Question, typed: str) -> str:
-    shown = typed if len(typed) <= _SHOWN else typed[: _SHOWN - 1] + "…"
-    every = question.words.values()
-    listed = list(every) if question.is_listed else names.close(typed, every)
-    said = f"I do not know “{shown}”."
-    return f"{said} There are: {'; '.join(listed)}." if listed else said
-
-
-def _links(given: str) -> tuple[str, ...]:
-    lines = (_BULLET.sub("", line) for line in normalise(given).split("\n"))
-    return tuple(link for line in lines for link in line.split())
-
-
-def _date(line: str) -> str:
-    """Return a date as it is stored, where it was written with dots."""
-    match = _WITH_DOTS.fullmatch(line)
-    if match is None:
-        return line
-    day, month, year = match.groups()
-    parts = [year, month.zfill(2)] + ([day.zfill(2)] if day else [])
-    return "-".join(parts)
-
-
-def _is_text(question: Question) -> bool:
-    return question.kind is Kind.LINE and (
-        question.name not in _OPTIONAL and not question.name.startswith(_MONEY)
-    )
+def _answers(question: Question, typed: str) -> bool:
+    """Whether a text that is wrong elsewhere would be an answer here."""
+    if question.kind is Kind.LINKS:
+        return is_web_link(typed)
+    if question.name == "funding_total":
+        return money.is_budget(typed)
+    return bool(question.words) and bool(_meant(question, typed))

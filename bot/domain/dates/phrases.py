@@ -1,0 +1,320 @@
+"""Finds a due date in a line: with all words that change it, and what is left."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from itertools import groupby
+
+from dateutil.relativedelta import relativedelta
+
+from bot.domain.dates import days, forms, words
+from bot.domain.dates.meanings import (
+    UNCLEAR,
+    Ambiguous,
+    Impossible,
+    Meant,
+    Now,
+    Past,
+    Reading,
+    Span,
+    Understood,
+)
+from bot.domain.dates.words import Token, taken_apart
+
+_PHRASE = re.compile(
+    r"(?P<lead>(?:L,?)?(?:B[tiL]?|b|T[tL]?|[tiINacfp])?)g*(?P<early>[he][tp]?g*)?"
+    r"(?P<core>.+?)(?P<late>(?:,?[he])*)(?:,?(?P<latest>L))?"
+)
+_PART = re.compile("E[gpi-]*(.+)")
+_NTH = re.compile("([Ool])[gp]*([WwU])[gpi]*(.+)")
+_BESIDE = re.compile("([nA]?[gp]*U|O?W)([bactp]?)g*(.+)")
+_FARTHEST = relativedelta(years=20)
+_LONGEST = 14
+_ENDS = frozenset("x.J")
+_BETWEEN = frozenset("gpv,")
+# Beside a date they begin something else; other words of dates change it.
+_APART = frozenset({"", *"BLTtiIfc"})
+_HOLLOW = frozenset("nAO-RgpvfcBbTti,")  # no date has only these
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Phrase:
+    """A date in a line: what is in front of it, what it means, and where it stands."""
+
+    lead: str
+    meant: Meant
+    start: int
+    end: int
+    has_hour: bool = False
+
+    @property
+    def is_strong(self) -> bool:
+        """Whether words such as "by" say that a due date follows."""
+        return bool({*"BbTL"} & {*self.lead})
+
+    @property
+    def is_range(self) -> bool:
+        """Whether it is more than one day."""
+        return isinstance(self.meant, Ambiguous) and self.meant.is_range
+
+    @property
+    def belongs(self) -> bool:
+        """Whether the date is part of what is said: "the minutes of 3 March"."""
+        return self.lead in {"c", "f", "p"} and not self.is_range
+
+
+def phrases(tokens: Sequence[Token], now: Now) -> Iterator[Phrase]:
+    """Yield the dates of a line in order, each with every word that belongs to it."""
+    for is_end, run in groupby(tokens, lambda token: token.kind in _ENDS):
+        if not is_end:
+            yield from _in_run([*run], now)
+
+
+def _in_run(run: Sequence[Token], now: Now) -> Iterator[Phrase]:
+    """Yield the dates among words that all may belong to one, the longest first."""
+    at = len(run) * ({each.kind for each in run} <= _HOLLOW)
+    while at < len(run):
+        ends = range(min(at + _LONGEST, len(run)), at, -1)
+        tries = ((end, whole(run[at:end], now)) for end in ends)
+        end, found = next((each for each in tries if each[1]), (at + 1, None))
+        if found:
+            is_changed = not found.belongs and _is_changed(run, at, end, found.lead)
+            start = run[at - 1 if at else at].start
+            yield replace(found, meant=UNCLEAR, start=start) if is_changed else found
+        at = end
+
+
+def _is_changed(run: Sequence[Token], start: int, end: int, lead: str) -> bool:
+    """Whether a word beside a phrase says something else with it."""
+    before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
+    if after not in _APART or before == "C":
+        return True
+    return lead in {"", "a", "b"} and before not in _APART
+
+
+def _next_kind(tokens: Sequence[Token]) -> str:
+    """Return the kind of the next word; "do this" alone belongs to no date."""
+    words = (each.kind for each in tokens if each[:2] != ("r", 0))
+    return next((kind for kind in words if kind not in _BETWEEN), "")
+
+
+def whole(tokens: Sequence[Token], now: Now) -> Phrase | None:
+    """Read words that are a date, or several to choose from; else None."""
+    if len(tokens) > _LONGEST:
+        return None
+    return _one(tokens, now) or _either(tokens, now)
+
+
+def _one(tokens: Sequence[Token], now: Now) -> Phrase | None:
+    kinds = "".join(token.kind for token in tokens)
+    match = _PHRASE.fullmatch(kinds)
+    if match is None:
+        return None
+    lead = f"{match['lead']}{match['latest'] or ''}"
+    core = tokens[match.start("core") : match.end("core")]
+    meant = _meaning(core, lead, now)
+    if meant is None:
+        return None
+    if isinstance(meant, date) and meant > now.day + _FARTHEST:
+        meant = Impossible(why="is more than twenty years away")
+    if {*lead} & {*"aN"}:
+        meant = UNCLEAR  # "after 3 March", "not before 3 March"
+    return Phrase(
+        lead=lead,
+        meant=_before(meant, core) if "b" in lead else meant,
+        start=tokens[0].start,
+        end=tokens[-1].end,
+        has_hour="h" in f"{match['early']}{match['late']}",
+    )
+
+
+def _either(tokens: Sequence[Token], now: Now) -> Phrase | None:
+    """Read "Tuesday or Wednesday", "from 3 March to 5 April"."""
+    between = "R-fT" if tokens and tokens[0].kind == "c" else "R-"
+    for place, token in enumerate(tokens[1:-1], 1):
+        first = _one(tokens[:place], now) if token.kind in between else None
+        if first and (second := whole(tokens[place + 1 :], now)):
+            return joined((first, second), is_range=token.kind != "R")
+    return None
+
+
+def joined(found: Sequence[Phrase], *, is_range: bool = True) -> Phrase:
+    """Return several dates as one, of which one is to be chosen."""
+    meant = days.any_of((each.meant for each in found), is_range=is_range)
+    return replace(found[0], meant=meant or UNCLEAR, end=found[-1].end)
+
+
+def _meaning(tokens: Sequence[Token], lead: str, now: Now) -> Meant | None:
+    """Return what words mean: of one form, or a part of something, or beside it."""
+    kinds = "".join(token.kind for token in tokens)
+    if kinds[0] == "X":
+        return _meeting(tokens, lead, now)
+    if match := _PART.fullmatch(kinds) or _NTH.fullmatch(kinds):
+        span = _meaning(tokens[match.start(match.lastindex or 1) :], "E", now)
+        if isinstance(span, Span) and kinds[0] == "E":
+            return days.part_of(span, tokens[0].value, now.day)
+        if isinstance(span, Span):
+            of = tokens[match.start(2)]
+            nth = days.nth_unit if of.kind == "U" else days.nth_weekday
+            return nth(span, tokens[0].value, of.value)
+    if meant := forms.meaning(tokens, lead, now.day):
+        return meant
+    if match := _BESIDE.fullmatch(kinds):
+        beside = _meaning(tokens[match.start(3) :], "b", now)
+        return _beside(forms.values(tokens[: match.end(1)]), match[2], beside)
+    return None
+
+
+def _meeting(tokens: Sequence[Token], lead: str, now: Now) -> Meant | None:
+    """Read "before the next meeting", "after the meeting on 3 March"."""
+    if len(tokens) > 1:
+        is_dated = tokens[1].kind == "t" and {*"ab"} & {*lead}
+        return _meaning(tokens[2:], lead, now) if is_dated else None
+    if now.next_meeting is None or not {*"BbT"} & {*lead}:
+        return None
+    is_sure = tokens[0].value == 0  # "the meeting" may be another one
+    return now.next_meeting if is_sure else Ambiguous(days=(now.next_meeting,))
+
+
+def _beside(v: forms.Values, way: str, of: Meant | None) -> Meant | None:
+    """Return the day before or after another: "two weeks after 3 March"."""
+    if isinstance(of, Ambiguous):
+        return days.any_of(_beside(v, way, day) for day in of.days)
+    if not isinstance(of, date):
+        return None
+    is_same = not way or (way == "p" and "n" not in v)  # "the week of 3 March"
+    step = 0 if is_same else -1 if way == "b" else 1
+    if "W" in v:
+        first = of + days.DAY if step > 0 else of - days.WEEK
+        return days.from_day(first, v["W"]) if step else None
+    if "n" in v or v["U"] == words.DAY:
+        return days.moved(of, step * v.get("n", 1), v["U"]) if step else None
+    return days.week_of(of + days.WEEK * step) if v["U"] == words.WEEK else None
+
+
+def _before(meant: Meant, core: Sequence[Token]) -> Meant:
+    """Return the day before what is named; the end of something is its last day."""
+    ends = {("E", words.END), ("e", 0)} & {(each.kind, each.value) for each in core}
+    if ends or any(each.kind in "VXZ" for each in core):
+        return meant
+    if isinstance(meant, Ambiguous):
+        return replace(meant, days=tuple(each - days.DAY for each in meant.days))
+    first = meant.first if isinstance(meant, Span) else meant
+    return first - days.DAY if isinstance(first, date) else meant
+
+
+_SIGNS = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
+_AROUND = " \t\n,;:([/\u2013\u2014-"
+_BREAKS = re.compile(r"\s*[:,;\u2013\u2014-]")
+_CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
+# "do not wait until Friday", "a week before the workshop on 3 March"
+_CHANGED = re.compile("J.*[bT]$|[UW][ab][^.]*t$")
+_ARTICLE = re.compile(r"(the|la|der|die|das|den) ", re.IGNORECASE)
+_RATIO = re.compile(r"\d\d?/\d\d?")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Found:
+    """A line's title and the date in it; ``whole`` is the line with all its words.
+
+    The words of a date leave the title only where nothing is lost with them: they
+    stay where an hour is among them, where they stand amid the others, and behind
+    "until", which belongs to what is to be done. ``is_sure``: words such as "by" say
+    that a due date follows.
+    """
+
+    title: str
+    whole: str
+    reading: Reading | None = None
+    is_sure: bool = False
+
+
+def read(words: str, now: Now) -> Reading | None:
+    """Read words that are a date as a whole; None where they are not."""
+    found = whole([each for each in taken_apart(words) if each.kind != "."], now)
+    return _reading(found, words.strip(), now.day) if found else None
+
+
+def find(text: str, now: Now) -> Found:
+    """Find a due date in a line; one that is nothing but a day has no title then.
+
+    Amid a line it may as well be part of what is said, so it is only asked about;
+    but "until" means the same wherever it stands.
+    """
+    text = text.strip()
+    only = read(text, now)
+    if isinstance(only, Understood):
+        return Found(title="", whole=text, reading=only, is_sure=True)
+    phrase = None if only else _due(text, now)
+    if phrase is None:
+        return Found(title=text, whole=text)
+    rest = _CLAUSE.match(text, phrase.end) if phrase.meant is UNCLEAR else None
+    words = text[phrase.start : rest.end() if rest else phrase.end].strip()
+    reading, title = _reading(phrase, words, now.day), text
+    is_last, is_heading = _is_last(text, phrase), _is_heading(text, phrase)
+    is_until = "T" in phrase.lead
+    if isinstance(reading, Understood) and not (is_last or is_heading or is_until):
+        reading = Ambiguous(days=(reading.day,), words=words, has_hour=phrase.has_hour)
+    stays = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
+    if is_last and not (stays or is_until or "I" in phrase.lead):
+        title = text[: phrase.start].rstrip(_AROUND)
+    elif is_heading and not stays:
+        title = text[phrase.end :].lstrip(_AROUND)
+    return Found(title=title, whole=text, reading=reading, is_sure=phrase.is_strong)
+
+
+def _due(text: str, now: Now) -> Phrase | None:
+    """Return the due date of a line; of several, all of them to choose from."""
+    tokens = taken_apart(text)
+    found = [each for each in phrases(tokens, now) if _is_due(each, text, now.day)]
+    found = [each for each in found if each.is_strong] or found
+    if not found:
+        return None
+    if len(found) > 1:
+        return joined(found)
+    kinds = "".join(each.kind for each in tokens if each.end <= found[0].start)
+    is_changed = _CHANGED.search(kinds + found[0].lead)
+    return replace(found[0], meant=UNCLEAR) if is_changed else found[0]
+
+
+def _is_due(phrase: Phrase, text: str, today: date) -> bool:
+    """Whether a date may be a due date, and not only part of what is said."""
+    if phrase.belongs or phrase.is_strong:
+        return not phrase.belongs
+    if isinstance(phrase.meant, Impossible) and _RATIO.search(text, phrase.start):
+        return False  # "agree on 50/50"
+    reading = _reading(phrase, "", today)
+    is_over = isinstance(reading, Past) and reading.instead is None
+    if is_over and not isinstance(phrase.meant, date):
+        return False  # "what was said yesterday", "published in 2021"
+    if phrase.lead or _is_last(text, phrase) or _is_heading(text, phrase):
+        return True
+    return not _ARTICLE.match(text, phrase.start)  # "read the Friday report"
+
+
+def _is_last(text: str, phrase: Phrase) -> bool:
+    return bool(_SIGNS.fullmatch(text, phrase.end))
+
+
+def _is_heading(text: str, phrase: Phrase) -> bool:
+    """Whether a date begins the line, and something sets it off."""
+    is_apart = phrase.is_strong or _BREAKS.match(text, phrase.end)
+    return bool(is_apart and _SIGNS.fullmatch(text, 0, phrase.start))
+
+
+def _reading(phrase: Phrase, words: str, today: date) -> Reading:
+    meant = phrase.meant
+    if isinstance(meant, Span) and meant.last < today:
+        meant = days.ended(meant, today)
+    if isinstance(meant, Span):  # "by March" may mean either end
+        is_open = meant.first > today and phrase.is_strong
+        ends = (meant.first, meant.last)
+        meant = Ambiguous(days=ends) if is_open else meant.last
+    if isinstance(meant, Ambiguous):
+        left = tuple(sorted({each for each in meant.days if each >= today}))
+        meant = replace(meant, days=left) if left else Past(day=max(meant.days))
+    if not isinstance(meant, date):
+        return replace(meant, words=words, has_hour=phrase.has_hour)
+    kind = Understood if meant >= today else Past
+    return kind(day=meant, words=words, has_hour=phrase.has_hour)

@@ -1,0 +1,226 @@
+"""The group itself, and its people, as files hold them."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated, Any, ClassVar
+
+from bot.domain import setup
+from bot.domain.errors import InvalidInputError
+from bot.domain.exchange.fields import Fields, short
+from bot.domain.exchange.layouts import Layout
+from bot.domain.exchange.rules import Voice, completed, followed, kept
+from bot.domain.exchange.shapes import Json, checked, doubt_unknown, shown
+from bot.domain.externals import ORGANISATION_LIMIT, PURPOSE_LIMIT
+from bot.domain.permissions import Role
+from bot.domain.records import (
+    CLUSTER,
+    KEY,
+    PERSON,
+    REVISION,
+    SLUG,
+    Choice,
+    Choices,
+    Code,
+    Column,
+    Country,
+    Counts,
+    Day,
+    Flag,
+    Line,
+    Named,
+    Records,
+    Words,
+    Zone,
+)
+from bot.domain.sigs import PersonState, Sig
+from bot.domain.whitepaper.credit import CreditRole
+
+_SLACK_ID = Code(r"[A-Z0-9]{2,20}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Purpose:
+    """What the group was for from a day on."""
+
+    LAYOUT: ClassVar = Layout(first="revision text set_on")
+
+    revision: Annotated[int, REVISION]
+    text: Annotated[str, Words(setup.OBJECTIVES_LIMIT)] = ""
+    set_on: Annotated[date, Day()]
+    author: Annotated[str | None, PERSON] = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SigRecord(Sig):
+    """The group with the texts that its objectives have had, oldest first."""
+
+    history: Annotated[
+        tuple[Purpose, ...],
+        Records(Purpose, by="revision", says="Revision {} is there twice."),
+        Named("objectives_history"),
+    ] = ()
+
+
+@checked.register
+def _sig(sig: SigRecord, given: Fields) -> SigRecord:
+    typed, bare = setup.typed_of(sig), replace(sig, holiday_countries=())
+    for names in (("holiday_countries",), ("min_clusters", "max_clusters")):
+        try:
+            setup.applied(typed, names, to=bare)
+        except InvalidInputError as error:
+            given.complain_of(error.fields.items())
+    countries = tuple(dict.fromkeys(sig.holiday_countries))
+    history = _in_order(sig.history)
+    return replace(sig, holiday_countries=countries, history=history)
+
+
+def _in_order(history: tuple[Purpose, ...]) -> tuple[Purpose, ...]:
+    return tuple(sorted(history, key=lambda each: each.revision))
+
+
+@completed.register
+def _completed_sig(new: SigRecord, old: SigRecord) -> SigRecord:
+    # Where the group lives in Slack is decided there.
+    there = ("id", "team_id", "channel_id", "chairs_channel_id", "state", "is_shared")
+    texts = {each.revision: each for each in (*new.history, *old.history)}
+    return replace(
+        new,
+        history=_in_order(tuple(texts.values())),
+        **{name: getattr(old, name) for name in there},
+    )
+
+
+@kept.register
+def _kept_sig(new: SigRecord, old: SigRecord, _name: str) -> Iterator[str]:
+    held = {each.revision: each.text for each in old.history}
+    for each in new.history:
+        if held.get(each.revision, each.text) != each.text:
+            yield (
+                f"Text {each.revision} of the objectives' history is another one here; "
+                "the file's was not taken."
+            )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Member:
+    """A person with their place in the group, as a record of ``members``.
+
+    ``title`` is the role in words; ``organisation``, ``kind`` and ``country`` say where
+    an external comes from; ``meetings`` are the numbers of those they may attend (None:
+    all). ``credit`` are roles in the paper that somebody corrected.
+    """
+
+    LAYOUT: ClassVar = Layout(first="id role name cluster")
+
+    key: Annotated[str, KEY, Named("id")]
+    role: Annotated[Role, Choice(Role)]
+    title: str | None = None
+    name: Annotated[str, Line(80), Column("display_name")] = ""
+    cluster: Annotated[str | None, CLUSTER] = None
+    sponsor: Annotated[str | None, CLUSTER, Column("sponsor_cluster_id")] = None
+    zone: Annotated[str | None, Zone(), Named("tz")] = None
+    user_id: Annotated[str | None, _SLACK_ID, Named("slack_user_id")] = None
+    team_id: Annotated[str | None, _SLACK_ID, Named("slack_team_id")] = None
+    purpose: Annotated[str, Line(PURPOSE_LIMIT)] = ""
+    expires_on: Annotated[date | None, Day()] = None
+    meetings: Annotated[tuple[int, ...] | None, Counts(1, 999_999_999)] = None
+    invited_by: Annotated[str | None, PERSON] = None
+    organisation: Annotated[str | None, Line(ORGANISATION_LIMIT)] = None
+    credit: Annotated[tuple[str, ...] | None, Choices(CreditRole)] = None
+    credit_by: Annotated[str | None, PERSON] = None
+    may_submit: Annotated[bool, Flag()] = True
+    state: Annotated[PersonState, Choice(PersonState)] = PersonState.ACTIVE
+    kind: Annotated[str | None, SLUG] = None
+    country: Annotated[str | None, Country()] = None
+
+    @property
+    def is_named(self) -> bool:
+        """Whether they have a name beside the words for their role."""
+        return self.name not in {"", self.title}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Titled(Member):
+    """A record of ``roles``: the role is told in words, the permission on its own."""
+
+    LAYOUT: ClassVar = Layout(first="id role! cluster * name permission")
+
+    role: Annotated[Role, Choice(Role), Named("permission")] = Role.MEMBER
+    title: Annotated[str | None, Line(100), Named("role")] = None
+
+    @property
+    def usual_role(self) -> Role:
+        """The role in the group that goes without saying."""
+        return Role(self.key) if self.key in list(Role) else Role.MEMBER
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Stakeholder(Titled):
+    """A record of ``external_stakeholders``."""
+
+    LAYOUT: ClassVar = Layout(
+        first="id role! kind country sponsor cluster? tz * name permission"
+    )
+
+    @property
+    def usual_role(self) -> Role:
+        """The role in the group that goes without saying."""
+        return Role.EXTERNAL
+
+
+@checked.register
+def _member(member: Member, given: Fields) -> Member:
+    if (member.user_id is None) != (member.team_id is None):
+        reason = "Give slack_team_id together with it."
+        given.complain_of([("slack_user_id", reason)])
+    if member.state is PersonState.ERASED:
+        given.complain("state", "Somebody who was erased cannot be in a file.")
+    doubt_unknown(given, type(member), short(member.key))
+    if isinstance(member, Titled) and not given.says("permission"):
+        member = replace(member, role=member.usual_role)
+    credit = member.credit
+    if credit is not None:  # in the order of the standard
+        credit = tuple(each for each in CreditRole if each in credit)
+    return replace(member, name=member.name or member.title or "", credit=credit)
+
+
+@shown.register
+def _shown_member(member: Member, said: Json) -> Json:
+    if isinstance(member, Titled) and not member.is_named:
+        del said["name"]
+    if isinstance(member, Titled) and member.role is member.usual_role:
+        del said["permission"]
+    return said
+
+
+@completed.register
+def _completed_member(new: Member, old: Member) -> Member:
+    has_left = old.state is not PersonState.ACTIVE
+    # So do the roles in the paper that somebody chose.
+    credit = new if old.credit is None else old
+    changes: dict[str, Any] = {
+        "team_id": new.team_id or old.team_id,
+        "user_id": new.user_id or old.user_id,
+        "zone": new.zone or old.zone,
+        # The name somebody chose, and that they left, outlive an older file.
+        "name": (new if new.is_named else old).name,
+        "state": (old if has_left else new).state,
+        "credit": credit.credit,
+        "credit_by": credit.credit_by,
+    }
+    return replace(new, **changes)
+
+
+@followed.register
+def _followed_member(member: Member, voice: Voice) -> Member:
+    cluster, sponsor = voice(member.cluster), voice(member.sponsor)
+    return replace(member, cluster=cluster, sponsor=sponsor)
+
+
+@kept.register
+def _kept_member(new: Member, old: Member, _name: str) -> Iterator[str]:
+    if new.role is not old.role:
+        yield f"member {new.key}: role {old.role.value} -> {new.role.value}"
+    if new.credit is not None and old.credit not in {None, new.credit}:
+        yield f"member {new.key}: the roles in the paper were chosen here and stay."

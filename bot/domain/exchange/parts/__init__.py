@@ -1,1 +1,0 @@
-"""Rows of a group that belong to a record: texts, comments, rounds, answers."""

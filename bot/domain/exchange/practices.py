@@ -1,0 +1,189 @@
+"""Practices with their texts and consents, as files hold them."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import Annotated
+
+from bot.domain.exchange.fields import Fields, short
+from bot.domain.exchange.rules import completed, kept, stays
+from bot.domain.exchange.shapes import (
+    Json,
+    checked,
+    doubt_unknown,
+    refuse_unknown,
+    shown,
+    value,
+)
+from bot.domain.practices import (
+    BEING_REVISED,
+    STATUS_WORDS,
+    Attribution,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    PublicationConsent,
+    check_limits,
+    check_submission,
+    tidy,
+)
+from bot.domain.records import PERSON, Line, Named, Record
+from bot.domain.sigs import DEFAULT_LICENCE
+
+# What has not passed a review may be incomplete; the rest may not.
+_MAY_BE_INCOMPLETE = {
+    PracticeStatus.IDEA,
+    PracticeStatus.CHANGES_REQUESTED,
+    PracticeStatus.REJECTED,
+    PracticeStatus.WITHDRAWN,
+    PracticeStatus.SUPERSEDED,
+}
+_FINAL = {PracticeStatus.REJECTED, PracticeStatus.WITHDRAWN, PracticeStatus.SUPERSEDED}
+# Whom a text names, most careful last.
+_CARE = (
+    Attribution.NAME_AND_ORGANISATION,
+    Attribution.ORGANISATION,
+    Attribution.ANONYMOUS,
+)
+# A file that says nothing of these takes none of them away.
+_FILLED = (
+    *("cluster_key", "author", "submitted_at", "accepted_at", "label", "is_ruling"),
+    *("reason", "superseded_by", "unknown"),
+)
+# Practices that were made here, not by a file, have no identifier of their own.
+MADE_HERE = "made here"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PracticeRecord(Practice):
+    """A practice with its newest text.
+
+    ``accepted`` is the text that is printed as long as the newest one waits.
+    """
+
+    author: Annotated[str | None, PERSON] = None
+    accepted: Annotated[
+        PracticeContent | None, Record(PracticeContent), Named("accepted_text")
+    ] = None
+
+
+@checked.register
+def _content(content: PracticeContent, given: Fields) -> PracticeContent:
+    """Return a text of a practice, with the same rules as the form."""
+    content = tidy(content)
+    is_lenient = given.raw.get("status") in list(_MAY_BE_INCOMPLETE)
+    found = (check_limits if is_lenient else check_submission)(content)
+    if not content.title:
+        found |= {"title": "Please give a title."}
+    given.complain_of(found.items())
+    return content
+
+
+@checked.register
+def _consent(consent: PublicationConsent, given: Fields) -> PublicationConsent:
+    refuse_unknown(given, PublicationConsent)
+    return consent
+
+
+@checked.register
+def _practice(practice: PracticeRecord, given: Fields) -> PracticeRecord:
+    if practice.status is PracticeStatus.DRAFT:
+        reason = "Drafts are private and have no number yet."
+        given.complain_of([("status", reason)])
+    licence = value(given, "licence", Line(40), DEFAULT_LICENCE)
+    consent, content = practice.consent, practice.content
+    if consent is not None:
+        consent = replace(consent, licence=licence)
+        if not given.says("attribution"):
+            content = replace(content, attribution=consent.attribution)
+    name = short(given.identifier)
+    doubt_unknown(given, PracticeRecord, name, "licence")
+    if practice.accepted and (text := given.inner("accepted_text")):
+        doubt_unknown(text, PracticeContent, name)
+    held = given.scene.known[MADE_HERE].get(given.identifier)
+    if held and _is_another(practice, held):
+        number = practice.number
+        reason = f"The number {number} belongs to another practice of this group."
+        given.complain("", reason)
+    return replace(practice, consent=consent, content=content)
+
+
+def _is_another(new: PracticeRecord, held: PracticeRecord) -> bool:
+    if new.submitted_at != held.submitted_at:
+        return True
+    return None not in {new.author, held.author} and new.author != held.author
+
+
+@shown.register
+def _shown_practice(practice: Practice, said: Json) -> Json:
+    consent = practice.consent
+    # Where it is not written it is the consent's.
+    expected = consent.attribution if consent else Attribution.ORGANISATION
+    if practice.content.attribution is expected:
+        del said["attribution"]
+    return said | ({"licence": consent.licence} if consent else {})
+
+
+def _keeps_status(new: PracticeRecord, old: PracticeRecord) -> bool:
+    """Whether a practice is out of the paper here, which no file undoes."""
+    return old.status in _FINAL and new.status is not old.status
+
+
+@kept.register
+def _kept_practice(
+    new: PracticeRecord, old: PracticeRecord, name: str
+) -> Iterator[str]:
+    if _keeps_status(new, old):
+        yield stays(name, STATUS_WORDS[old.status], STATUS_WORDS[new.status])
+
+
+@completed.register
+def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
+    is_kept = _keeps_status(new, old)
+    status = old.status if is_kept else new.status
+    accepted = old.accepted if is_kept else new.accepted
+    if status in BEING_REVISED:
+        accepted = accepted or old.accepted
+    consent = _last(new.consent, old.consent)
+    filled = {name: getattr(new, name) or getattr(old, name) for name in _FILLED}
+    after = replace(new, **filled, status=status, consent=consent, accepted=accepted)
+    is_newer = consent is not None and _is_later(consent, old.consent)
+    return after if is_newer else _named_as_before(after, old)
+
+
+def _named_as_before(record: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
+    """Return a record that names its source as carefully as the group does now."""
+    held = old.content.attribution
+    if record.consent == old.consent:
+        held = max(held, record.content.attribution, key=_CARE.index)
+    accepted = record.accepted
+    if accepted:
+        least = (old.accepted or old.content).attribution
+        most = max(least, accepted.attribution, key=_CARE.index)
+        accepted = replace(accepted, attribution=most)
+    content = replace(record.content, attribution=held)
+    return replace(record, content=content, accepted=accepted)
+
+
+def _last(
+    new: PublicationConsent | None, old: PublicationConsent | None
+) -> PublicationConsent | None:
+    """Return the later word; of two of one day the one that publishes less."""
+    if new is None or old is None:
+        return new or old
+    if _day(new) != _day(old):
+        return new if _is_later(new, old) else old
+    return new if _care(new) >= _care(old) else old
+
+
+def _is_later(new: PublicationConsent, old: PublicationConsent | None) -> bool:
+    return old is None or _day(new) > _day(old)
+
+
+def _day(consent: PublicationConsent) -> date:
+    return max(consent.given_on, consent.withdrawn_on or consent.given_on)
+
+
+def _care(consent: PublicationConsent) -> tuple[bool, bool, int]:
+    is_withdrawn = consent.withdrawn_on is not None
+    return is_withdrawn, not consent.publish, _CARE.index(consent.attribution)

@@ -1,0 +1,259 @@
+"""Action items, recommendations with the rounds about them, and series of meetings."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Annotated, ClassVar
+
+from bot.domain import public_holidays
+from bot.domain.actions import FINISHED, ActionItem, ActionStatus
+from bot.domain.consensus import REASON_LIMIT, Stance
+from bot.domain.exchange.fields import Fields
+from bot.domain.exchange.layouts import Layout
+from bot.domain.exchange.meetings import POINT, note_point
+from bot.domain.exchange.rules import (
+    Voice,
+    completed,
+    followed,
+    kept,
+    merged,
+    stays,
+)
+from bot.domain.exchange.shapes import checked, note_order, refuse_unknown
+from bot.domain.recommendations import Recommendation
+from bot.domain.records import (
+    CLUSTER,
+    KEY,
+    PERSON,
+    Choice,
+    Column,
+    Count,
+    Flag,
+    Moment,
+    Named,
+    Records,
+    Refers,
+    Words,
+)
+from bot.domain.recurrence import Cadence, Series
+from bot.domain.references import Kind
+
+_MISSING = "This is missing."
+_NEEDED = {
+    Cadence.WEEKDAY_OF_MONTH: ("weekday", "nth"),
+    Cadence.DAY_OF_MONTH: ("month_day",),
+    Cadence.WEEKS: ("weekday",),
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CarryRecord:
+    """A meeting that left an action open, or heard of it as done."""
+
+    meeting: Annotated[int, Refers(Kind.MEETING)]
+    is_read_out: Annotated[bool, Flag(), Named("read_out"), Column("read_out")] = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionRecord(ActionItem):
+    """An action, where it comes from, who wrote it down, and which meetings had it."""
+
+    point: Annotated[int | None, POINT] = None
+    recorder: Annotated[
+        str | None, PERSON, Named("recorded_by"), Column("recorded_by_id")
+    ] = None
+    doer: Annotated[str | None, PERSON, Named("done_by"), Column("done_by_id")] = None
+    carries: Annotated[
+        tuple[CarryRecord, ...], Records(CarryRecord), Named("carried")
+    ] = ()
+
+
+@checked.register
+def _action(action: ActionRecord, given: Fields) -> ActionRecord:
+    if action.point and not given.says("meeting"):
+        given.complain("point", "Say of which meeting this is a point.")
+    elif action.point:
+        note_point(given, action.point, given.scene.points.get(action.meeting or 0, 0))
+    if len({each.meeting for each in action.carries}) < len(action.carries):
+        given.complain("carried", "A meeting is there twice.")
+    return action
+
+
+def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
+    """Whether somebody said here that it is done, and the file does not know yet."""
+    return old.done_by is not None and new.is_open
+
+
+@completed.register
+def _completed_action(new: ActionRecord, old: ActionRecord) -> ActionRecord:
+    after = replace(
+        new,
+        point=old.point,
+        agenda_item=old.agenda_item,
+        said_by=old.said_by,
+        recorder=old.recorder,
+        recorded_by=old.recorded_by,
+        carries=merged(new.carries, old.carries, "meeting"),
+    )
+    if _is_done_here(new, old):
+        return replace(
+            after,
+            status=old.status,
+            done_on=old.done_on,
+            done_by=old.done_by,
+            doer=old.doer,
+            evidence=new.evidence or old.evidence,
+            reason=old.reason,
+        )
+    is_done = new.status is ActionStatus.DONE
+    done_by, doer = (old.done_by, old.doer) if is_done else (None, None)
+    return replace(after, done_by=done_by, doer=doer)
+
+
+@followed.register
+def _followed_action(action: ActionRecord, voice: Voice) -> ActionRecord:
+    if action.status in FINISHED:
+        return action
+    owner, helpers = voice(action.owner), dict.fromkeys(map(voice, action.co_owners))
+    if owner != action.owner:
+        helpers.pop(owner, None)
+    return replace(action, owner=owner, co_owners=tuple(helpers))
+
+
+@kept.register
+def _kept_action(new: ActionRecord, old: ActionRecord, name: str) -> Iterator[str]:
+    if _is_done_here(new, old):
+        yield stays(name, old.status, new.status)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PositionRecord:
+    """What a cluster said in a round, and who said it for them."""
+
+    cluster: Annotated[str, CLUSTER]
+    person: Annotated[str | None, PERSON] = None
+    stance: Annotated[Stance, Choice(Stance)]
+    reason: Annotated[str, Words(REASON_LIMIT)] = ""
+    is_printed: Annotated[bool, Flag(), Named("may_print")] = False
+    said_at: Annotated[datetime, Moment()]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RoundRecord:
+    """A round in which the clusters were asked, with what was said in it."""
+
+    number: Annotated[int, Count(1, 10_000)]
+    opened_at: Annotated[datetime, Moment()]
+    closes_at: Annotated[datetime, Moment()]
+    ended_at: Annotated[datetime | None, Moment()] = None
+    positions: Annotated[
+        tuple[PositionRecord, ...], Records(PositionRecord, by="cluster")
+    ] = ()
+
+
+@checked.register
+def _round(value: RoundRecord, given: Fields) -> RoundRecord:
+    note_order(given, value, "opened_at", "closes_at", "ended_at")
+    return value
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RecommendationRecord(Recommendation):
+    """A recommendation with its rounds.
+
+    ``other`` is the number of the one that took its place, ``reason`` why it did or why
+    it was rejected.
+    """
+
+    author: Annotated[str | None, PERSON] = None
+    author_cluster: Annotated[str | None, CLUSTER] = None
+    other: Annotated[int | None, Refers(Kind.RECOMMENDATION)] = None
+    reason: Annotated[str, Words(REASON_LIMIT)] = ""
+    rounds: Annotated[
+        tuple[RoundRecord, ...],
+        Records(RoundRecord, by="number", says="Round {} is there twice."),
+    ] = ()
+
+    @property
+    def progress(self) -> tuple[int, bool]:
+        """How far the clusters have been asked: in how many rounds, and if it ended."""
+        last = max(self.rounds, key=lambda each: each.number, default=None)
+        return (last.number, last.ended_at is not None) if last else (0, False)
+
+
+@checked.register
+def _recommendation(
+    value: RecommendationRecord, _given: Fields
+) -> RecommendationRecord:
+    rounds = sorted(value.rounds, key=lambda each: each.number)
+    return replace(value, rounds=tuple(rounds))
+
+
+@completed.register
+def _completed_recommendation(
+    new: RecommendationRecord, old: RecommendationRecord
+) -> RecommendationRecord:
+    rounds = {each.number: each for each in (*new.rounds, *old.rounds)}
+    for each in new.rounds:
+        rounds[each.number] = _later(each, rounds[each.number])
+    after = replace(
+        new,
+        author=new.author or old.author,
+        author_cluster=new.author_cluster or old.author_cluster,
+        rounds=tuple(rounds[number] for number in sorted(rounds)),
+    )
+    if new.progress >= old.progress:
+        return after
+    # The clusters were asked here about more than the file knows of.
+    names = ("status", "decision", "dissent", "other", "reason")
+    return replace(after, **{name: getattr(old, name) for name in names})
+
+
+def _later(new: RoundRecord, old: RoundRecord) -> RoundRecord:
+    """Return a round in which the later word of each cluster counts."""
+    last = {each.cluster: each for each in new.positions}
+    for each in old.positions:
+        if each.cluster not in last or last[each.cluster].said_at <= each.said_at:
+            last[each.cluster] = each
+    said = sorted(last.values(), key=lambda each: (each.said_at, each.cluster))
+    ended_at = old.ended_at or new.ended_at
+    return replace(old, ended_at=ended_at, positions=tuple(said))
+
+
+@kept.register
+def _kept_recommendation(
+    new: RecommendationRecord, old: RecommendationRecord, name: str
+) -> Iterator[str]:
+    if new.progress < old.progress and old.status is not new.status:
+        yield stays(name, old.status, new.status)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SeriesRecord(Series):
+    """The rule of a series; ``replaces`` is the one that it goes on from."""
+
+    LAYOUT: ClassVar = Layout(first="id")
+
+    key: Annotated[str, KEY, Named("id")]
+    replaces: Annotated[str | None, KEY] = None
+
+
+@checked.register
+def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
+    refuse_unknown(given, SeriesRecord)
+    if (
+        series.replaces is not None
+        and ("series", series.replaces) not in given.scene.seen
+    ):
+        given.complain_of([("replaces", "No series before this one has this id.")])
+    given.scene.seen.add(("series", series.key))
+    needed = () if "cadence" in given.wrong else _NEEDED[series.cadence]
+    given.complain_of((name, _MISSING) for name in needed if not given.says(name))
+    note_order(given, series, "starts_on", "ends_on")
+    if not set(series.holiday_countries) <= set(public_holidays.countries()):
+        reason = "I do not know the public holidays of one of these."
+        given.complain_of([("holiday_countries", reason)])
+    reminders = series.reminder_minutes
+    if reminders is not None:
+        reminders = tuple(sorted(reminders, reverse=True))
+    return replace(series, reminder_minutes=reminders)

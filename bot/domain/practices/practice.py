@@ -1,0 +1,194 @@
+"""A practice with its consent, and how a step of its life changes it."""
+
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
+from typing import Annotated
+
+from bot.domain.errors import InvalidTransitionError
+from bot.domain.practices.choices import Attribution, Visibility
+from bot.domain.practices.states import (
+    DECIDED,
+    PracticeEvent,
+    PracticeStatus,
+    after,
+    change_of,
+)
+from bot.domain.practices.values import ASKED_LATER, PracticeContent
+from bot.domain.records import (
+    CLUSTER,
+    KEY,
+    Choice,
+    Choices,
+    Count,
+    Day,
+    Flag,
+    Inline,
+    Line,
+    Moment,
+    Named,
+    Numbered,
+    Record,
+    Worded,
+    Words,
+)
+from bot.domain.references import Kind, label
+
+
+class Label(Worded):
+    """As what a practice was accepted, the most demanding first."""
+
+    GOOD = "good", "good practice"
+    PROMISING = "promising", "promising practice"
+    LESSONS_LEARNT = "lessons_learnt", "lessons learnt"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PublicationConsent:
+    """The author's word that the text may be printed under a licence.
+
+    ``policy_version`` is the privacy notice that was shown; ``given_on`` a date in
+    the group's zone. Withdrawing sets ``withdrawn_on``. ``names_no_patient`` is the
+    word that no patient can be recognised.
+    """
+
+    publish: Annotated[bool, Flag()]
+    licence: str
+    attribution: Annotated[Attribution, Choice(Attribution)]
+    policy_version: Annotated[str, Line(40)]
+    given_on: Annotated[date, Day()]
+    withdrawn_on: Annotated[date | None, Day()] = None
+    names_no_patient: Annotated[bool, Flag()] = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Practice:
+    """A practice with the text of one of its revisions.
+
+    ``number`` is None until the group sees it, as an idea or submitted, which is
+    ``submitted_at``; ``version`` rises with every
+    change of the row and guards against two editors (optimistic lock); ``revision``
+    counts the texts, ``accepted_revision`` is the one that is printed. ``nonce``
+    identifies the form it was started with. ``label`` and ``is_ruling`` speak of the
+    acceptance, ``reason`` of a refusal; ``superseded_by`` is another's number.
+    ``unknown`` names the fields that its author was asked for and does not know.
+    """
+
+    id: int = 0
+    sig_id: int
+    number: Annotated[int | None, Numbered(Kind.PRACTICE)] = None
+    key: Annotated[str | None, KEY, Named("id")] = None
+    nonce: str | None = None
+    status: Annotated[PracticeStatus, Choice(PracticeStatus)] = PracticeStatus.DRAFT
+    version: int = 1
+    revision: int = 1
+    accepted_revision: int | None = None
+    content: Annotated[PracticeContent, Inline(PracticeContent)] = field(
+        default_factory=PracticeContent
+    )
+    cluster_id: int | None = None
+    cluster_key: Annotated[str | None, CLUSTER, Named("cluster")] = None
+    cluster_name: str | None = None
+    author_id: int | None = None
+    author_name: str | None = None
+    author_user_id: str | None = None
+    consent: Annotated[PublicationConsent | None, Record(PublicationConsent)] = None
+    submitted_at: Annotated[datetime | None, Moment()] = None
+    accepted_at: Annotated[datetime | None, Moment()] = None
+    label: Annotated[Label | None, Choice(Label)] = None
+    is_ruling: Annotated[bool, Flag(), Named("ruling")] = False
+    reason: Annotated[str, Words(500)] = ""
+    superseded_by: Annotated[int | None, Count(1, 999_999_999)] = None
+    unknown: Annotated[tuple[str, ...], Choices(ASKED_LATER)] = ()
+
+    @property
+    def ref(self) -> str:
+        """The name people say; ``draft`` before there is a number."""
+        return label(Kind.PRACTICE, self.number) if self.number else "draft"
+
+    @property
+    def is_printable(self) -> bool:
+        """Whether the white paper may contain it."""
+        return (
+            self.status in DECIDED
+            and self.content.visibility is Visibility.PUBLIC
+            and self.consent is not None
+            and self.consent.publish
+            and self.consent.withdrawn_on is None
+        )
+
+    @property
+    def has_newer_text(self) -> bool:
+        """Whether a text waits while an earlier one is printed."""
+        return self.accepted_revision not in {None, self.revision}
+
+    # Each step below raises InvalidTransitionError where the table in ``states``
+    # does not know it.
+
+    def share(self, number: int, now: datetime) -> "Practice":
+        """Return it as an idea."""
+        status = self._after(PracticeEvent.SHARE)
+        return replace(self, number=number, status=status, submitted_at=now)
+
+    def submit(self, number: int, now: datetime) -> "Practice":
+        """Return it as submitted; an idea was given to the group before."""
+        status, given = self._after(PracticeEvent.SUBMIT), self.submitted_at or now
+        return replace(self, number=number, status=status, submitted_at=given)
+
+    def take_up(self) -> "Practice":
+        """Return it as under review."""
+        return replace(self, status=self._after(PracticeEvent.TAKE_UP))
+
+    def ask_for_changes(self) -> "Practice":
+        """Return it as back with its author."""
+        return replace(self, status=self._after(PracticeEvent.ASK))
+
+    def accept(
+        self, now: datetime, *, label: Label | None = None, is_ruling: bool = True
+    ) -> "Practice":
+        """Return it as accepted, by its reviewers or by the ruling of one person."""
+        event = PracticeEvent.RULE if is_ruling else PracticeEvent.ACCEPT
+        status = self._after(event)
+        if not self.content.evidence.strip():
+            message = (
+                f"{self.ref} does not say yet how one knows that it works. Please ask "
+                "its author for one sentence of evidence."
+            )
+            raise InvalidTransitionError(message)
+        return replace(
+            self,
+            status=status,
+            accepted_at=now,
+            accepted_revision=self.revision,
+            label=label,
+            is_ruling=is_ruling,
+            reason="",
+        )
+
+    def reject(self, reason: str, accepted: PracticeContent | None) -> "Practice":
+        """Return it as rejected; where a text was accepted before, with that text."""
+        status = self._after(PracticeEvent.REJECT)
+        if accepted is None:
+            return replace(self, status=status, reason=reason)
+        back = PracticeStatus.ACCEPTED
+        return replace(self, status=back, reason=reason, content=accepted)
+
+    def publish(self) -> "Practice":
+        """Return it as part of a published edition."""
+        return replace(self, status=self._after(PracticeEvent.PUBLISH))
+
+    def revise(self, content: PracticeContent) -> "Practice":
+        """Return it with a new text, which waits for acceptance."""
+        status = self._after(change_of(self.status))
+        return replace(self, content=content, status=status, reason="")
+
+    def withdraw(self) -> "Practice":
+        """Return it as withdrawn; its number stays taken."""
+        return replace(self, status=self._after(PracticeEvent.WITHDRAW))
+
+    def supersede(self, newer: int) -> "Practice":
+        """Return it as replaced by the practice with the number ``newer``."""
+        status = self._after(PracticeEvent.SUPERSEDE)
+        return replace(self, status=status, superseded_by=newer)
+
+    def _after(self, event: PracticeEvent) -> PracticeStatus:
+        return after(event, self.status, self.ref)

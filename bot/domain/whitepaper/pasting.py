@@ -1,0 +1,296 @@
+"""Text as people paste it from other programs, as the Markdown that they mean.
+
+Word's bullets, lists that are nested by two spaces or by another sign, cells parted by
+tabs, paragraphs that begin with a tab: GitHub shows them as one long line, or as code.
+What is Markdown already says the same afterwards. Only what readers are shown passes
+through here; the text itself stays as it was written.
+"""
+
+import re
+import unicodedata
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from bot.domain.whitepaper import pasted_tables
+
+_TAB = 4
+_CODE = 4  # columns from which on a line is code, where no list is open
+_DEEPER = 2  # columns that make an item one of the item above
+_DEEPEST_QUOTE = 20
+# Beyond so many letters a program may have wrapped the line.
+_LONG = 60
+
+_SPACE = r"[ \t\u00a0]"
+_RULE = re.compile(r"(?:\*[ \t]*){3,}|(?:-[ \t]*){3,}|(?:_[ \t]*){3,}|=+[ \t]*")
+_FENCE = re.compile(r"(?P<fence>`{3,}(?!.*`)|~{3,})(?P<info>.*)")
+_BLOCK = re.compile(r"#{1,6}(?:\s|$)|[>|]|<!--")
+# A sign of Markdown; one of other programs; letters that Word shows as a sign.
+_ITEM = re.compile(
+    rf"(?:(?P<ours>[-*+]){_SPACE}+|(?P<theirs>[•‣◦▪▫■□●○❖❑◻➢∙\u2043・·]){_SPACE}*"
+    rf"|(?P<letter>[o§Øüvq])(?:\t|[ \u00a0]{{3}}){_SPACE}*"
+    rf"|(?P<number>\d{{1,9}})(?P<dot>[.)]){_SPACE}+)(?=\S)"
+)
+# These are items only beside others of their kind.
+_DOUBTFUL = re.compile(
+    rf"(?:(?P<theirs>[\u2012-\u2015\u2212]){_SPACE}+|(?P<ours>-)(?=[^\W\d_])"
+    r"|(?P<number>\d{1,3})(?P<dot>[.)])(?=[^\W\d_]))(?=\S)"
+)
+_LABEL = re.compile(
+    r"(?:\(\w{1,4}\)|(?:[^\W\d_]|[ivx]{1,5}|[IVX]{1,5})[.)]"
+    r"|\d{1,2}:\d\d|\d+°|\d+(?:\.\d+)+[.)]?)\s"
+)
+# What stands in code and seldom in a sentence; and what ends one.
+_PROGRAM = re.compile(r"[{}<>=$\\|]|;$|\w\(|^\W*[-/.#]", re.MULTILINE)
+_SENTENCE = re.compile(r"[.!?…:,;»”\u2019\"]$|(?:\S+\s+){6}", re.MULTILINE)
+
+
+def as_markdown(text: str) -> str:
+    """Return the text as Markdown in which every reader sees what was pasted."""
+    return "\n".join(_Reading(text.split("\n")).lines())
+
+
+@dataclass(frozen=True, slots=True)
+class _Item:
+    """An open item: where it and its text began, and where its text begins now."""
+
+    column: int
+    text: int
+    inside: int
+    sign: str
+    marker: str
+    is_pasted: bool
+
+
+@dataclass(slots=True)
+class _Reading:
+    source: Sequence[str]
+    depth: int = 0
+    made: list[str] = field(default_factory=list)
+    items: list[_Item] = field(default_factory=list)
+
+    def lines(self) -> list[str]:
+        at = 0
+        while at < len(self.source):
+            at = self._read(at)
+        return self.made
+
+    def _read(self, at: int) -> int:
+        """Read what begins in a line, and return the line after it."""
+        line = self.source[at].expandtabs(_TAB)
+        text, column = self.source[at].strip(), len(line) - len(line.lstrip(" "))
+        if not text:
+            self.made.append("")
+            return at + 1
+        if _FENCE.match(text):
+            return self._fenced(at, column)
+        if text[0] == ">" and self.depth < _DEEPEST_QUOTE:
+            return self._quoted(at, column)
+        rows, end = pasted_tables.table_at(self.source, at, _is_text)
+        if rows:
+            self._table(rows)
+            return end
+        if self._is_item(at, text, column):
+            return at + 1
+        if _RULE.fullmatch(text) and column < _CODE:
+            if text[0] != "=":
+                self.items.clear()
+            self.made.append(line)
+        elif self._is_apart(at, text):
+            self._paragraph(text)
+        elif self._is_code(line, column):
+            self.made.append(line)
+        else:
+            self._text(at, text, column)
+        return at + 1
+
+    # --- Lists ---
+
+    def _is_item(self, at: int, text: str, column: int) -> bool:
+        match = _ITEM.match(text)
+        if match is None or _RULE.fullmatch(text):
+            match = _DOUBTFUL.match(text)
+            if match is None or not self._has_sibling(at, match):
+                return False
+        is_pasted = bool(match["theirs"] or match.groupdict().get("letter"))
+        if not self.items and not is_pasted:
+            is_code = column >= _CODE and self.source[at][0] != "\t"
+            is_wrapped = match["number"] and match["number"] != "1" and self._runs_on()
+            if is_code or (is_wrapped and not self._has_sibling(at, match)):
+                return False
+        if match["number"] not in {None, "1"} and self._runs_on() and not self.items:
+            self.made.append("")  # or it would belong to the sentence above
+        words = text[match.end() :]
+        start = column + len(text) - len(words)
+        self._add(column, start, match, words=words, is_pasted=is_pasted)
+        return True
+
+    def _add(
+        self,
+        column: int,
+        start: int,
+        match: re.Match[str],
+        *,
+        words: str,
+        is_pasted: bool,
+    ) -> None:
+        sign = match["dot"] or match[0].strip()[:1]
+        sibling = self._sibling(column, sign, is_pasted=is_pasted)
+        marker = f"{int(match['number'])}{match['dot']}" if match["number"] else sign
+        if not match["number"] and not match["ours"]:
+            marker = "-"
+            if sibling is not None and sibling.marker in {"*", "+"}:
+                marker = sibling.marker
+        margin = self.items[-1].inside if self.items else 0
+        inside = margin + len(marker) + 1
+        self.items.append(_Item(column, start, inside, sign, marker, is_pasted))
+        self.made.append(f"{' ' * margin}{marker} {words}")
+
+    def _sibling(self, column: int, sign: str, *, is_pasted: bool) -> _Item | None:
+        """Close the items that end here, and return the one that this one follows."""
+        last: _Item | None = None
+        while self.items and column < self.items[-1].column + _DEEPER:
+            above = self.items[-1]
+            # Word nests by the sign alone: •, then o, then ▪.
+            is_other = above.sign != sign and (is_pasted or above.is_pasted)
+            if is_other and column >= above.column and not self._is_open(sign, column):
+                return None
+            last = self.items.pop()
+            if above.sign == sign and column >= above.column:
+                break
+        return last
+
+    def _is_open(self, sign: str, column: int) -> bool:
+        return any(
+            each.sign == sign and abs(each.column - column) < _DEEPER
+            for each in self.items
+        )
+
+    def _has_sibling(self, at: int, match: re.Match[str]) -> bool:
+        """Whether a line beside this one is an item of the same kind."""
+        kind = match.re
+        for beside in (at - 1, at + 1):
+            if 0 <= beside < len(self.source):
+                other = kind.match(self.source[beside].strip())
+                if other and _follow(match, other, beside - at):
+                    return True
+        return False
+
+    # --- Text ---
+
+    def _text(self, at: int, text: str, column: int) -> None:
+        """Add a line of a paragraph, where it belongs."""
+        if self._runs_on() and self.made[-1].lstrip()[:1] == "|" and "|" not in text:
+            self.made.append("")  # or it would be the next row
+        is_new = not self._runs_on() or _BLOCK.match(text)
+        if self.items and not is_new and self._ends_list(text, column):
+            self.made.append("")
+            is_new = True
+        if is_new:
+            while self.items and column < self.items[-1].column + _DEEPER:
+                self.items.pop()
+        elif self._is_labelled(at):
+            self.made[-1] = self.made[-1].rstrip().removesuffix("\\") + "\\"
+        margin = 0
+        if self.items:
+            last = self.items[-1]
+            margin = last.inside + (max(0, column - last.text) if is_new else 0)
+        elif is_new:
+            margin = min(column, _CODE - 1)
+        self.made.append(" " * margin + self._with_end(at, text))
+
+    def _with_end(self, at: int, text: str) -> str:
+        """Return the line with the two spaces that make it end where it does."""
+        return f"{text}  " if self.source[at].endswith("  ") else text
+
+    def _ends_list(self, text: str, column: int) -> bool:
+        """Whether a line is the next paragraph: in other programs each has one line."""
+        last, before = self.items[-1], self.made[-1].strip()
+        is_next = not text[0].islower() and len(before) < _LONG
+        return last.is_pasted and is_next and column <= self.items[0].column
+
+    def _is_labelled(self, at: int) -> bool:
+        """Whether it is one of several lines that begin with a), 1.1 or a tick."""
+        mine = _label(self.source[at].strip())
+        beside = [at - 1, at + 1] if at + 1 < len(self.source) else [at - 1]
+        return bool(mine) and any(
+            _label(self.source[each].strip()) == mine for each in beside
+        )
+
+    def _runs_on(self) -> bool:
+        return bool(self.made and self.made[-1].strip())
+
+    def _is_apart(self, at: int, text: str) -> bool:
+        """Whether a line begins with a tab because it begins a paragraph."""
+        is_indented = self.source[at][0] == "\t" and not self.items
+        return is_indented and _is_prose(text)
+
+    def _paragraph(self, text: str) -> None:
+        if self._runs_on():
+            self.made.append("")
+        self.made.append(text)
+
+    def _is_code(self, line: str, column: int) -> bool:
+        """Whether an indented line is code; a sentence of a mail is none."""
+        if self.items or column < _CODE:
+            return False
+        before = self.made[-1] if self.made else ""
+        return (not before.strip() and not _is_prose(line)) or before[:_CODE].isspace()
+
+    # --- Blocks of several lines ---
+
+    def _fenced(self, at: int, column: int) -> int:
+        while self.items and column < self.items[-1].column + _DEEPER:
+            self.items.pop()
+        margin = " " * (self.items[-1].inside if self.items else min(column, 3))
+        opened = _FENCE.match(self.source[at].strip())
+        fence = opened["fence"] if opened else ""
+        for place in range(at, len(self.source)):
+            line = self.source[place].expandtabs(_TAB)
+            indent = min(column, len(line) - len(line.lstrip(" ")))
+            self.made.append(margin + line[indent:])
+            if place > at and re.fullmatch(rf"{fence}{fence[0]}*", line.strip()):
+                return place + 1
+        return len(self.source)
+
+    def _quoted(self, at: int, column: int) -> int:
+        end = at
+        while end < len(self.source) and self.source[end].lstrip()[:1] == ">":
+            end += 1
+        while self.items and column < self.items[-1].column + _DEEPER:
+            self.items.pop()
+        margin = " " * (self.items[-1].inside if self.items else 0)
+        inner = [re.sub(r"^\s*> ?", "", line) for line in self.source[at:end]]
+        for line in _Reading(inner, self.depth + 1).lines():
+            self.made.append(f"{margin}> {line}")
+        return end
+
+    def _table(self, rows: pasted_tables.Rows) -> None:
+        self.items.clear()
+        if self._runs_on():
+            self.made.append("")
+        self.made += [*pasted_tables.markdown(rows), ""]
+
+
+def _follow(one: re.Match[str], other: re.Match[str], step: int) -> bool:
+    if one["number"]:
+        return (
+            bool(other["number"]) and int(other["number"]) == int(one["number"]) + step
+        )
+    return other[0][0] == one[0][0]
+
+
+def _label(text: str) -> str:
+    """Return what kind of label a line begins with, or nothing."""
+    if _LABEL.match(text):
+        return "label"
+    is_sign = text > "\x7f" and unicodedata.category(text[0]) in {"So", "Sm", "No"}
+    return "sign" if is_sign else ""
+
+
+def _is_prose(text: str) -> bool:
+    return not _PROGRAM.search(text.strip()) and bool(_SENTENCE.search(text.strip()))
+
+
+def _is_text(text: str) -> bool:
+    """Whether a line with tabs is an item, and no row of a table."""
+    return any(kind.match(text) for kind in (_ITEM, _LABEL, _BLOCK))

@@ -1,0 +1,156 @@
+"""The methods of Slack's Web API that the bot calls: scope, arguments, errors.
+
+They are as on the methods' pages in August 2026
+(https://docs.slack.dev/reference/methods). What a method does is in ``api``.
+"""
+
+import re
+from collections.abc import Mapping
+from typing import NamedTuple
+
+# A method, its scope in brackets, the arguments that it needs; below, the errors at the
+# end of its page. The channel says what * is in a scope.
+_TABLE = """
+apps.connections.open
+    forbidden_team insecure_request internal_error invalid_auth missing_args
+auth.test
+    internal_error invalid_auth
+canvases.access.set (canvases:write): canvas_id access_level
+    canvas_disabled_user_team canvas_not_found channel_not_found
+    failed_to_update_user_ids invalid_parameters restricted_action user_not_found
+canvases.create (canvases:write)
+    canvas_creation_failed canvas_disabled_user_team
+    free_team_canvas_tab_already_exists free_teams_cannot_create_non_tabbed_canvases
+    free_teams_cannot_create_standalone_canvases restricted_action
+canvases.edit (canvases:write): canvas_id changes
+    canvas_disabled_user_team canvas_editing_failed canvas_not_found
+    free_teams_cannot_edit_standalone_canvases restricted_action
+chat.getPermalink: channel message_ts
+    channel_not_found message_not_found
+chat.postEphemeral (chat:write): channel user
+    cannot_reply_to_message channel_not_found invalid_attachments invalid_blocks
+    invalid_blocks_format is_archived markdown_text_conflict message_limit_exceeded
+    messages_tab_disabled msg_too_long no_text not_in_channel restricted_action
+    too_many_attachments user_not_in_channel
+chat.postMessage (chat:write): channel
+    app_access_restricted as_user_not_supported attachment_payload_limit_exceeded
+    cannot_reply_to_message channel_not_found draft_already_deleted
+    draft_already_sent draft_has_conflict draft_not_found
+    duplicate_channel_not_found duplicate_message_not_found ekm_access_denied
+    invalid_blocks invalid_blocks_format invalid_metadata_format
+    invalid_metadata_schema is_archived markdown_text_conflict
+    message_limit_exceeded messages_tab_disabled metadata_must_be_sent_from_app
+    metadata_too_large missing_file_data msg_blocks_too_long no_text not_in_channel
+    rate_limited restricted_action restricted_action_non_threadable_channel
+    restricted_action_read_only_channel restricted_action_thread_locked
+    restricted_action_thread_only_channel send_on_behalf_not_allowed
+    slack_connect_canvas_sharing_blocked slack_connect_file_link_sharing_blocked
+    slack_connect_lists_sharing_blocked team_not_found too_many_attachments
+    too_many_contact_cards
+chat.update (chat:write): channel ts
+    as_user_not_supported block_mismatch blocked_file_type cant_broadcast_message
+    cant_update_message channel_not_found edit_window_closed
+    external_channel_migrating file_deleted file_is_deleted file_not_found
+    file_share_limit_reached invalid_attachments invalid_blocks
+    invalid_blocks_format invalid_metadata_format invalid_metadata_schema
+    is_inactive markdown_text_conflict max_file_sharing_exceeded
+    message_limit_exceeded message_not_found metadata_must_be_sent_from_app
+    metadata_too_large msg_too_long no_dual_broadcast_content_update no_text
+    posting_to_channel_denied slack_connect_blocked_file_type
+    slack_connect_canvas_sharing_blocked slack_connect_clip_sharing_blocked
+    slack_connect_file_link_sharing_blocked
+    slack_connect_file_upload_sharing_blocked streaming_state_conflict
+    team_not_found too_many_attachments unable_to_share_files update_failed
+conversations.canvases.create (canvases:write): channel_id
+    canvas_creation_failed canvas_disabled_user_team canvas_tab_creation_failed
+    channel_canvas_already_exists channel_canvas_creation_failed
+    free_team_canvas_tab_already_exists restricted_action
+    team_tier_cannot_create_channel_canvases
+conversations.history (*:history): channel
+    channel_is_limited_access channel_not_found invalid_cursor
+    invalid_metadata_filter_keys invalid_ts_latest invalid_ts_oldest not_in_channel
+conversations.info (*:read): channel
+    channel_is_limited_access channel_not_found missing_scope
+conversations.open
+    channel_not_found invalid_user_combination method_not_supported_for_channel_type
+    missing_scope not_enough_users too_many_users user_disabled user_not_found
+    user_not_visible users_list_not_supplied
+conversations.replies (*:history): channel ts
+    channel_not_found invalid_cursor invalid_metadata_filter_keys invalid_ts_latest
+    invalid_ts_oldest list_record_comment_fetch_failed
+    method_not_supported_for_channel_type missing_scope thread_not_found
+files.completeUploadExternal (files:write): files
+    access_denied channel_not_found channels_limit_exceeded file_not_found
+    file_type_not_allowed file_update_failed file_uploads_except_images_disabled
+    invalid_blocks invalid_channel not_in_channel posting_to_channel_denied
+files.getUploadURLExternal (files:write): filename
+    alt_txt_too_large file_type_not_allowed file_upload_size_restricted
+    file_uploads_disabled file_uploads_except_images_disabled missing_argument
+    snippet_too_large storage_limit_reached unknown_snippet_type unknown_subtype
+files.info (files:read): file
+    access_denied canvas_disabled_file_team canvas_disabled_user_team
+    canvas_globally_disabled file_deleted file_not_found not_visible
+    slack_connect_canvas_sharing_blocked template_not_visible
+users.info (users:read): user
+    too_many_users user_not_found user_not_visible
+views.open: view trigger_id
+    duplicate_external_id exchanged_trigger_id expired_trigger_id invalid_trigger_id
+    view_too_large
+views.publish: user_id view
+    duplicate_external_id hash_conflict missing_profile_id not_allowed_token_type
+    not_enabled not_implemented view_too_large
+views.push: view trigger_id
+    duplicate_external_id exchanged_trigger_id expired_trigger_id invalid_trigger_id
+    not_found push_limit_reached view_too_large
+views.update: view
+    duplicate_external_id hash_conflict not_found view_too_large
+"""
+# Every method may answer these.
+_EVERYWHERE = """
+    access_denied accesslimited account_inactive deprecated_endpoint
+    ekm_access_denied enterprise_is_restricted fatal_error internal_error
+    invalid_arg_name invalid_arguments invalid_array_arg invalid_charset
+    invalid_form_data invalid_post_type is_bot method_deprecated missing_post_type
+    missing_scope no_permission not_allowed_token_type not_authed org_login_required
+    ratelimited request_timeout service_unavailable team_access_not_granted
+    team_added_to_org token_expired token_revoked two_factor_setup_required
+    unknown_method
+"""
+_ENTRY = re.compile(r"^(\S+?)(?: \((.+)\))?(?:: (.+))?\n((?:    .+\n)+)", re.MULTILINE)
+
+
+class Method(NamedTuple):
+    """What Slack documents of a method; an empty ``scope`` is none."""
+
+    scope: str
+    needs: tuple[str, ...]
+    errors: tuple[str, ...]
+
+
+METHODS: Mapping[str, Method] = {
+    name: Method(
+        scope=scope or "",
+        needs=tuple((needs or "").split()),
+        errors=tuple(sorted({*_EVERYWHERE.split(), *errors.split()})),
+    )
+    for name, scope, needs, errors in (
+        entry.groups() for entry in _ENTRY.finditer(_TABLE)
+    )
+}
+# What this stand-in answers though the method's page does not say so, and why: only a
+# real workspace can tell what Slack says there.
+GUESSED: Mapping[tuple[str, str], str] = {
+    ("canvases.create", "channel_not_found"): "for a channel that it cannot see",
+    ("chat.postMessage", "msg_too_long"): "where Slack cuts a text of over 40,000",
+    ("chat.postMessage", "thread_not_found"): "for an answer to what is not there",
+    ("conversations.canvases.create", "not_in_channel"): "where the bot is not inside",
+    ("conversations.open", "cannot_dm_bot"): "for a group message with another bot",
+    ("conversations.replies", "not_in_channel"): "where the bot is not inside",
+    ("files.completeUploadExternal", "is_archived"): "for an archived channel",
+    ("views.publish", "user_not_found"): "for an account that is not there",
+}
+
+
+def is_known(method: str, error: str) -> bool:
+    """Whether an answer is documented, or known to be a guess."""
+    return error in METHODS[method].errors or (method, error) in GUESSED

@@ -1,0 +1,67 @@
+"""Drafts that went out as files only: known again when they come back edited."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+from bot.domain.errors import NotSavedError
+from bot.domain.whitepaper.incoming import decoded, read, rejected
+from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.services.whitepaper import bases
+from storage.database import Database
+from templates import documents
+from templates.documents.custom import NONE, Custom
+from templates.documents.pages import read_facts
+from templates.documents.word_reading import is_packed, read_word, snapshot_of
+from templates.documents.word_return import returned
+
+_NO_MARK = (
+    "This file does not say which draft it was made from. Export the newest one and "
+    "put your changes into it: /whitepaper export docx"
+)
+
+
+def received(
+    db: Database, sig_id: int, data: bytes, custom: Custom = NONE
+) -> tuple[bytes, Sequence[GeneratedEdit]]:
+    """Return an edited draft as Markdown, and what a Word file says beside its text.
+
+    Raises:
+        ImportRejectedError: the file is no draft of this group, or it is broken.
+    """
+    if not is_packed(data):
+        recall(db, sig_id, data, custom)
+        return data, ()
+    snapshot = snapshot_of(data)
+    if not snapshot:
+        read_word(data)  # says more, if it cannot be opened at all
+        raise rejected(_NO_MARK)
+    found = returned(data, bases.went_out(db, sig_id, snapshot))
+    return found.markdown.encode(), found.notes
+
+
+def remember(db: Database, sig_id: int, markdown: str) -> None:
+    """Keep a draft that goes out as a file and is no edition of the group.
+
+    Where nothing can be saved the file is as good: it is drafted again when it is back.
+    """
+    with suppress(NotSavedError):
+        bases.keep(db, sig_id, markdown, of=read(markdown.encode()))
+
+
+def recall(db: Database, sig_id: int, data: bytes, custom: Custom = NONE) -> None:
+    """Draft once more what an edited draft was made from, where it is not kept.
+
+    From the texts of that time and the records of today: what came out then comes out
+    again, or as near to it as the group's records still are.
+
+    Raises:
+        ImportRejectedError: the file is no draft, or its markers are broken.
+    """
+    incoming = read(data)
+    material = bases.lacking(db, sig_id, incoming)
+    facts, _ = read_facts(decoded(data))
+    if material is None or facts.as_of is None:
+        return
+    edition = documents.draft(material, as_of=facts.as_of, custom=custom).edition
+    is_exact = edition.fingerprint.startswith(incoming.snapshot)
+    bases.keep(db, sig_id, edition.markdown, of=incoming, is_exact=is_exact)

@@ -1,0 +1,67 @@
+"""Action items that come back in a table: looked at, then changed as one says it."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from bot.domain.actions import ActionItem
+from bot.domain.actions.drafts import Draft
+from bot.domain.actions.returning import changed, verb_of
+from bot.domain.clock import Clock
+from bot.domain.permissions import Permission
+from bot.domain.returned import Change
+from bot.services.actions import common, working
+from bot.services.actions.recording import record, require_recordable
+from bot.services.members import Caller
+from bot.services.work import Asked, reads, saves
+from storage.database import Database
+from storage.directory import directory
+
+_DRAFTED = ("title", "detail", "due_on")
+
+
+@reads(Permission.READ_ACTIONS)
+def parties(work: Asked) -> Mapping[str, str]:
+    """Return the printed names of who may own an action item, by key."""
+    return directory(work.session, work.sig.id).names
+
+
+def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None:
+    """Let pass what may be saved as it is."""
+    if change.record is None:
+        require_recordable(clock, caller)
+    else:
+        number, values = change.record.number, change.values
+        _check(db, clock, caller, number=number, values=values)
+
+
+@reads(Permission.WORK_ACTION)
+def _check(work: Asked, *, number: int, values: Mapping[str, Any]) -> None:
+    action = common.asked(work, number)
+    common.require_work(work, common.one(work.session, work.sig.id, action))
+    changed(action, values, today=work.today)
+
+
+def take(db: Database, clock: Clock, caller: Caller, *, change: Change) -> str:
+    """Save a change, or record what is new, once; return what it is called."""
+    values, item = dict(change.values), change.record
+    if item is None:
+        said = {name: values.pop(name) for name in _DRAFTED if values.get(name)}
+        source = f"table:{caller.person.id}:{change.digest}"
+        new = record(db, clock, caller, draft=Draft(**said), source=source)
+        item = new.shown.action
+        values = values if new.is_new else {}
+    if values:
+        _take(db, clock, caller, item=item, values=values)
+    return str(item.ref)
+
+
+@saves(Permission.WORK_ACTION)
+def _take(work: Asked, *, item: ActionItem, values: Mapping[str, Any]) -> None:
+    day, by, verb = work.today, work.caller.person.id, verb_of(values)
+
+    def then(action: ActionItem) -> ActionItem:
+        common.require_version(action, item.version)
+        return changed(action, values, today=day, by=by)
+
+    to = working.hearers(work, verb)
+    working.changed(work, item.number, then, verb, to=to)

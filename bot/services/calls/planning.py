@@ -1,0 +1,246 @@
+"""What is said about a call, and when: each thing once, whatever happens meanwhile.
+
+Everything is a row of the outbox whose key says what it is, about which call and to
+whom; what hangs on the last day names that too. So planning again changes nothing, and
+whoever becomes the voice of a silent cluster is asked as well.
+"""
+
+import uuid
+from collections.abc import Collection, Iterable, Iterator
+
+from bot.domain.calls import Call, Standing, count
+from bot.domain.clock import Clock
+from bot.domain.clusters import Cluster, OrganisationStatus
+from bot.domain.errors import NotFoundError
+from bot.domain.members import Member
+from bot.domain.outbox import FILE, Message, MessageKind
+from bot.domain.permissions import Actor, Permission, may
+from bot.services.polls.planning import asked_in_private
+from bot.services.work import Work
+from storage import calls as rows
+from storage import clusters as cluster_rows
+from storage import members as member_rows
+from storage import outbox, sigs
+from storage.database import Database
+from storage.planning import Plan, carry_out, changes, compared, still_waiting
+from storage.successions import loading as successions
+
+_IN_PRIVATE = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
+_IN_CHANNEL = (
+    MessageKind.CALL_OPENED,
+    MessageKind.CALL_OVER,
+    MessageKind.CALL_RESULT,
+    MessageKind.CALL_FILES,
+)
+
+
+def changed(work: Work, call: Call, verb: str) -> None:
+    """Log a step, plan anew what is said, and show the channel how the call stands.
+
+    Each change has a row of its own: one that waits already may be rendered before
+    this change is saved.
+    """
+    work.log(verb, "call", call.id)
+    replan(work, call)
+    key = f"call:{call.id}:refresh:{uuid.uuid4().hex}"
+    work.send(MessageKind.CALL_REFRESH, call.id, to=work.sig.channel_id, key=key)
+
+
+def replan(work: Work, call: Call) -> None:
+    """Plan anew what is said about a call; doing it again changes nothing."""
+    carry_out(work.session, _plan(work, call))
+
+
+def plan_all(db: Database, clock: Clock) -> None:
+    """Ask whoever came to speak for a silent cluster since; write only for them."""
+    now = clock()
+    with db.read() as session:
+        stale = [
+            (sig, call.id)
+            for sig in sigs.all_sigs(session)
+            for call in rows.open_calls(session, sig.id, now)
+            if not _plan(Work(session=session, sig=sig, now=now), call).is_empty
+        ]
+    for sig, call_id in stale:
+        with db.begin() as session:
+            work = Work(session=session, sig=sig, now=now)
+            replan(work, rows.lock(session, sig.id, call_id))
+
+
+def standing(
+    work: Work, *calls: Call, actor: Actor | None = None
+) -> tuple[Standing, ...]:
+    """Return calls with their voices counted, as ``actor`` sees them; None: anybody."""
+    if not calls:
+        return ()
+    session, sig = work.session, work.sig
+    line = successions.lineage(session, sig.id)
+    clusters = cluster_rows.clusters(session, sig.id)
+    keys = {each.id: each.key for each in clusters}
+    mine = line.voice(keys.get(actor.cluster_id or 0, "")) if actor else ""
+    speaks = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
+    people = {m.person.id: m.person for m in member_rows.roster(session, sig.id)}
+
+    def one(call: Call) -> Standing:
+        said, silent = count(call.words, _active(clusters), line)
+        own = (e for e in said if (line.voice(e.cluster) or e.cluster) == mine)
+        named = (people.get(e.person_id or 0) for e in said if e.is_named)
+        return Standing(
+            sig_id=sig.id,
+            call=call,
+            last_day=call.last_day(sig.zone),
+            is_open=call.is_open(work.now),
+            said=said,
+            silent=silent,
+            names={key: line.name(key) for key in keys.values()},
+            named={each.id: each.user_id for each in named if each and each.user_id},
+            own=next(own, None),
+            may_answer=speaks and call.is_open(work.now),
+            may_lead=_may(work, actor, Permission.ASK_CLUSTERS),
+        )
+
+    return tuple(map(one, calls))
+
+
+def running(work: Work, actor: Actor) -> tuple[Standing, ...]:
+    """Return the calls that take answers, the first to end first."""
+    known = rows.open_calls(work.session, work.sig.id, work.now)
+    ordered = sorted(known, key=lambda each: (each.closes_at, each.id))
+    return standing(work, *ordered, actor=actor)
+
+
+def waiting_for(
+    work: Work, reader: Member, members: Collection[Member]
+) -> tuple[Standing, ...]:
+    """Return the calls that somebody is asked and whose cluster has not answered."""
+    known = rows.open_calls(work.session, work.sig.id, work.now) if members else ()
+    return standing(
+        work,
+        *(
+            call
+            for call in known
+            if reader.person.id in {m.person.id for m in to_ask(work, call, members)}
+        ),
+    )
+
+
+def to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Member]:
+    """Return who speaks for the clusters that have not answered, as far as one can."""
+    line = successions.lineage(work.session, work.sig.id)
+    clusters = cluster_rows.clusters(work.session, work.sig.id)
+    keys = {each.id: each.key for each in clusters}
+    _, silent = count(call.words, _active(clusters), line)
+    return [
+        each
+        for cluster_id, each in asked_in_private(members).items()
+        if line.voice(keys[cluster_id]) in silent
+    ]
+
+
+def for_message(db: Database, message: Message) -> Standing | None:
+    """Return the call that a message speaks of, or None when its reason is gone."""
+    with db.read() as session:
+        try:
+            sig = sigs.get(session, message.sig_id)
+            call = rows.get(session, sig.id, message.object_id)
+        except NotFoundError:
+            return None
+        work = Work(session=session, sig=sig, now=message.due_at)
+        is_true = _is_true(work, message, call)
+        return standing(work, call)[0] if is_true else None
+
+
+def announcement_of(db: Database, message: Message) -> Message | None:
+    """Return the message in the channel that shows the call."""
+    with db.read() as session:
+        return outbox.by_key(session, _channel_key(message.object_id))
+
+
+def _is_true(work: Work, message: Message, call: Call) -> bool:
+    """Whether a message is still true when it is sent."""
+    if message.kind in _IN_PRIVATE:
+        members = member_rows.roster(work.session, work.sig.id)
+        readers = {each.person.user_id for each in to_ask(work, call, members)}
+        return call.is_open(work.now) and message.recipient in readers
+    if message.kind is MessageKind.CALL_OPENED:
+        return call.is_open(work.now)
+    is_result = message.kind in {MessageKind.CALL_RESULT, MessageKind.CALL_FILES}
+    return not is_result or not (call.is_withdrawn or call.is_open(work.now))
+
+
+def _plan(work: Work, call: Call) -> Plan:
+    wanted: list[Message] = []
+    if not call.is_withdrawn:
+        wanted += _asked(work, call) if call.is_open(work.now) else ()
+        wanted += _told(work, call)
+    kinds = (*_IN_PRIVATE, *_IN_CHANNEL)
+    planned = still_waiting(work.session, work.sig.id, kinds, [call.id])
+    return compared(work.session, wanted, planned, change=changes, now=work.now)
+
+
+def _asked(work: Work, call: Call) -> Iterator[Message]:
+    """Yield the question and one reminder to each who speaks for a silent cluster."""
+    members = member_rows.roster(work.session, work.sig.id)
+    asked, reminded = _IN_PRIVATE
+    when = {
+        asked: (work.now, f"call:{call.id}:asked"),
+        reminded: (call.reminded_at, f"call:{call.id}:reminder:{_stamp(call)}"),
+    }
+    for each in to_ask(work, call, members):
+        for kind, (due, key) in when.items():
+            yield Message(
+                key=f"{key}:{each.person.id}",
+                kind=kind,
+                sig_id=work.sig.id,
+                object_id=call.id,
+                recipient=str(each.person.user_id),
+                due_at=work.sig.when_awake(due, each.person.zone),
+                not_after=call.closes_at,
+            )
+
+
+def _told(work: Work, call: Call) -> Iterator[Message]:
+    """Yield what the channel sees: the question; at the end, what came in, and files.
+
+    The question stands there once, and is kept up to date. A call that ends with its
+    last day ends at midnight: what came in is told in the morning.
+    """
+    channel = sigs.get(work.session, work.sig.id).channel_id
+    if channel is None:
+        return
+    opened, *_, result, files = _IN_CHANNEL
+    keys = {each: f"call:{call.id}:{each}:{_stamp(call)}" for each in _IN_CHANNEL}
+    keys[opened] = _channel_key(call.id)
+    due = dict.fromkeys(_IN_CHANNEL, call.closes_at) | {opened: work.now}
+    if call.closes_at == work.sig.end_of(call.last_day(work.sig.zone)):
+        morning = work.sig.when_awake(call.closes_at, work.sig.zone)
+        due |= {result: morning, files: morning}
+    if not call.is_open(work.now):
+        del keys[opened]
+    for kind, key in keys.items():
+        yield Message(
+            key=key,
+            kind=kind,
+            sig_id=work.sig.id,
+            object_id=call.id,
+            recipient=f"{FILE}:{channel}" if kind is files else channel,
+            due_at=due[kind],
+            not_after=call.closes_at if kind is opened else None,
+            thread_key=keys[result] if kind is files else None,
+        )
+
+
+def _active(clusters: Iterable[Cluster]) -> list[str]:
+    return [e.key for e in clusters if e.status is OrganisationStatus.ACTIVE]
+
+
+def _may(work: Work, actor: Actor | None, permission: Permission) -> bool:
+    return actor is not None and may(actor, permission, today=work.today)
+
+
+def _stamp(call: Call) -> int:
+    return int(call.closes_at.timestamp())
+
+
+def _channel_key(call_id: int) -> str:
+    return f"call:{call_id}:channel"

@@ -1,0 +1,375 @@
+"""Holding a meeting: its start, its notes, its end, and all that is known of it."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from datetime import timedelta
+
+from sqlmodel import Session
+
+from bot.domain.actions import ActionItem
+from bot.domain.errors import (
+    InvalidInputError,
+    InvalidTransitionError,
+    NotAllowedError,
+    NotFoundError,
+)
+from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.minutes import (
+    Done,
+    Note,
+    Noted,
+    Present,
+    Record,
+    require_open,
+    require_started,
+    tidy_note,
+)
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import Permission
+from bot.domain.references import Kind, parse
+from bot.domain.registers.edited import Edited
+from bot.domain.sigs import Sig
+from bot.services.agendas import carrying
+from bot.services.meetings import reminding
+from bot.services.meetings.common import asked, count_of, invited, numbered, told
+from bot.services.work import Asked, Work, reads, saves
+from storage import actions as action_rows
+from storage import decisions as decision_rows
+from storage import meeting_rows, meetings, outbox
+from storage import minutes as minutes_rows
+from storage.database import Database
+from storage.directory import directory
+from storage.successions.loading import lineage
+
+_USEFUL = timedelta(days=3)
+# A meeting that nobody ended does not keep the next one from beginning, and one of
+# another day is not begun by mistake.
+_HALF_A_DAY = timedelta(hours=12)
+_BEGUN = {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
+
+
+@saves(Permission.RUN_MEETING)
+def start(work: Asked, *, text: str = "") -> Meeting:
+    """Begin a meeting; the channel gets the message under which it is held."""
+    meeting = asked(work, text)
+    _require_startable(work, meeting)
+    begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
+    begun = meeting_rows.change(work.session, work.sig.id, begun)
+    work.log("started", "meeting", begun.id)
+    _tell(work, begun, MessageKind.MEETING_STARTED)
+    reminding.replan(work, {begun.number})
+    return begun
+
+
+@saves(Permission.RUN_MEETING)
+def end(work: Asked, *, text: str = "") -> Meeting:
+    """End a meeting: what is unfinished moves on, the skeleton of minutes is posted."""
+    meeting = _running_or_latest(work, text)
+    require_started(meeting)
+    if meeting.status is MeetingStatus.HELD:
+        raise InvalidTransitionError(
+            f"{meeting.ref} has ended already. See /meeting minutes {meeting.ref}."
+        )
+    over = replace(meeting, status=MeetingStatus.HELD, ended_at=work.now)
+    head = outbox.by_key(work.session, head_key(meeting.id))
+    if head and head.ts and not meeting.thread_ts:
+        over = replace(over, thread_channel_id=head.channel_id, thread_ts=head.ts)
+    over = meeting_rows.change(work.session, work.sig.id, over)
+    work.log("ended", "meeting", over.id)
+    _tell(work, over, MessageKind.MEETING_ENDED, is_reply=head is not None)
+    _tell(work, over, MessageKind.MEETING_CLOSED)
+    carrying.carry_over(work, over)
+    carrying.close(work, meeting)
+    reminding.replan(work)
+    return over
+
+
+def head_key(meeting_id: int) -> str:
+    """Return the key of the message under which a meeting is held."""
+    return f"meeting:{meeting_id}:started"
+
+
+def head_of(db: Database, message: Message) -> Message | None:
+    """Return the message under which the meeting of another message is held."""
+    with db.read() as session:
+        return outbox.by_key(session, head_key(message.object_id))
+
+
+@told
+def started_for_message(work: Work, meeting: Meeting, _: Message) -> Record:
+    """Return the meeting whose thread is opened."""
+    return record_of(work, meeting)
+
+
+@told
+def ended_for_message(work: Work, meeting: Meeting, _: Message) -> Record | None:
+    """Return the meeting whose skeleton of minutes is posted."""
+    is_over = meeting.status is MeetingStatus.HELD
+    return record_of(work, meeting) if is_over else None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NoteForm:
+    """What the form of a note shows: the meeting with its agenda, and the note."""
+
+    meeting: Meeting
+    note: Note
+
+
+@reads(Permission.TAKE_NOTES)
+def note_form(work: Asked) -> Meeting:
+    """Return the meeting that a new note goes to."""
+    return _require_open_meeting(work)
+
+
+@saves(Permission.TAKE_NOTES)
+def note(
+    work: Asked,
+    *,
+    text: str,
+    source: str,
+    agenda_item_id: int | None = None,
+    number: int | None = None,
+) -> Noted:
+    """Store a note; the same ``source`` again is the same note.
+
+    ``number`` is the meeting whose form was filled in, else the one that runs. After
+    the end of a meeting notes go in until its minutes are approved.
+    """
+    meeting = _require_open_meeting(work) if number is None else numbered(work, number)
+    require_open(meeting)
+    new = Note(
+        meeting_id=meeting.id,
+        text=tidy_note(text),
+        agenda_item_id=_item(meeting, agenda_item_id),
+        author_id=work.caller.person.id,
+    )
+    known = minutes_rows.by_source(work.session, source)
+    if known is not None and known.meeting_id == meeting.id:
+        return Noted(note=known, meeting=meeting)
+    source = source if known is None else f"{source}:{meeting.id}"
+    stored = minutes_rows.add(work.session, new, source=source)
+    work.log("noted", "note", stored.id)
+    _show(work, stored, MessageKind.MEETING_NOTE, key=note_key(stored.id))
+    return Noted(note=stored, meeting=meeting)
+
+
+@reads(Permission.TAKE_NOTES)
+def note_to_change(work: Asked, *, note_id: int) -> NoteForm:
+    """Return a note that the caller may change, and its meeting."""
+    return _changeable(work, note_id)
+
+
+@saves(Permission.TAKE_NOTES)
+def change_note(
+    work: Asked,
+    *,
+    note_id: int,
+    version: int,
+    text: str,
+    agenda_item_id: int | None = None,
+) -> Edited[Note]:
+    """Store a changed note; what somebody else saved meanwhile is not overwritten."""
+    form = _changeable(work, note_id)
+    item_id = _item(form.meeting, agenda_item_id)
+    after = replace(form.note, text=tidy_note(text), agenda_item_id=item_id)
+    if after == form.note:
+        return Edited(stored=form.note)
+    if form.note.version != version:
+        return Edited(stored=form.note, typed=after)
+    stored = minutes_rows.save(work.session, after)
+    work.log("changed note", "note", stored.id)
+    key = f"{note_key(stored.id)}:v{stored.version}"
+    _show(work, stored, MessageKind.MEETING_NOTE_REFRESH, key=key)
+    return Edited(stored=stored)
+
+
+def note_for_message(db: Database, message: Message) -> Noted | None:
+    """Return the note that a message shows."""
+    with db.read() as session:
+        try:
+            found, number = minutes_rows.get(session, message.sig_id, message.object_id)
+        except NotFoundError:
+            return None
+        meeting = meetings.find(session, message.sig_id, number)
+    return Noted(note=found, meeting=meeting) if meeting else None
+
+
+def note_key(note_id: int) -> str:
+    """Return the key of the message that shows a note."""
+    return f"note:{note_id}"
+
+
+def shown_note(db: Database, message: Message) -> Message | None:
+    """Return the message that shows the note of another message."""
+    with db.read() as session:
+        return outbox.by_key(session, note_key(message.object_id))
+
+
+@reads(Permission.READ_MINUTES)
+def material(work: Asked, *, text: str = "") -> Record:
+    """Return all that is known of a meeting, or of the one that runs or was last."""
+    meeting = _running_or_latest(work, text)
+    require_started(meeting)
+    return record_of(work, meeting)
+
+
+def open_meeting(work: Asked) -> Meeting | None:
+    """Return the meeting that new notes and decisions go to; None: there is none.
+
+    The one that runs; after its end the last one, until its minutes are approved.
+    """
+    found = _latest(work)
+    if found is None or found.minutes_status is MinutesStatus.APPROVED:
+        return None
+    return found
+
+
+def record_of(work: Work, meeting: Meeting) -> Record:
+    """Return all that is known of a meeting of this group."""
+    session, sig = work.session, work.sig
+    done = action_rows.of_meeting(session, sig.id, meeting.number)
+    known = action_rows.all_actions(session, sig.id)
+    heard = carrying.reading_out(work, known, meeting)
+    return Record(
+        group=sig.name,
+        meeting=meeting,
+        present=_present(session, sig, meeting),
+        notes=minutes_rows.of_meeting(session, meeting.id),
+        decisions=decision_rows.of_meeting(session, meeting.id),
+        actions=_named(session, sig.id, [each for _, each in done]),
+        read_out=_named(session, sig.id, heard),
+        versions=minutes_rows.versions(session, meeting.id),
+        answers=minutes_rows.answers(session, meeting.id),
+        approval=minutes_rows.approval(session, meeting.id),
+    )
+
+
+def _running_or_latest(work: Asked, text: str) -> Meeting:
+    """Return the meeting with this name; without one that which runs or was last."""
+    if text.strip():
+        return numbered(work, parse(text, Kind.MEETING))
+    found = _latest(work)
+    if found is None:
+        raise NotFoundError(
+            "No meeting has begun yet. The chair starts one with /meeting start."
+        )
+    return found
+
+
+def _latest(work: Asked) -> Meeting | None:
+    begun = [each for each in invited(work) if each.status in _BEGUN]
+    return max(begun, key=_recent, default=None)
+
+
+def _recent(meeting: Meeting) -> tuple[bool, float, int]:
+    is_running = meeting.status is MeetingStatus.IN_PROGRESS
+    return is_running, meeting.starts_at.timestamp(), meeting.number
+
+
+def _require_open_meeting(work: Asked) -> Meeting:
+    found = open_meeting(work)
+    if found is None:
+        raise InvalidTransitionError(
+            "No meeting runs now, and the minutes of the last one are approved. "
+            "The chair starts the next one with /meeting start."
+        )
+    return found
+
+
+def _require_startable(work: Work, meeting: Meeting) -> None:
+    ref = meeting.ref
+    said = {
+        MeetingStatus.IN_PROGRESS: "is running already. Everything goes into its "
+        "thread; /meeting end ends it.",
+        MeetingStatus.HELD: f"is over. See /meeting minutes {ref}.",
+        MeetingStatus.CANCELLED: "was cancelled. If it takes place after all, type "
+        f"/meeting reopen {ref} first.",
+    }.get(meeting.status)
+    if said is None and meeting.starts_at > work.now + _HALF_A_DAY:
+        said = (
+            f"is planned for {meeting.starts_local:%-d %B %Y}. If it takes place "
+            f"today, move it first: /meeting move {ref}."
+        )
+    if said is not None:
+        raise InvalidTransitionError(f"{ref} {said}")
+    for other in meetings.all_meetings(work.session, work.sig.id):
+        is_running = other.status is MeetingStatus.IN_PROGRESS
+        if is_running and work.now < (other.began_at or work.now) + _HALF_A_DAY:
+            raise InvalidTransitionError(
+                f"{other.ref} is still running. Type /meeting end {other.ref} first."
+            )
+
+
+def _changeable(work: Asked, note_id: int) -> NoteForm:
+    found, number = minutes_rows.get(work.session, work.sig.id, note_id)
+    meeting = numbered(work, number)
+    require_open(meeting)
+    is_own = found.author_id == work.caller.person.id
+    if not is_own and not work.may(Permission.RUN_MEETING):
+        raise NotAllowedError(
+            "Only whoever wrote a note, the chair and the secretariat can change it."
+        )
+    return NoteForm(meeting=meeting, note=found)
+
+
+def _item(meeting: Meeting, item_id: int | None) -> int | None:
+    if item_id is not None and item_id not in {each.id for each in meeting.agenda}:
+        said = "This point is not on the agenda any more. Choose another one."
+        raise InvalidInputError({"item": said})
+    return item_id
+
+
+def _show(work: Work, note: Note, kind: MessageKind, *, key: str) -> None:
+    """Put the note into the thread, or bring what stands there up to date."""
+    head = head_key(note.meeting_id)
+    work.send(
+        kind,
+        note.id,
+        to=work.sig.channel_id,
+        key=key,
+        until=work.now + _USEFUL,
+        thread_key=head if outbox.by_key(work.session, head) else None,
+    )
+
+
+def _tell(
+    work: Work, meeting: Meeting, kind: MessageKind, *, is_reply: bool = False
+) -> None:
+    work.send(
+        kind,
+        meeting.id,
+        to=work.sig.channel_id,
+        key=f"meeting:{meeting.id}:{kind.value.removeprefix('meeting_')}",
+        until=work.now + _USEFUL,
+        thread_key=head_key(meeting.id) if is_reply else None,
+    )
+
+
+def _present(session: Session, sig: Sig, meeting: Meeting) -> Present:
+    line, day = lineage(session, sig.id), meeting.starts_local.date()
+    attendance = meeting.attendance
+    count = count_of(session, sig, attendance.present)
+    clusters, apologies = (
+        tuple(sorted({line.name_on(key, day) for key in keys}))
+        for keys in (attendance.present, attendance.apologies)
+    )
+    return Present(
+        clusters=clusters,
+        apologies=apologies,
+        guests=meeting.guests,
+        externals=len(attendance.external_present),
+        seats=count.seats,
+        needed=count.needed,
+        is_met=count.is_met if attendance.present else None,
+    )
+
+
+def _named(
+    session: Session, sig_id: int, actions: Iterable[ActionItem]
+) -> tuple[Done, ...]:
+    who = directory(session, sig_id)
+    return tuple(
+        Done(id=each.id, action=each, owner=who.names.get(each.owner or "", ""))
+        for each in actions
+    )

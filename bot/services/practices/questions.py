@@ -1,0 +1,187 @@
+"""What ideas lack: asked of their authors once a week, answered, and then sent."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from sqlmodel import Session
+
+from bot.domain.clock import Clock
+from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import Permission, may
+from bot.domain.practices import (
+    ASKED_LATER,
+    DEFAULT_REVIEWS,
+    Declaration,
+    Practice,
+    PracticeStatus,
+    check_declaration,
+    check_details,
+    check_limits,
+    require_valid,
+    tidy,
+)
+from bot.domain.practices.questions import (
+    Question,
+    is_time,
+    key_of,
+    next_morning,
+    open_questions,
+)
+from bot.services.practices.editing import editable, save_version
+from bot.services.practices.ideas import hand_in
+from bot.services.practices.reading import require_own
+from bot.services.practices.writing import Change, check_entry, record_consent
+from bot.services.work import Asked, Work, saves
+from storage import members as member_rows
+from storage import practices as rows
+from storage import sigs
+from storage.database import Database
+from storage.planning import Plan, carry_out, compared
+from storage.practices import authors, versions
+
+# By the end of the week the question is not worth a message any more.
+_USEFUL = timedelta(days=3)
+
+
+def ask_all(db: Database, clock: Clock) -> None:
+    """Plan the next question to everybody who has an idea; write only for new ones."""
+    now = clock()
+    with db.read() as session:
+        wanted = list(_wanted(session, now))
+        found = compared(session, wanted, (), change=lambda *_: {}, now=now)
+    if not found.is_empty:
+        with db.begin() as session:
+            carry_out(session, Plan(new=found.new))
+
+
+def question_of(db: Database, message: Message) -> Question | None:
+    """Return what somebody is asked this week; None where nothing is open."""
+    with db.read() as session:
+        sig = sigs.get(session, message.sig_id)
+        work = Work(session=session, sig=sig, now=message.due_at)
+        actor = member_rows.actor(session, sig.id, message.object_id)
+        if actor is None or not may(
+            actor, Permission.SUBMIT_PRACTICE, today=work.today
+        ):
+            return None
+        return _first(work, message.object_id)
+
+
+def completed(db: Database, message: Message) -> Question | None:
+    """Return the question whether an idea is right that an editor has completed."""
+    with db.read() as session:
+        try:
+            practice = rows.by_id(session, message.object_id)
+        except NotFoundError:
+            return None
+        sig = sigs.get(session, message.sig_id)
+        work = Work(session=session, sig=sig, now=message.due_at)
+        is_idea = practice.status is PracticeStatus.IDEA
+        return _about(work, practice) if is_idea else None
+
+
+@saves(Permission.SUBMIT_PRACTICE)
+def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
+    """Put an answer into the text of the caller's idea; return what is next, if any.
+
+    What they have begun to write in the whole form has it too.
+    """
+    practice = _own(work, practice_id)
+    content = tidy(change(practice.content))
+    require_valid(check_limits(content) | check_details(content))
+    if kept := versions.edit_of(work.session, practice.id, work.caller.person.id):
+        text = tidy(change(kept.content))
+        revision = practice.revision + (content != practice.content)
+        edit = replace(kept, content=text, revision=revision)
+        versions.keep_edit(work.session, edit)
+    practice = save_version(work, practice, content, needed=0)
+    return _about(work, practice)
+
+
+@saves(Permission.SUBMIT_PRACTICE)
+def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
+    """Never ask the caller again for a field; editors see that it is open."""
+    practice = _own(work, practice_id)
+    if field not in ASKED_LATER:
+        raise InvalidInputError({"field": "There is no such question."})
+    unknown = tuple(dict.fromkeys((*practice.unknown, field)))
+    if unknown != practice.unknown:
+        after = replace(practice, unknown=unknown)
+        practice = rows.change_status(work.session, practice, after)
+    return _about(work, practice)
+
+
+@saves(Permission.SUBMIT_PRACTICE)
+def confirm(
+    work: Asked, *, practice_id: int, revision: int, needed: int = DEFAULT_REVIEWS
+) -> Practice:
+    """Submit the caller's idea as they read it, declaring all that has to be declared.
+
+    Pressing twice is pressing once.
+    """
+    practice = rows.lock(work.session, practice_id)
+    require_own(work.caller, practice)
+    if practice.status is not PracticeStatus.IDEA:
+        return practice
+    if practice.revision != revision:
+        said = f"{practice.ref} was changed in the meantime. Please read it again."
+        raise StaleVersionError(said)
+    declaration = Declaration(
+        has_rights=True,
+        may_publish=True,
+        names_no_patient=True,
+        printed_name=work.caller.person.display_name,
+    )
+    content = practice.content
+    require_valid(check_entry(work, content) | check_declaration(content, declaration))
+    record_consent(work, practice, declaration)
+    return hand_in(work, practice, needed=needed)
+
+
+def _wanted(session: Session, now: datetime) -> Iterator[Message]:
+    known = {sig.id: sig for sig in sigs.all_sigs(session)}
+    for author in authors.of_ideas(session):
+        sig = known[author.sig_id]
+        zone = sig.clock_of(author.zone)
+        moment = next_morning(now, zone)
+        if is_time(author.shared_at, moment):
+            yield Message(
+                key=key_of(author.person_id, moment, zone),
+                kind=MessageKind.PRACTICE_QUESTION,
+                sig_id=sig.id,
+                object_id=author.person_id,
+                recipient=author.user_id,
+                due_at=sig.when_awake(moment, author.zone),
+                not_after=moment + _USEFUL,
+            )
+
+
+def _own(work: Asked, practice_id: int) -> Practice:
+    practice = editable(work, practice_id)
+    require_own(work.caller, practice)
+    if practice.status is not PracticeStatus.IDEA:
+        said = f"{practice.ref} is no idea any more: change it with `/practice edit`."
+        raise StaleVersionError(said)
+    return practice
+
+
+def _first(work: Work, person_id: int) -> Question | None:
+    """Return what is asked first of all that somebody's ideas lack."""
+    ideas = rows.ideas_of(work.session, work.sig.id, person_id)
+    known = (_about(work, each) for each in ideas if _is_time(work, each))
+    return next(filter(None, known), None)
+
+
+def _is_time(work: Work, idea: Practice) -> bool:
+    return idea.submitted_at is not None and is_time(idea.submitted_at, work.now)
+
+
+def _about(work: Work, practice: Practice) -> Question | None:
+    missing = check_entry(work, practice.content)
+    question = Question(practice=practice, licence=work.sig.licence)
+    if not missing:
+        return question
+    found = open_questions(practice, missing)
+    return replace(question, name=found[0]) if found else None

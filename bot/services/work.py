@@ -1,0 +1,169 @@
+"""What a use case works with: an open transaction, who asked, and when."""
+
+from collections.abc import Callable
+from contextlib import AbstractContextManager
+from dataclasses import dataclass
+from datetime import date, datetime
+from functools import update_wrapper
+from typing import Concatenate, ParamSpec, Protocol, Self, TypeVar
+
+from sqlmodel import Session
+
+from bot.domain.clock import Clock
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import Permission, may, require
+from bot.domain.sigs import Sig
+from bot.services.callers import Caller, require_access, require_permission, today
+from storage import audit, outbox
+from storage.database import Database
+
+P = ParamSpec("P")
+T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Work:
+    """An open transaction of one group; ``actor_id``: whose work it is, if anybody's.
+
+    Where the program goes on by itself there is none.
+    """
+
+    session: Session
+    sig: Sig
+    now: datetime
+    actor_id: int | None = None
+
+    @property
+    def today(self) -> date:
+        """The present day in the group's home zone."""
+        return today(self.clock, self.sig)
+
+    def clock(self) -> datetime:
+        """Return the moment of this work, for rules that ask a clock."""
+        return self.now
+
+    def log(self, verb: str, kind: str, record_id: int) -> None:
+        """Note in the audit trail what was done to a record."""
+        audit.record(
+            self.session,
+            self.sig.id,
+            self.actor_id,
+            verb=verb,
+            object_kind=kind,
+            object_id=record_id,
+            now=self.now,
+        )
+
+    def send(
+        self,
+        kind: MessageKind,
+        about: int,
+        *,
+        to: str | None,
+        key: str,
+        due: datetime | None = None,
+        until: datetime | None = None,
+        thread_key: str | None = None,
+    ) -> Message:
+        """Let a channel or a person hear of a record, now or when it is ``due``.
+
+        The same key is said once. Where there is nobody to tell, nothing is sent.
+        """
+        message = Message(
+            key=key,
+            kind=kind,
+            sig_id=self.sig.id,
+            object_id=about,
+            recipient=to or "",
+            due_at=due or self.now,
+            not_after=until,
+            thread_key=thread_key,
+        )
+        if to:
+            outbox.enqueue(self.session, message)
+        return message
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Asked(Work):
+    """Work that somebody of the group asked for."""
+
+    caller: Caller
+
+    @classmethod
+    def by(cls, caller: Caller, session: Session, now: datetime) -> Self:
+        """Return what somebody asks for in an open transaction."""
+        actor_id = caller.person.id
+        return cls(
+            session=session, sig=caller.sig, now=now, actor_id=actor_id, caller=caller
+        )
+
+    def may(self, permission: Permission) -> bool:
+        """Whether the caller may do it today."""
+        return may(self.caller.actor, permission, today=self.today)
+
+    def require(self, permission: Permission) -> None:
+        """Let the caller pass, or raise ``NotAllowedError``."""
+        require(self.caller.actor, permission, today=self.today)
+
+
+class UseCase(Protocol[P, T_co]):
+    """Something that a person of the group asks for."""
+
+    def __call__(
+        self,
+        db: Database,
+        clock: Clock,
+        caller: Caller,
+        *args: P.args,
+        **kwargs: P.kwargs,
+    ) -> T_co:
+        """Do it; whoever may not is refused (``NotAllowedError``)."""
+
+
+Does = Callable[Concatenate[Asked, P], T]
+
+
+def reads(permission: Permission | None) -> Callable[[Does[P, T]], UseCase[P, T]]:
+    """Make a use case of a function that changes nothing, for those who may.
+
+    Without a permission it is for all whose access to the group is not over.
+    """
+    return _use_case(permission, Database.read)
+
+
+def saves(permission: Permission | None) -> Callable[[Does[P, T]], UseCase[P, T]]:
+    """Make a use case of a function: all that it does is saved, or nothing of it."""
+    return _use_case(permission, Database.begin)
+
+
+def _use_case(
+    permission: Permission | None,
+    opened: Callable[[Database], AbstractContextManager[Session]],
+) -> Callable[[Does[P, T]], UseCase[P, T]]:
+    def make(does: Does[P, T]) -> UseCase[P, T]:
+        def run(
+            db: Database,
+            clock: Clock,
+            caller: Caller,
+            *args: P.args,
+            **kwargs: P.kwargs,
+        ) -> T:
+            if permission is None:
+                require_access(clock, caller)
+            else:
+                require_permission(clock, caller, permission)
+            with opened(db) as session:
+                return does(Asked.by(caller, session, clock()), *args, **kwargs)
+
+        return named(run, does)
+
+    return make
+
+
+def named(run: T, does: Callable[..., object]) -> T:
+    """Call a function as the one it is made of; what it is given is its own."""
+    update_wrapper(run, does)  # type: ignore[arg-type]  # a function, too
+    vars(run).pop("__wrapped__")
+    return run

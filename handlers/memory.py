@@ -1,0 +1,53 @@
+"""What a form of ours remembers from step to step, in its ``private_metadata``."""
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from templates.text import size
+
+_LIMIT = 3000  # https://docs.slack.dev/reference/views/modal-views
+
+
+def read(meta: str | None) -> dict[str, Any]:
+    """Return what a form remembers; empty where it is no object of ours."""
+    try:
+        said = json.loads(meta or "{}")
+    except ValueError:
+        return {}
+    return said if isinstance(said, dict) else {}
+
+
+def keep(meta: str | None, kept: dict[str, Any]) -> str:
+    """Return it with more in it, or as it was where there is no room for that."""
+    known = read(meta)
+    if meta and not known:
+        return meta
+    said = json.dumps(known | kept, separators=(",", ":"), ensure_ascii=False)
+    return said if size(said) <= _LIMIT else str(meta)
+
+
+def placed(
+    meta: str | None, body: Mapping[str, Any], channel: str | None
+) -> str | None:
+    """Return what a form remembers, and where it was opened; None for none."""
+    known = read(meta)
+    if not meta or known.get("c") not in {None, channel}:
+        return meta
+    before = read((body.get("view") or {}).get("private_metadata"))
+    place = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
+    new = {name: said for name, said in place.items() if said and not known.get(name)}
+    return keep(meta, new) if new else meta
+
+
+def thread_of(body: Mapping[str, Any]) -> str | None:
+    """Return the thread that somebody is in; a modal remembers where it began.
+
+    Whoever presses what a thread begins with may be in the channel: it is none.
+    """
+    message, container = body.get("message") or {}, body.get("container") or {}
+    thread = container.get("thread_ts") or message.get("thread_ts")
+    if thread is None:
+        thread = read((body.get("view") or {}).get("private_metadata")).get("thread")
+    is_head = thread in {container.get("message_ts"), message.get("ts")}
+    return str(thread) if thread and not is_head else None

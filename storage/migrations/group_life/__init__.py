@@ -1,1 +1,0 @@
-"""What 0002 adds: set-up, people, registers of clusters, successions, matching."""

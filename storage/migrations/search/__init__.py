@@ -1,1 +1,0 @@
-"""The parts of migration 0003: practices found by words."""

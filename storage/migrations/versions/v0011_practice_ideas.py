@@ -1,0 +1,35 @@
+"""Practices that are ideas.
+
+Revision ID: 0011
+Revises: 0010
+"""
+
+from alembic import op
+
+revision = "0011"
+down_revision = "0010"
+branch_labels = None
+depends_on = None
+
+_BEFORE = (
+    "draft submitted under_review changes_requested accepted published rejected "
+    "withdrawn superseded"
+)
+_CHECK = "ck_practice_status"
+
+
+def upgrade() -> None:
+    _allow(_BEFORE.replace(" ", " idea ", 1))
+
+
+def downgrade() -> None:
+    # That version knows no other state whose text may lack something.
+    op.execute("UPDATE practice SET status = 'changes_requested' WHERE status = 'idea'")
+    _allow(_BEFORE)
+
+
+def _allow(states: str) -> None:
+    allowed = ", ".join(f"'{state}'" for state in states.split())
+    with op.batch_alter_table("practice") as batch:
+        batch.drop_constraint(op.f(_CHECK), type_="check")
+        batch.create_check_constraint(op.f(_CHECK), f"status IN ({allowed})")

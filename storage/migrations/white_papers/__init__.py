@@ -1,1 +1,0 @@
-"""What 0008 adds: sections with states and comments, advice, editions."""

@@ -1,0 +1,124 @@
+"""What should wait to be sent, compared with what does, and put right."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import datetime
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.outbox import Message, MessageKind, MessageState
+from storage import outbox
+from storage.tables import OutboxRow
+
+_PLANNED_ANEW = "it was planned anew"
+_UNSENT = (MessageState.PENDING, MessageState.CANCELLED, MessageState.MISSED)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Plan:
+    """What has to change so that exactly what is wanted waits to be sent.
+
+    ``new`` is missing, ``gone`` are the ids of rows that nobody wants any more,
+    ``changes`` what becomes of the others.
+    """
+
+    new: tuple[Message, ...] = ()
+    gone: tuple[int, ...] = ()
+    changes: Mapping[int, Mapping[str, Any]] = field(default_factory=dict)
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether everything is as it should be."""
+        return not (self.new or self.gone or self.changes)
+
+
+def still_waiting(
+    session: Session,
+    sig_id: int,
+    kinds: Collection[MessageKind],
+    about: Collection[int] | None = None,
+) -> Sequence[OutboxRow]:
+    """Return what waits to be sent of some kinds, about these objects or about any."""
+    query = select(OutboxRow).where(
+        OutboxRow.sig_id == sig_id,
+        OutboxRow.state == MessageState.PENDING,
+        col(OutboxRow.kind).in_([kind.value for kind in kinds]),
+    )
+    if about is not None:
+        query = query.where(col(OutboxRow.object_id).in_(list(about)))
+    query = query.order_by(col(OutboxRow.id))
+    return session.exec(query.execution_options(populate_existing=True)).all()
+
+
+def compared(
+    session: Session,
+    wanted: Iterable[Message],
+    planned: Iterable[OutboxRow],
+    *,
+    change: Callable[[OutboxRow, Message, datetime], Mapping[str, Any]],
+    now: datetime,
+) -> Plan:
+    """Compare what is wanted with what is ``planned``.
+
+    ``change`` says what becomes of a row that is wanted. What is wanted for a time
+    before ``now`` and was not planned then is left out: that moment is over.
+    """
+    missing = {each.key: each for each in wanted}
+    gone = tuple(row.id for row in planned if row.key not in missing)
+    query = select(OutboxRow).where(col(OutboxRow.key).in_(list(missing)))
+    query = query.execution_options(populate_existing=True)
+    known = session.exec(query).all() if missing else ()
+    changes = {row.id: change(row, missing.pop(row.key), now) for row in known}
+    new = tuple(each for each in missing.values() if each.due_at >= now)
+    changed = {row_id: values for row_id, values in changes.items() if values}
+    return Plan(new=new, gone=gone, changes=changed)
+
+
+def changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
+    """Return what becomes of a row that is wanted; nothing where it is right.
+
+    One that was cancelled waits again when its time has not come yet. One that is due
+    keeps the time by which it is known to be late.
+    """
+    values = {
+        "recipient": wanted.recipient,
+        "due_at": wanted.due_at,
+        "not_after": wanted.not_after,
+    }
+    if row.state is MessageState.CANCELLED and wanted.due_at > now:
+        return values | {"state": MessageState.PENDING, "reason": None}
+    if row.state is not MessageState.PENDING:
+        return {}
+    if row.due_at <= now and wanted.due_at <= now:
+        del values["due_at"]
+    return {name: new for name, new in values.items() if getattr(row, name) != new}
+
+
+def carry_out(session: Session, found: Plan) -> None:
+    """Put right what a plan says, but for what a worker has begun meanwhile."""
+    if found.gone:
+        ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
+        _update(session, found.gone, ended, states=[MessageState.PENDING])
+    for row_id, values in sorted(found.changes.items()):
+        _update(session, [row_id], values, states=_UNSENT)
+    for message in found.new:
+        outbox.enqueue(session, message)
+
+
+def _update(
+    session: Session,
+    ids: Collection[int],
+    values: Mapping[str, Any],
+    *,
+    states: Collection[MessageState],
+) -> None:
+    """Change rows that no worker holds."""
+    statement = (
+        sa.update(OutboxRow)
+        .where(col(OutboxRow.id).in_(list(ids)), col(OutboxRow.state).in_(states))
+        .values(**values)
+        .execution_options(synchronize_session=False)
+    )
+    session.connection().execute(statement)

@@ -1,1 +1,0 @@
-"""Who was at a meeting, in Slack: the form of those who lead, and the card."""

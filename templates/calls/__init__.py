@@ -1,0 +1,1 @@
+"""What people see of calls to all clusters."""

@@ -1,0 +1,167 @@
+"""The forms of calls: the question, what will be sent, an answer, another last day."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.calls import (
+    ANSWER_LIMIT,
+    NAMED,
+    PRACTICES,
+    QUESTION,
+    TEXT_LIMIT,
+    Beginning,
+    Draft,
+    Standing,
+)
+from bot.domain.registers.typed import Values
+from templates import forms
+from templates.calls import cards
+from templates.documents.words import long_date
+from templates.holding.cards import packed
+from templates.messages import section
+from templates.text import cut, mrkdwn
+
+NEW = "call_new"
+SEND = "call_send"
+SAY = "call_say"
+MORE_TIME = "call_more_time"
+_KINDS = {
+    QUESTION: "An answer in their own words",
+    PRACTICES: "Practices about a theme",
+}
+_EXAMPLE = "What would help you most next year?"
+_NOTE = (
+    "Nobody is written to at night. Whoever is silent is reminded once. The channel "
+    "sees how many have answered and, in the end, what came in."
+)
+_LETTERS = {
+    "sig_id": "g",
+    "nonce": "n",
+    "call_id": "i",
+    "kind": "k",
+    "text": "t",
+    "until": "d",
+}
+_NAME = 150
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Form:
+    """What a form is about; travels in the view's ``private_metadata``.
+
+    ``nonce`` makes a repeated submission the same call. ``kind``, ``text`` and
+    ``until`` are what was typed, where that is only shown.
+    """
+
+    sig_id: int = 0
+    nonce: str = ""
+    call_id: int = 0
+    kind: str = ""
+    text: str = ""
+    until: str = ""
+
+    @property
+    def values(self) -> Values:
+        """What was typed, as the form had it."""
+        return {"kind": self.kind, "text": self.text, "until": self.until}
+
+
+def read(view: Mapping[str, Any]) -> Form:
+    """Read what a form is about."""
+    return forms.read_as(Form, _LETTERS, view)
+
+
+def new(about: Form, begun: Beginning) -> View:
+    """Return the form for a new call."""
+    blocks = [
+        forms.radios(
+            "kind",
+            "What do you ask for?",
+            _KINDS,
+            PRACTICES if begun.is_for_practices else QUESTION,
+            required=True,
+        ),
+        forms.text(
+            "text",
+            "Your question, or the theme",
+            begun.text,
+            limit=TEXT_LIMIT,
+            placeholder=_EXAMPLE,
+            required=True,
+        ),
+        _until(begun.until),
+    ]
+    return _modal(NEW, about, blocks, title="Ask all clusters", submit="Go on")
+
+
+def preview(about: Form, draft: Draft) -> View:
+    """Show what will be sent, and to whom, before it is."""
+    lost = [name for name, account in draft.asked.items() if account is None]
+    asked = [
+        f"• {mrkdwn(cut(name, _NAME))}: <@{account}>"
+        for name, account in draft.asked.items()
+        if account is not None
+    ]
+    until = long_date(draft.last_day)
+    head = f"One private message each, to answer until {until}:"
+    asks = "Practices about " if draft.call.is_for_practices else ""
+    lines = [f">{asks}{mrkdwn(draft.call.text)}", head, *asked]
+    blocks: list[Block] = [section(each) for each in packed(lines)]
+    if lost:
+        names = ", ".join(mrkdwn(cut(name, _NAME)) for name in lost)
+        said = f":warning: *I can write to nobody of:* {names}. See `/sig members`."
+        blocks.append(section(said))
+    blocks.append(forms.note(_NOTE))
+    meta = forms.written(about, _LETTERS)
+    return forms.dialog(
+        SEND, meta, blocks, title="This will be sent", submit="Send", close="Back"
+    )
+
+
+def answer(about: Form, found: Standing) -> View:
+    """Return the form in which somebody answers for their cluster."""
+    own = found.own
+    blocks: list[Block] = [
+        section(f"*{mrkdwn(found.call.text)}*"),
+        forms.text(
+            "text",
+            "The answer of your cluster",
+            own.text if own else "",
+            limit=ANSWER_LIMIT,
+            lines=True,
+            hint="A few words can be counted. Nothing this time? Leave it empty.",
+        ),
+        forms.ticks(
+            "name",
+            "Your name",
+            {NAMED: "It may stand beside the answer"},
+            [NAMED] if own and own.is_named else [],
+        ),
+        forms.note(
+            "The group reads the answer with the name of your cluster. You can change "
+            f"it until {cards.until(found)}; the last one counts."
+        ),
+    ]
+    return _modal(SAY, about, blocks, title="Your answer", submit="Send")
+
+
+def more_time(about: Form, found: Standing) -> View:
+    """Return the form for another last day."""
+    blocks = [section(cards.named(found)), _until(found.last_day)]
+    return _modal(MORE_TIME, about, blocks, title="Give more time", submit="Save")
+
+
+def _until(day: date) -> Block:
+    return forms.day("until", "Until", day, required=True)
+
+
+def _modal(
+    callback_id: str, about: Form, blocks: list[Block], *, title: str, submit: str
+) -> View:
+    meta = forms.written(about, _LETTERS)
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

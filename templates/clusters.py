@@ -1,0 +1,210 @@
+"""Clusters in Slack: list, card, form."""
+
+from collections.abc import Iterable, Sequence
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain import nuts
+from bot.domain.clusters import (
+    Cluster,
+    ClusterScope,
+    ExcellenceLabel,
+    Network,
+    OrganisationKind,
+)
+from bot.domain.countries import COUNTRIES
+from bot.domain.languages import LANGUAGES
+from bot.domain.records import asked
+from bot.domain.registers import clusters as rules
+from bot.domain.registers.clusters import ClusterCard, ClusterList, is_former
+from templates import fields, forms, pages, registers
+from templates.forms import About
+from templates.growing import Growing
+from templates.messages import Post, button, row
+from templates.options import NOTHING, Words
+from templates.text import cut, link, mrkdwn
+
+BASICS = "cluster_basics"
+PROFILE = "cluster_profile"
+BACK = "cluster_back"
+_ADD_NOTE = (
+    "*1 of 2.* Only name, country and kind are needed; the rest can follow later."
+)
+_EDIT_NOTE = "*1 of 2.* Each step is saved when you leave it."
+_PROFILE_NOTE = "*2 of 2.* {name} is saved. What follows helps others to know it."
+# Where an input takes more or less than what is kept.
+_ROOM = {"nuts": 106, "zone": 60, "established": 4, "strategy_period": 20}
+_EDITIONS = {edition: f"NUTS {edition}" for edition in nuts.EDITIONS}
+
+
+def basics(about: About, cluster: Cluster, *, stored: Cluster | None = None) -> View:
+    """Return the first step; ``stored`` is what somebody else saved meanwhile."""
+    is_new = not about.record_id
+    blocks = [
+        *registers.meanwhile("cluster", cluster, stored, names=rules.BASICS),
+        forms.note(_ADD_NOTE if is_new else _EDIT_NOTE),
+        *_inputs(cluster, rules.BASICS),
+    ]
+    title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
+    view = forms.modal(BASICS, about, blocks, title=title, submit=submit)
+    return Growing(view, Cluster)
+
+
+def profile(
+    about: About,
+    cluster: Cluster,
+    networks: Sequence[Network],
+    *,
+    stored: Cluster | None = None,
+) -> View:
+    """Return the second step; ``stored`` is what somebody else saved meanwhile."""
+    named = {network.slug: network.name for network in networks}
+    blocks = [
+        *registers.meanwhile("cluster", cluster, stored, names=rules.PROFILE),
+        forms.note(_PROFILE_NOTE.format(name=mrkdwn(cluster.name))),
+        *_inputs(cluster, rules.PROFILE, named),
+        *row(button("Back", BACK), block_id="profile_actions"),
+    ]
+    view = forms.modal(PROFILE, about, blocks, title="Profile", submit="Save")
+    return Growing(view, Cluster)
+
+
+def _inputs(
+    cluster: Cluster, names: Sequence[str], networks: Words = NOTHING
+) -> Iterable[Block]:
+    for each in asked(Cluster, names):
+        name, value = each.attribute, getattr(cluster, each.attribute)
+        if name == "networks":
+            label = each.label
+            yield from forms.many(name, label.text, networks, value, hint=label.hint)
+        elif name == "nuts_version":
+            yield fields.ask(each, value, words=_EDITIONS)
+        else:
+            shown = cluster.region if name == "nuts" else value
+            required = each.is_needed or name == "kind"
+            yield fields.ask(each, shown, limit=_ROOM.get(name, 0), required=required)
+
+
+EDIT = "clusters_edit"
+_NAME = 160
+_PART = 1200
+_KIND_COUNTS = (
+    ("members_companies", "companies"),
+    ("members_research", "research and education"),
+    ("members_care", "care providers"),
+    ("members_public", "public bodies"),
+)
+
+
+def listing(found: ClusterList, *, offset: int = 0) -> Post:
+    """List the clusters of the group, a page at a time, those of the past last."""
+    clusters = found.clusters
+    active = sum(not is_former(each) for each in clusters)
+    head = f"*{_many(active, 'cluster')}*{pages.shown(len(clusters), offset)}"
+    if active < len(clusters):
+        head += f", and {_many(len(clusters) - active, 'former one')} at the end"
+    if found.note:
+        head += f"\n:information_source: {found.note}"
+    rows = [(each.id, _line(each)) for each in clusters]
+    return registers.listing(
+        "cluster", head, rows, offset=offset, may_add=found.may_add
+    )
+
+
+def card(shown: ClusterCard, *, saved: bool = False) -> Post:
+    """Show one cluster: its profile, and in numbers what it does in the group."""
+    cluster = shown.cluster
+    title = f"*{_titled(cluster)}*"
+    head = f"Saved. {title}" if saved else title
+    if cluster.name_original:
+        original = LANGUAGES.get(cluster.language or "", "")
+        called = mrkdwn(cluster.name_original)
+        head += f"\n{called} ({original})" if original else f"\n{called}"
+    parts = [(name, cut(value, _PART)) for name, value in _parts(shown)]
+    edit = button("Edit", EDIT, str(cluster.id))
+    return registers.card(
+        head,
+        cut(_meta(cluster), _PART),
+        parts,
+        [edit] if shown.may_edit else [],
+        [f":bulb: {mrkdwn(remark)}" for remark in shown.advice],
+    )
+
+
+def _line(cluster: Cluster) -> str:
+    country = COUNTRIES.get(cluster.country, cluster.country)
+    facts = [country, OrganisationKind.said(cluster.kind)]
+    if cluster.members_total is not None:
+        facts.append(_many(cluster.members_total, "member"))
+    if is_former(cluster):
+        facts.append(f"former: {cluster.status.word}")
+    return f"*{cut(_titled(cluster), _NAME)}* — {mrkdwn(', '.join(facts))}"
+
+
+def _titled(cluster: Cluster) -> str:
+    name = mrkdwn(cluster.name)
+    is_longer = cluster.acronym and cluster.acronym not in cluster.name
+    return f"{name} ({mrkdwn(cluster.acronym or '')})" if is_longer else name
+
+
+def _meta(cluster: Cluster) -> str:
+    region = cluster.region
+    if region and cluster.nuts_version:
+        region += f" (NUTS {cluster.nuts_version})"
+    facts = (
+        cluster.status.word,
+        OrganisationKind.said(cluster.kind),
+        COUNTRIES.get(cluster.country, cluster.country),
+        region,
+        cluster.city,
+        cluster.zone,
+        ClusterScope.said(cluster.scope),
+        f"key {cluster.key}",
+    )
+    return mrkdwn(" · ".join(fact for fact in facts if fact))
+
+
+def _parts(shown: ClusterCard) -> Iterable[tuple[str, str]]:
+    """Yield the parts of the profile, escaped; empty ones are left out later."""
+    cluster = shown.cluster
+    yield "In this group", _in_group(shown)
+    yield "Members", _members(cluster)
+    if cluster.staff_fte is not None:
+        yield "Team", f"{cluster.staff_fte:g} full posts"
+    yield "Founded", str(cluster.established or "")
+    yield "Web page", _address(cluster.website)
+    yield "Networks", mrkdwn(", ".join(each.name for each in shown.networks))
+    yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
+    yield "Who can become a member", mrkdwn(cluster.membership_criteria or "")
+    strategy = (mrkdwn(cluster.strategy_period or ""), _address(cluster.strategy_url))
+    yield "Strategy", " ".join(filter(None, strategy))
+    yield "Excellence label", ExcellenceLabel.said(cluster.excellence_label)
+    yield "Hubs", mrkdwn("; ".join(map(str, cluster.hubs)))
+
+
+def _in_group(shown: ClusterCard) -> str:
+    people = "1 person" if shown.people == 1 else f"{shown.people} people"
+    return f"{people}, {_many(shown.practices, 'practice')}"
+
+
+def _members(cluster: Cluster) -> str:
+    kinds = [
+        f"{count} {what}"
+        for name, what in _KIND_COUNTS
+        if (count := getattr(cluster, name)) is not None
+    ]
+    total = cluster.members_total
+    said = [] if total is None else [_many(total, "member")]
+    said += [", ".join(kinds)] if kinds else []
+    as_of = f" (as of {cluster.members_as_of})" if cluster.members_as_of else ""
+    return f"{': '.join(said)}{as_of}" if said else ""
+
+
+def _address(url: str | None) -> str:
+    address = link(url) if url else ""
+    return f"<{address}>" if address else ""
+
+
+def _many(count: int, noun: str) -> str:
+    return f"1 {noun}" if count == 1 else f"{count} {noun}s"

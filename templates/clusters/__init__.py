@@ -1,1 +1,0 @@
-"""Clusters in Slack: list, card, form."""

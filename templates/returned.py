@@ -1,0 +1,60 @@
+"""A table that comes back: what it changes, before and after somebody says yes."""
+
+import json
+from collections.abc import Iterator, Sequence
+
+from bot.domain.returned import Change, Returned
+from templates.messages import Post, button, paragraph
+from templates.text import cut, mrkdwn
+
+TAKE = "table_take"
+_MOST, _CELL, _SHOWN = 15, 80, 2900
+NOTHING = "This table says what I know already: there is nothing to change."
+
+
+def preview(name: str, found: Returned, *, file_id: str, sig_id: int) -> Post:
+    """Show what a table changes, and let it be saved if nothing is wrong."""
+    lines = [mrkdwn(line) for line in _lines(found)]
+    text = cut("\n".join([f"*{mrkdwn(name)}*", *lines]), _SHOWN)
+    if found.problems or not found.changes:
+        return paragraph(text)
+    value = json.dumps({"f": file_id, "g": sig_id}, separators=(",", ":"))
+    save = button("Save", TAKE, value, style="primary")
+    return paragraph(text, save)
+
+
+def plain_text(name: str, found: Returned) -> str:
+    """Return the preview for a terminal."""
+    return "\n".join([name, *(f"  {line}" for line in _lines(found))])
+
+
+def saved(results: Sequence[str]) -> Post:
+    """Say what became of each change."""
+    return paragraph(cut("\n".join(map(mrkdwn, results)), _SHOWN))
+
+
+def _lines(found: Returned) -> Iterator[str]:
+    if found.problems:
+        yield "Nothing was saved. Please mend this, and share the table again:"
+        yield from (f"• {each}" for each in found.problems[:_MOST])
+    elif not found.changes:
+        yield NOTHING
+    else:
+        yield from (f"• {_said(each)}" for each in found.changes[:_MOST])
+        if len(found.changes) > _MOST:
+            yield f"… and {len(found.changes) - _MOST} more."
+    yield from found.notes[:_MOST]
+
+
+def _said(change: Change) -> str:
+    if change.record is None:
+        return f"New: {change.title}"
+    ways = (
+        f"{column}: {' → '.join(_short(each) for each in cells)}"
+        for column, cells in change.cells.items()
+    )
+    return f"{change.title} ({'; '.join(ways)})"
+
+
+def _short(text: str) -> str:
+    return cut(" ".join(text.split()), _CELL) or "nothing"

@@ -1,1 +1,0 @@
-"""Answers to invitations in Slack: buttons, forms, who comes."""

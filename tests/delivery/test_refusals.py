@@ -1,0 +1,315 @@
+"""What becomes of a message that Slack refuses: waited for, tried again, or told."""
+
+from datetime import timedelta
+
+import pytest
+from delivering import CHANNEL, a_worker, posted, state
+
+from bot.delivery import refusals
+from bot.domain.outbox import MessageKind, MessageState
+from bot.domain.permissions import Role
+from bot.domain.sigs import SigState
+from bot.playground.faults import errors_of
+from storage import outbox, sigs
+
+from groups import a_caller, a_submitted_practice, enqueue
+
+POST = "chat.postMessage"
+NEVER = (
+    "restricted_action_read_only_channel",
+    "restricted_action_thread_only_channel",
+    "restricted_action_non_threadable_channel",
+    "ekm_access_denied",
+    "invalid_blocks_format",
+    "message_limit_exceeded",
+    "an_error_that_nobody_has_heard_of",
+)
+OFF = ("account_inactive", "token_revoked", "invalid_auth", "missing_scope")
+PASSING = ("internal_error", "fatal_error", "service_unavailable", "request_timeout")
+
+
+def told(slack, user="UCHAIR"):
+    return [each.text for each in slack.person(user).direct_messages()]
+
+
+def tries(slack, method=POST, place=CHANNEL):
+    calls = [call for call in slack.calls if call.method == method]
+    return len([call for call in calls if call.args.get("channel") == place])
+
+
+def pass_time(worker, *, hours, step=timedelta(minutes=20)):
+    """Deliver again and again, as the clock of the bot does."""
+    end = worker.clock() + timedelta(hours=hours)
+    while worker.clock() < end:
+        worker.clock.moment += step
+        worker.deliver_due()
+
+
+def overdue(database):
+    with database.read() as session:
+        return outbox.overdue_since(session)
+
+
+@pytest.mark.parametrize("error", NEVER)
+def test_what_slack_does_not_take_is_tried_once_and_told_once(
+    slack, database, worker, practice, error
+):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse(error, times=999, method=POST, channel=CHANNEL)
+
+    worker.deliver_due()
+    pass_time(worker, hours=6)
+
+    assert state(database) is MessageState.FAILED
+    assert tries(slack) == 1
+    assert overdue(database) is None
+    (notice,) = told(slack)
+    assert notice.startswith("A message about a practice to the channel could not be")
+
+
+def test_an_unknown_refusal_is_told_in_slacks_own_words(
+    slack, database, worker, practice
+):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse("brand_new_reason", method=POST)
+
+    worker.deliver_due()
+
+    assert "“brand new reason”" in told(slack)[0]
+
+
+@pytest.mark.parametrize("error", PASSING)
+def test_what_passes_is_tried_again_ever_less_often_and_not_for_ever(
+    slack, database, worker, practice, error
+):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse(error, times=999, method=POST, channel=CHANNEL)
+
+    worker.deliver_due()
+    pass_time(worker, hours=1, step=timedelta(minutes=2))
+    first = tries(slack)
+    pass_time(worker, hours=1, step=timedelta(minutes=2))
+
+    assert 4 <= first <= 8
+    assert tries(slack) - first <= 2
+    assert told(slack) == []
+    pass_time(worker, hours=36, step=timedelta(minutes=61))
+    assert state(database) is MessageState.FAILED
+    assert tries(slack) < 40
+    assert overdue(database) is None
+    assert len(told(slack)) == 1
+
+
+@pytest.mark.parametrize("error", [*PASSING, "rate_limited", "ratelimited"])
+def test_what_passed_is_posted_once(slack, database, worker, practice, error):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse(error, times=3, method=POST)
+
+    worker.deliver_due()
+    pass_time(worker, hours=1)
+
+    assert len(posted(slack)) == 1
+    assert state(database) is MessageState.SENT
+
+
+def test_hours_without_a_connection_cost_no_tries(slack, database, worker, practice):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.lose_answers(1.0)
+    worker.deliver_due()
+    with slack.workspace.change():
+        slack.workspace.channels[CHANNEL].messages.clear()
+    pass_time(worker, hours=1)
+    slack.faults.clear()
+    slack.faults.refuse("internal_error", method=POST)
+
+    pass_time(worker, hours=1)
+
+    assert state(database) is MessageState.SENT
+
+
+@pytest.mark.parametrize("error", OFF)
+def test_while_the_app_is_switched_off_everything_waits(
+    slack, database, worker, practice, error
+):
+    for number in range(5):
+        enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
+    enqueue(database, practice, "direct", recipient="UMEMBER")
+    slack.faults.refuse(error, times=99_999)
+
+    worker.deliver_due()
+    pass_time(worker, hours=72, step=timedelta(hours=6))
+
+    assert overdue(database) is not None
+    slack.faults.clear()
+    pass_time(worker, hours=1)
+    assert len(posted(slack)) == 5
+    assert state(database, "direct") is MessageState.SENT
+    assert told(slack) == []
+
+
+def test_a_missing_scope_that_posting_does_not_need_is_told(slack, worker, practice):
+    enqueue(worker.db, practice, recipient="UCHAIR,UMEMBER")
+    slack.installation.scopes.discard("mpim:write")
+
+    worker.deliver_due()
+    slack.installation.scopes.add("mpim:write")
+
+    assert state(worker.db) is MessageState.FAILED
+    assert "a permission is missing" in told(slack)[0]
+
+
+def test_many_failures_of_one_cause_are_told_once(slack, database, worker, practice):
+    for number in range(7):
+        enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
+    slack.faults.refuse("restricted_action", times=99, method=POST, channel=CHANNEL)
+
+    worker.deliver_due()
+    enqueue(database, practice, "later", recipient=CHANNEL, due_at=worker.clock())
+    pass_time(worker, hours=6)
+
+    (notice,) = told(slack)
+    assert notice.startswith("7 messages could not be delivered: only some people")
+    assert "7 about a practice to the channel" in notice
+
+    pass_time(worker, hours=24 * 8, step=timedelta(hours=12))
+    assert len(told(slack)) == 2
+    assert told(slack)[1].startswith("A message about a practice to the channel")
+
+
+def test_another_cause_is_told_at_once(slack, database, worker, practice):
+    enqueue(database, practice, "one", recipient=CHANNEL)
+    enqueue(database, practice, "two", recipient=CHANNEL)
+    slack.faults.refuse("restricted_action", method=POST)
+    slack.faults.refuse("ekm_access_denied", method=POST)
+
+    worker.deliver_due()
+
+    assert len(told(slack)) == 2
+
+
+def test_a_notice_that_slack_refuses_comes_again_for_a_week(
+    slack, database, worker, practice
+):
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse("ekm_access_denied", times=3, method=POST)
+
+    worker.deliver_due()
+    assert overdue(database) > worker.clock()
+    pass_time(worker, hours=72, step=timedelta(hours=12))
+    assert len(told(slack)) == 1
+
+    enqueue(database, practice, "next", recipient=CHANNEL, due_at=worker.clock())
+    slack.faults.refuse("restricted_action", times=999, method=POST)
+    pass_time(worker, hours=24 * 20, step=timedelta(hours=12))
+    assert tries(slack, place="UCHAIR") == 3 + 7
+    assert overdue(database) is None
+
+
+def test_everybody_who_leads_is_told(slack, database, worker, practice):
+    with database.read() as session:
+        sig = sigs.get(session, practice.sig_id)
+    a_caller(database, sig, Role.SECRETARIAT, "UMEMBER")
+    enqueue(database, practice, recipient=CHANNEL)
+    slack.faults.refuse("restricted_action", method=POST)
+
+    worker.deliver_due()
+
+    assert len(told(slack)) == len(told(slack, "UMEMBER")) == 1
+
+
+def test_whatever_slack_documents_no_message_is_lost_or_doubled(
+    slack, sqlite_database, clock
+):
+    database, worker = sqlite_database, a_worker(slack, sqlite_database, clock)
+    practice = a_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
+    of_the_channel = {"is_archived", "not_in_channel"}
+    errors = [each for each in errors_of(POST) if each not in of_the_channel]
+    for error in errors:
+        enqueue(database, practice, error, recipient="COTHER", due_at=clock())
+        slack.faults.refuse(error, method=POST, channel="COTHER")
+        worker.deliver_due()
+        clock.later(minutes=2)
+        worker.deliver_due()
+
+    states = [state(database, error) for error in errors]
+    assert set(states) == {MessageState.SENT, MessageState.FAILED}
+    assert len(posted(slack, "COTHER")) == states.count(MessageState.SENT)
+    assert len(told(slack)) == states.count(MessageState.FAILED)
+
+
+# --- messages that are changed -------------------------------------------------------
+
+
+@pytest.fixture
+def announced(slack, database, worker, practice):
+    """An announcement that stands in the channel, and a change of it that waits."""
+    key = f"practice:{practice.id}:submitted:channel"
+    enqueue(database, practice, key, recipient=CHANNEL)
+    worker.deliver_due()
+    refresh = MessageKind.PRACTICE_REFRESH
+    enqueue(database, practice, "refresh", recipient=CHANNEL, kind=refresh)
+
+
+@pytest.mark.usefixtures("announced")
+@pytest.mark.parametrize("error", ["block_mismatch", "edit_window_closed", "unheard"])
+def test_a_change_that_slack_does_not_take_is_told(slack, database, worker, error):
+    slack.faults.refuse(error, times=99, method="chat.update")
+
+    worker.deliver_due()
+    pass_time(worker, hours=6)
+
+    assert state(database, "refresh") is MessageState.FAILED
+    assert tries(slack, "chat.update") == 1
+    (notice,) = told(slack)
+    assert notice.startswith("A message about a practice to the channel could not be")
+
+
+@pytest.mark.usefixtures("announced")
+def test_a_change_in_an_archived_channel_waits_for_it(
+    slack, database, worker, practice
+):
+    with slack.workspace.change():
+        slack.workspace.channels[CHANNEL].archived = True
+
+    worker.deliver_due()
+
+    (call,) = [call for call in slack.calls if call.method == "chat.update"]
+    assert call.error == "is_inactive"
+    assert state(database, "refresh") is MessageState.PENDING
+    with database.read() as session:
+        assert sigs.get(session, practice.sig_id).state is SigState.ARCHIVED
+
+
+# --- people who have left ------------------------------------------------------------
+
+
+@pytest.mark.parametrize(
+    ("is_deleted", "words"),
+    [(True, "the account is deactivated"), (False, "Slack does not know the account")],
+)
+def test_slack_is_asked_whether_somebody_is_deactivated(
+    slack, worker, practice, is_deleted, words
+):
+    enqueue(worker.db, practice, recipient="UMEMBER")
+    slack.faults.refuse("channel_not_found", method=POST, channel="UMEMBER")
+    slack.workspace.users["UMEMBER"].deleted = is_deleted
+
+    worker.deliver_due()
+    slack.workspace.users["UMEMBER"].deleted = False
+
+    assert words in told(slack)[0]
+
+
+def test_a_second_worker_tells_no_second_time(slack, database, worker, practice, clock):
+    workers = [worker, a_worker(slack, database, clock, "second")]
+    for number, each in enumerate(workers):
+        enqueue(database, practice, f"key-{number}", recipient=CHANNEL)
+        slack.faults.refuse("restricted_action", method=POST, channel=CHANNEL)
+        each.deliver_due()
+
+    assert len(told(slack)) == 1
+
+
+def test_the_bots_own_token_is_no_matter_of_the_recipient():
+    assert refusals.is_off("account_inactive")
+    assert not refusals.is_off("user_disabled")

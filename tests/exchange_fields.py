@@ -1,0 +1,104 @@
+"""The reference of the fields of a file, written from how records are declared."""
+
+from dataclasses import MISSING, replace
+
+from bot.domain import records as kinds
+from bot.domain.exchange.documents import LISTS
+from bot.domain.exchange.group import SigRecord
+from bot.domain.exchange.layouts import needed
+from bot.domain.exchange.paper import PaperRecord
+from bot.domain.exchange.practices import PracticeRecord
+from bot.domain.exchange.shapes import layout_of
+from bot.domain.practices import LIMITS, REQUIRED, PracticeContent
+from bot.domain.records import HIGHEST, KEY, LONGEST, SLUG, declared
+from bot.domain.references import Kind
+
+TOP = {"sig": SigRecord, **LISTS, "white_paper": PaperRecord}
+HEAD = """\
+# Fields of the exchange format
+
+Each field of a file with what it may hold; those in bold must be there in a new
+record. What they mean, and how a file is taken: [The exchange
+format](exchange-format.md).
+
+This page is written from the program: `UPDATE_GOLDEN=1 make test ARGS="-k docs"`.
+"""
+_PLAIN = {
+    kinds.Verbatim: "text, byte for byte",
+    kinds.Lines: "list of texts",
+    kinds.Address: "web address",
+    kinds.Country: "country, `GR`",
+    kinds.Zone: "time zone, `Europe/Brussels`",
+    kinds.Flag: "`true` or `false`",
+    kinds.Day: "day, `2021-03-15`",
+    kinds.Moment: "time, `2021-03-15T13:00Z`",
+    kinds.WallTime: "wall time, `2021-03-15T14:00`",
+    kinds.Clock: "time of the day, `14:00`",
+    kinds.Counts: "list of whole numbers",
+    kinds.Amount: "number",
+    kinds.Code: "code",
+    kinds.Numbered: "number of the record",
+}
+_NUMBERED = {
+    Kind.PRACTICE: "practice",
+    Kind.MEETING: "meeting",
+    Kind.DECISION: "decision",
+    Kind.RECOMMENDATION: "recommendation",
+    "party": "person or cluster",
+}
+
+
+def page():
+    """Return the whole page."""
+    return "\n".join(
+        [HEAD, *(line for name in TOP for line in _table(name, TOP[name]))]
+    )
+
+
+def _table(path, record):
+    fields = list(_fields(record))
+    must = needed(layout_of(record).first)
+    yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
+    for each in fields:
+        is_needed = each.default is MISSING or each.name in must
+        is_needed &= each.attribute not in layout_of(record).usual
+        is_needed |= record is PracticeRecord and each.name in REQUIRED
+        name = f"**`{each.name}`**" if is_needed else f"`{each.name}`"
+        yield f"| {name} | {_words(each.kind, f'{path}.{each.name}')} |"
+    yield ""
+    for each in fields:
+        if isinstance(each.kind, kinds.Record | kinds.Records):
+            yield from _table(f"{path}.{each.name}", each.kind.of)
+
+
+def _fields(record):
+    for each in sorted(declared(record), key=lambda each: each.name != "id"):
+        if isinstance(each.kind, kinds.Inline):
+            yield from _fields(each.kind.of)
+        elif record is PracticeContent and each.name in LIMITS:
+            # It counts what one reads, without the signs of formatting.
+            yield replace(each, kind=kinds.Words(LIMITS[each.name]))
+        else:
+            yield each
+
+
+def _words(kind, path):
+    if kind in (KEY, SLUG):
+        return "identifier" if kind == KEY else "word in lower case"
+    words = _PLAIN.get(type(kind), "")
+    match kind:
+        case kinds.Line(limit=limit) | kinds.Words(limit=limit):
+            words = "text" if limit == LONGEST else f"text, up to {limit:,} characters"
+        case kinds.Choice(of=of) | kinds.Choices(of=of):
+            some = "some of " if isinstance(kind, kinds.Choices) else ""
+            words = some + ", ".join(f"`{each}`" for each in of)
+        case kinds.Count(low=low, high=high):
+            end = "" if high == HIGHEST else f" to {high:,}"
+            words = f"whole number, from {low}{end}"
+        case kinds.Refers(to=to) | kinds.RefersAll(to=to):
+            many = "list of: " if isinstance(kind, kinds.RefersAll) else ""
+            words = f"{many}`id` of a {_NUMBERED.get(to, to)}"
+        case kinds.Record() | kinds.Records():
+            many = "list of objects" if isinstance(kind, kinds.Records) else "object"
+            words = f"{many}, [see below](#{path.replace('.', '')})"
+    return words

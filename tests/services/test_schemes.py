@@ -1,0 +1,83 @@
+"""Funding schemes: in files, and in the paper of groups that have some."""
+
+import json
+from datetime import date
+
+import pytest
+from exchange_files import CORPUS, the_corpus
+from factories_paper import AS_OF, a_snapshot
+from paper_readers import Page
+
+from bot.domain.errors import ImportRejectedError
+from bot.domain.schemes import Scheme
+from bot.services import exchange
+from storage import schemes
+from templates import documents
+
+from factories import NOW
+
+GIVEN = {
+    "id": "eic",
+    "name": "EIC Accelerator",
+    "country": "EE",
+    "eligible": "Small companies",
+    "starts_on": "2026-01-01",
+    "ends_on": "2026-12-31",
+    "website": "https://example.org",
+    "budget": 5,
+}
+
+
+def clock():
+    return NOW
+
+
+def in_a_file(**changes):
+    schemes_given = {"funding_schemes": [GIVEN | changes]}
+    return json.dumps(the_corpus() | schemes_given).encode()
+
+
+def test_a_file_brings_them_and_says_the_same_again(database, tmp_path):
+    sig = exchange.import_file(database, clock, CORPUS).sig
+    exchange.export(database, sig.id, tmp_path)
+    before = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
+
+    exchange.import_file(database, clock, in_a_file())
+    exchange.export(database, sig.id, tmp_path)
+
+    after = json.loads((tmp_path / exchange.JSON_NAME).read_text("utf-8"))
+    assert "funding_schemes" not in before
+    assert after == before | {"funding_schemes": [GIVEN]}
+    with database.read() as session:
+        (kept,) = schemes.ROWS.all(session, sig.id)
+    assert (kept.slug, kept.ends_on) == ("eic", date(2026, 12, 31))
+
+
+@pytest.mark.parametrize(
+    ("change", "said"),
+    [
+        ({"ends_on": "2025-01-01"}, "ends_on: It cannot end before it begins."),
+        ({"country": "Greece"}, "country: I do not know this code"),
+        ({"website": "ftp://example.org"}, "website: Write an address"),
+        ({"name": ""}, "name: This is empty."),
+        ({"eligible": "x" * 301}, "eligible: That is 301 characters; 300 fit here."),
+    ],
+)
+def test_a_file_with_a_wrong_one_is_refused(sqlite_database, change, said):
+    with pytest.raises(ImportRejectedError) as refused:
+        exchange.import_file(sqlite_database, clock, in_a_file(**change))
+
+    assert [said in problem for problem in refused.value.problems] == [True]
+
+
+def test_a_paper_prints_them_last_and_is_the_same_without_any():
+    named = Scheme(slug="b", name="B | <b>x</b>", ends_on=date(2026, 12, 31))
+    other = Scheme(slug="a", name="a", country="EE", website="https://example.org")
+    without = documents.draft(a_snapshot(), as_of=AS_OF)
+    paper = documents.draft(a_snapshot(schemes=(named, other)), as_of=AS_OF)
+
+    assert "funding schemes" not in without.markdown
+    assert "## Annex G: funding schemes {#sec-annex_schemes}" in paper.markdown
+    (table,) = [t for t in Page(paper.html).tables if "Who may apply" in t[0]]
+    assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
+    assert table[1][1] == "Estonia"

@@ -1,0 +1,16 @@
+"""Questions to all clusters in the group that every use case is tried on."""
+
+from bot.services import calls
+
+UNTIL = "2026-12-04"
+
+
+def write(scene) -> None:
+    """Ask two things; one of them is over."""
+    for name in ("over", "open"):
+        typed = {"text": scene.say(f"What is {name}?"), "until": UNTIL}
+        asked = scene.do(calls.ask, "chair", nonce=f"call-{name}", values=typed)
+        setattr(scene.ids, f"call_{name}", asked.call.id)
+        said = {"text": scene.say("Money"), "name": ["named"]}
+        scene.do(calls.answer, "author", call_id=asked.call.id, values=said)
+    scene.do(calls.end, "chair", call_id=scene.ids.call_over)

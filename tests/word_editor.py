@@ -1,0 +1,98 @@
+"""Somebody who edits a Word file with a program that knows nothing of our marks."""
+
+from io import BytesIO
+
+import docx
+from docx.oxml import parse_xml
+from docx.oxml.ns import nsdecls, qn
+
+_TRACKED = (
+    '<w:ins {} w:id="900" w:author="{}" w:date="2026-12-01T00:00:00Z">'
+    '<w:r><w:t xml:space="preserve">{}</w:t></w:r></w:ins>'
+)
+
+
+class WordEditor:
+    """A file that is open."""
+
+    def __init__(self, content):
+        self.document = docx.Document(BytesIO(content))
+
+    @property
+    def paragraphs(self):
+        """Everything one can write in, but for the contents, which Word writes."""
+        return [
+            each
+            for each in self.document.paragraphs
+            if each.text.strip() and not each.style.name.lower().startswith("toc")
+        ]
+
+    def find(self, words):
+        return next(each for each in self.paragraphs if words in each.text)
+
+    def write(self, words, more):
+        """Write on at the end of the paragraph with these words."""
+        self.find(words).add_run(more)
+
+    def replace(self, words, new):
+        self._rewrite(self.find(words), new)
+
+    def _rewrite(self, paragraph, new):
+        for run in paragraph.runs[1:]:
+            run._r.getparent().remove(run._r)
+        paragraph.runs[0].text = new
+
+    def add_before(self, words, text):
+        self.find(words).insert_paragraph_before(text)
+
+    def delete(self, words):
+        paragraph = self.find(words)._p
+        paragraph.getparent().remove(paragraph)
+
+    def track(self, words, more, *, author):
+        """Write on while changes are tracked."""
+        markup = _TRACKED.format(nsdecls("w"), author, more)
+        self.find(words)._p.append(parse_xml(markup))
+
+    def track_paragraph(self, words, text, *, author):
+        """Add a paragraph before another one while changes are tracked."""
+        mark = f'<w:pPr><w:rPr><w:ins w:id="901" w:author="{author}"/></w:rPr></w:pPr>'
+        added = _TRACKED.format("", author, text)
+        paragraph = parse_xml(f"<w:p {nsdecls('w')}>{mark}{added}</w:p>")
+        self.find(words)._p.addprevious(paragraph)
+
+    def track_deletion(self, words, *, author):
+        """Take the words of a paragraph out while changes are tracked."""
+        for run in self.find(words).runs:
+            deletion = parse_xml(
+                f'<w:del {nsdecls("w")} w:id="902" w:author="{author}"/>'
+            )
+            run._r.addprevious(deletion)
+            deletion.append(run._r)
+            for text in run._r.findall(qn("w:t")):
+                text.tag = qn("w:delText")
+
+    def comment(self, words, text, *, author):
+        self.document.add_comment(self.find(words).runs, text=text, author=author)
+
+    def edit_somewhere(self, chance, sentence):
+        """Write a sentence somewhere, or take a paragraph out; return what is gone."""
+        paragraph = chance.choice(self.paragraphs)
+        before = paragraph.text
+        kind = chance.choice(["write", "write", "add", "replace", "delete"])
+        if kind == "write":
+            paragraph.add_run(f" {sentence}")
+        elif kind == "add":
+            paragraph.insert_paragraph_before(sentence)
+        elif kind == "replace":
+            self._rewrite(paragraph, sentence)
+            return before
+        else:
+            paragraph._p.getparent().remove(paragraph._p)
+            return before + sentence
+        return ""
+
+    def saved(self):
+        made = BytesIO()
+        self.document.save(made)
+        return made.getvalue()
