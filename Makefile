@@ -18,7 +18,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS))
 endif
 
-.PHONY: install demo test coverage check format bench crash wishes refused picture lock clean
+.PHONY: install demo test moments coverage check format bench crash wishes refused picture lock clean
 
 install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -84,10 +84,12 @@ picture: $(TOOLS)  ## take the picture of the README again
 COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \
 	--no-emit-index-url --no-annotate --no-header --quiet
 RUNNING := --group build --extra demo --extra pdf --extra docx --extra charts \
-	--extra postgres
+	--extra pptx --extra postgres
 PINS := sed -n 's/^\([a-z0-9][^ ]*==[^ ]*\).*/\1/p'
 
-lock: $(TOOLS)  ## pin every dependency by hash, naming no registry, and say what changed
+# It installs nothing of the locks: they may lack what pyproject.toml asks for by now.
+lock:  ## pin every dependency by hash, naming no registry, and say what changed
+	@$(PIP) --version >/dev/null 2>&1 || $(PYTHON) -m venv --clear .venv
 	@$(PIP) install uv
 	@for lock in requirements.lock requirements-dev.lock; do \
 		$(PINS) $$lock >.venv/$$lock.before; done

@@ -7,6 +7,7 @@ from importlib.util import find_spec
 # By the name of the extra: the module that it brings, and what that makes possible.
 _EXTRAS = {
     "pdf": ("typst", "PDF files and charts"),
+    "pptx": ("pptx", "slides"),
     "docx": ("docx", "Word documents"),
     "postgres": ("psycopg", "PostgreSQL databases"),
 }
