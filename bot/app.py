@@ -5,35 +5,32 @@ import threading
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from dataclasses import replace
 from datetime import timedelta
 from typing import Any
 
 from apscheduler.schedulers.background import BackgroundScheduler
-from slack_bolt import App, BoltContext
-from slack_sdk import WebClient
+from slack_bolt import BoltContext
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 import handlers
-from bot import bolt
-from bot.calendar_files import FileCarrier
-from bot.delivery import LEASE, Carrier, Courier, Delivery, worker_name
+from bot import bolt, deliveries
+from bot.chores import Chores
+from bot.delivery import LEASE, Courier, Delivery
 from bot.deps import Deps, Identity
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError
 from bot.home_tabs import HomeKeeper, HomeTabs
-from bot.mail import LEASE as MAIL_LEASE
-from bot.mail import MailCarrier
-from bot.services import outbox, practices, sigs
-from bot.services.calendars import feeds, keys
+from bot.services import backups, outbox, practices, sigs
+from bot.services.calendars import feeds
 from bot.services.upkeep import Upkeep
 from bot.settings import Settings
 from bot.socket_mode import SocketConnection
+from handlers import linked
 from handlers.sigs import look_around
-from storage import migrate
 from storage.database import Database, open_database
 from templates.documents import checking
 from templates.invitations import feed
+from templates.linked import Page
 
 logger = logging.getLogger(__name__)
 
@@ -56,16 +53,15 @@ class Convenor:
         settings: Settings,
         *,
         deps: Deps,
-        slack: App,
         delivery: Delivery,
-        listeners: ThreadPoolExecutor,
         slow: ThreadPoolExecutor,
         courier: Courier,
         mails: Delivery,
         upkeep: Upkeep,
         homes: HomeKeeper,
     ) -> None:
-        self.slack = slack
+        listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
+        self.slack = bolt.make(settings, deps.identity, listeners)
         self.deps = deps
         self._settings = settings
         self._delivery = delivery
@@ -74,6 +70,8 @@ class Convenor:
         self._postman = Courier(mails.deliver_due, then=courier.wake)
         self._upkeep = upkeep
         self._homes = homes
+        self._chores = Chores(deps, delivery.client, settings.convenor_backups)
+        self._caretaker = Courier(tuple, self._chores.when_due)
         self._pools = (listeners, slow)
         self._scheduler = BackgroundScheduler(timezone="UTC")
         self._socket: SocketConnection | None = None
@@ -183,6 +181,7 @@ class Convenor:
     def _on_clock(self) -> None:
         self._courier.tick()
         self._postman.wake()
+        self._caretaker.tick()
         if self._socket is not None or self.deps.identity.team_id:
             return
         try:
@@ -201,6 +200,11 @@ class Convenor:
         self._delivery.deliver_due()
         self._mails.deliver_due()
         self._homes.refresh()
+        self._chores.run()
+
+    def page(self, token: str, typed: Mapping[str, str]) -> Page:
+        """Return the page behind a link in an e-mail, after its form if that came."""
+        return linked.page(self.deps, token, typed)
 
     def calendar(self, secret: str) -> bytes | None:
         """Return the calendar that a secret address opens; None when it opens none.
@@ -249,6 +253,7 @@ class Convenor:
         self._courier.close()
         self._homes.courier.close()
         self._postman.close()
+        self._caretaker.close()
 
 
 def build(
@@ -273,13 +278,14 @@ def build(
     if slack_url is not None:
         settings = settings.model_copy(update={"slack_api_url": slack_url})
     custom = checking.load(settings.convenor_templates)
-    db = _up_to_date(db, settings.database_url, clock)
+    backups.upgrade(settings.database_url, clock, settings.convenor_backups)
+    db = db or open_database(settings.database_url, clock=clock)
     client = bolt.client(settings, with_token=True)
     identity = Identity()
-    listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")
-    carriers = _carriers(settings, db, clock, client, identity)
-    delivery, mails = _deliveries(db, clock, client, carriers, lease=lease)
+    delivery, mails = deliveries.make(
+        settings, db, clock, client, identity, lease=lease
+    )
     upkeep = Upkeep(db, clock)
     tabs = HomeTabs(db=db, clock=clock, client=client)
     homes = HomeKeeper(tabs=tabs, identity=identity)
@@ -294,80 +300,27 @@ def build(
         public_url=settings.convenor_url,
         has_mail=settings.mail_server is not None,
         custom=custom,
+        keeping=settings.keeping,
     )
-    slack = bolt.make(settings, identity, listeners)
     convenor = Convenor(
         settings,
         deps=deps,
-        slack=slack,
         delivery=delivery,
-        listeners=listeners,
         slow=slow,
         courier=courier,
         mails=mails,
         upkeep=upkeep,
         homes=homes,
     )
-    _set_up_with_first_command(slack, convenor)
-    handlers.register(slack, deps)
+    _set_up_with_first_command(convenor)
+    handlers.register(convenor.slack, deps)
     return convenor
 
 
-def _up_to_date(db: Database | None, url: str, clock: Clock) -> Database:
-    if not migrate.is_current(url):
-        migrate.upgrade(url)
-    return db or open_database(url, clock=clock)
-
-
-def _deliveries(
-    db: Database,
-    clock: Clock,
-    client: WebClient,
-    carriers: Mapping[str, Carrier],
-    *,
-    lease: timedelta,
-) -> tuple[Delivery, Delivery]:
-    """Return who delivers to Slack, and who sends e-mails.
-
-    An e-mail may take minutes, for which nothing else shall wait.
-    """
-    delivery = Delivery(
-        db=db,
-        clock=clock,
-        client=client,
-        worker=worker_name(),
-        blocked={},
-        lease=lease,
-        carriers=carriers,
-        by_mail=False,
-    )
-    return delivery, replace(
-        delivery, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True
-    )
-
-
-def _carriers(
-    settings: Settings,
-    db: Database,
-    clock: Clock,
-    client: WebClient,
-    identity: Identity,
-) -> Mapping[str, Carrier]:
-    """Return who takes files and e-mails out, by the scheme of the recipient."""
-    mail_from = settings.convenor_mail_from
-    files = FileCarrier(
-        db=db, clock=clock, client=client, identity=identity, mail_from=mail_from
-    )
-    mails = MailCarrier(
-        db=db, clock=clock, server=settings.mail_server, mail_from=mail_from
-    )
-    return {keys.FILE: files, keys.MAIL: mails}
-
-
-def _set_up_with_first_command(slack: App, convenor: Convenor) -> None:
+def _set_up_with_first_command(convenor: Convenor) -> None:
     """A command tells the workspace too, should it come before Slack's answer."""
 
-    @slack.middleware
+    @convenor.slack.middleware
     def set_up(
         body: dict[str, Any],
         context: BoltContext,

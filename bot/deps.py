@@ -2,10 +2,11 @@
 
 from collections.abc import Callable
 from concurrent.futures import Executor
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from bot.domain.clock import Clock
 from bot.domain.practices import DEFAULT_REVIEWS
+from bot.domain.privacy import Keeping
 from storage.database import Database
 from templates.documents.custom import NONE, Custom
 
@@ -42,6 +43,12 @@ class Deps:
     public_url: str | None = None
     has_mail: bool = False
     custom: Custom = NONE
+    keeping: Keeping = field(default_factory=Keeping)
+
+    @property
+    def has_links(self) -> bool:
+        """Whether people can take part by e-mail: it is sent, and its links work."""
+        return self.has_mail and self.public_url is not None
 
     @property
     def given(self) -> tuple[Database, Clock]:

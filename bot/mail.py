@@ -1,4 +1,4 @@
-"""Invitations by e-mail, for externals without Slack; off unless a server is set.
+"""E-mails, for those who take part without Slack; off unless a server is set.
 
 A mail server cannot be asked whether it has a message. So an e-mail is sent once: what
 fails before its text was handed over, and what the server wants to see again (4xx),
@@ -20,14 +20,16 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
+from email.message import EmailMessage
 
 from bot.delivery import NotSentError, RefusedError
 from bot.domain.clock import Clock
 from bot.domain.mail_server import MailServer
-from bot.domain.outbox import Message
+from bot.domain.outbox import Message, MessageKind
+from bot.services import letters
 from bot.services.calendars import enclosing
 from storage.database import Database
-from templates.letters import letter
+from templates.letters import Head, Links, asking, letter
 
 logger = logging.getLogger(__name__)
 # How long one worker may take over an e-mail, all answers together.
@@ -55,13 +57,14 @@ class MailCarrier:
     """Hands e-mails over to a mail server; without one there are no e-mails.
 
     ``resting`` is until when a server that did not answer is left alone: not every
-    e-mail shall wait for it.
+    e-mail shall wait for it. ``url`` is where the links in them lead.
     """
 
     db: Database
     clock: Clock
     server: MailServer | None
     mail_from: str | None
+    url: str | None = None
     context: ssl.SSLContext | None = None
     resting: list[datetime] = field(default_factory=list)
 
@@ -77,25 +80,31 @@ class MailCarrier:
         if message.is_uncertain:
             raise RefusedError(_DOUBTFUL)
         now = self.clock()
-        found = enclosing.mail_for_message(self.db, message, now=now)
-        if found is None:
-            return None
-        invitation, address = found
         domain = self.mail_from.rpartition("@")[2]
         message_id = f"<{uuid.uuid5(_NAMESPACE, message.key)}@{domain}>"
-        made = letter(
-            invitation,
-            to=address,
-            mail_from=self.mail_from,
-            message_id=message_id,
-            date=now,
-        )
+        head = Head(to="", mail_from=self.mail_from, message_id=message_id, date=now)
+        made = self._written(message, head)
+        if made is None:
+            return None
         try:
-            self._send(self.server, address, made.as_bytes(), now=now)
+            self._send(self.server, str(made["To"]), made.as_bytes(), now=now)
         except NotSentError as error:
             wait = _pause(message, now=self.clock())
             raise NotSentError(str(error), wait=max(wait, error.wait)) from None
         return message_id
+
+    def _written(self, message: Message, head: Head) -> EmailMessage | None:
+        box = letters.mailbox_of(self.db, message)
+        links = Links(self.url, box) if self.url and box else None
+        if message.kind is MessageKind.LETTER:
+            said = letters.for_message(self.db, message, now=head["date"])
+            if said is None or links is None:
+                return None
+            return asking(said, links, **head | {"to": links.box.address})
+        found = enclosing.mail_for_message(self.db, message, now=head["date"])
+        return (
+            letter(found[0], links=links, **head | {"to": found[1]}) if found else None
+        )
 
     def _send(
         self, server: MailServer, address: str, data: bytes, *, now: datetime

@@ -6,6 +6,7 @@ from contextlib import suppress
 from bot.domain.errors import NotSavedError
 from bot.domain.whitepaper.incoming import decoded, read, rejected
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.services import pictures
 from bot.services.whitepaper import bases
 from storage.database import Database
 from templates import documents
@@ -36,6 +37,7 @@ def received(
         read_word(data)  # says more, if it cannot be opened at all
         raise rejected(_NO_MARK)
     found = returned(data, bases.went_out(db, sig_id, snapshot))
+    pictures.keep_for(db, sig_id, found.pictures)
     return found.markdown.encode(), found.notes
 
 

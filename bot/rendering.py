@@ -5,6 +5,7 @@ from datetime import datetime
 from typing import Any, Protocol, TypeVar
 
 from bot.domain.meeting_views import Shown
+from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.practices import Practice, Review, remarks_of
 from bot.domain.reminders import Rung
@@ -29,10 +30,11 @@ from bot.services.actions import carrying, digests, nudging, working
 from bot.services.actions import common as action_common
 from bot.services.calendars import enclosing
 from bot.services.meetings import listing, reminding, telling
+from bot.services.meetings.common import Told
 from bot.services.recommendations import rounds
-from bot.services.whitepaper import publishing, windows
+from bot.services.whitepaper import proposing, publishing, windows
 from storage.database import Database
-from templates import calendars, notices
+from templates import calendars, notices, privacy
 from templates.actions import answers as action_answers
 from templates.actions import carried as action_carried
 from templates.actions import newforms as action_views
@@ -187,9 +189,11 @@ def _again(db: Database, message: Message) -> Post | None:
     return RENDER[earlier.kind](db, earlier) if earlier else None
 
 
-def _meeting(view: Callable[[Shown], Post]) -> Render:
+def _meeting(
+    view: Callable[[Shown], Post], find: Told[Meeting] = telling.for_message
+) -> Render:
     def render(db: Database, message: Message) -> Post | None:
-        meeting = telling.for_message(db, message)
+        meeting = find(db, message)
         return view(listing.for_card(db, message.sig_id, meeting)) if meeting else None
 
     return render
@@ -210,6 +214,7 @@ def _reminder(db: Database, message: Message) -> Post | None:
 
 RENDER: Mapping[MessageKind, Render] = {
     MessageKind.MEETING_ANNOUNCED: _meeting(meeting_notices.announced),
+    MessageKind.MEETING_NUDGE: _meeting(meeting_notices.nudge, rsvps.unanswered),
     MessageKind.MEETING_MOVED: _meeting(meeting_notices.moved),
     MessageKind.MEETING_CHANGED: _meeting(meeting_notices.changed),
     MessageKind.MEETING_REOPENED: _meeting(meeting_notices.reopened),
@@ -241,6 +246,7 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.PRACTICE_IMPORTED: _told(
         practices.imported_for_message, imports.for_sponsor
     ),
+    MessageKind.PRACTICE_PROPOSAL: _told(proposing.for_message, news.proposal),
     MessageKind.REVIEW_ASKED: _review(review_messages.asked),
     MessageKind.REVIEW_NUDGE: _review(review_messages.nudge),
     MessageKind.REVIEW_OVER: _over,
@@ -327,11 +333,17 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.MINUTES_CORRECTION: _told(
         minutes.correction_for_message, minutes_views.correction
     ),
+    MessageKind.RETENTION: lambda _, message: privacy.swept(message.object_id),
     MessageKind.DELIVERY_FAILED: _failure,
 }
 # These are no messages of Slack: who takes them out makes them too.
 CARRIED = frozenset(
-    {MessageKind.MEETING_FILE, MessageKind.MEETING_MAIL, MessageKind.CALL_FILES}
+    {
+        MessageKind.MEETING_FILE,
+        MessageKind.MEETING_MAIL,
+        MessageKind.CALL_FILES,
+        MessageKind.LETTER,
+    }
 )
 # These change an earlier message: doing it twice is doing it once.
 UPDATES: Mapping[MessageKind, Earlier] = {

@@ -6,13 +6,14 @@ from typing import Annotated, Any, TypeVar
 from urllib.parse import urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-from pydantic import SecretStr, ValidationError, field_validator, model_validator
+from pydantic import Field, SecretStr, ValidationError, field_validator, model_validator
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.invitations import read_address
 from bot.domain.mail_server import MailServer, read_server
 from bot.domain.practices import DEFAULT_REVIEWS
+from bot.domain.privacy import Keeping, Period
 from bot.domain.sigs import DEFAULT_NAME, DEFAULT_ZONE
 
 SLACK_API_URL = "https://slack.com/api/"
@@ -22,6 +23,8 @@ _USER = re.compile(r"[UW][A-Z0-9]{2,}", re.ASCII)
 _LAST_PORT = 65535
 _HERE = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
+_PERIODS = {each: f"convenor_keep_{each}_days" for each in Period}
+_DAYS = range(30, 3651)
 _LEVELS = {"DEBUG", "INFO", "WARNING", "ERROR"}
 
 
@@ -37,8 +40,30 @@ class DatabaseSettings(BaseSettings):
 
     model_config = SettingsConfigDict(env_ignore_empty=True, extra="ignore")
 
-    database_url: str = DATABASE_URL
+    database_url: str = Field(DATABASE_URL, repr=False)
     convenor_templates: Path | None = None
+    convenor_backups: Path | None = None
+    convenor_backup_days: int = Field(14, ge=1, le=3650)
+    convenor_keep_former_days: int = 365
+    convenor_keep_answers_days: int = 365
+    convenor_keep_log_days: int = 400
+    convenor_keep_drafts_days: int = 365
+
+    @property
+    def keeping(self) -> Keeping:
+        """How long things are kept."""
+        return Keeping(
+            days={each: getattr(self, name) for each, name in _PERIODS.items()},
+            backups=self.convenor_backup_days,
+            is_nightly=self.convenor_backups is not None,
+        )
+
+    @field_validator(*_PERIODS.values())
+    @classmethod
+    def _period(cls, value: int) -> int:
+        if value and value not in _DAYS:
+            raise ValueError("must be from 30 to 3650 days, or 0 to keep for ever")
+        return value
 
     @field_validator("database_url")
     @classmethod
@@ -203,13 +228,18 @@ def load_database_url(given: str | None, env_file: Path | None = Path(".env")) -
     return _read(DatabaseSettings, env_file, values).database_url
 
 
+def load_without_slack(env_file: Path | None = Path(".env")) -> DatabaseSettings:
+    """Return what the commands without Slack need, or raise ``SettingsError``."""
+    return _read(DatabaseSettings, env_file, {})
+
+
 def load_templates_folder(env_file: Path | None = Path(".env")) -> Path | None:
     """Return where a group's own templates of the paper are; None: there are none.
 
     Raises:
         SettingsError: a setting is malformed.
     """
-    return _read(DatabaseSettings, env_file, {}).convenor_templates
+    return load_without_slack(env_file).convenor_templates
 
 
 def _read(kind: type[_Kind], env_file: Path | None, values: dict[str, Any]) -> _Kind:

@@ -14,6 +14,7 @@ from urllib.parse import urlsplit
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 
+from bot import workbooks
 from bot.delivery import refusals
 from bot.domain.errors import NotFoundError, UnavailableError
 from bot.domain.practices.outside import require_small
@@ -154,11 +155,8 @@ def fetch(
     address = str(file.get("url_private_download") or file.get("url_private") or "")
     data = _download(client, address, seconds)
     require(len(data))
-    return SharedFile(
-        name=str(file.get("name") or "file"),
-        user=str(file.get("user") or ""),
-        data=data,
-    )
+    name, data = workbooks.as_written(str(file.get("name") or "file"), data)
+    return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
 
 
 def _download(client: WebClient, address: str, seconds: int) -> bytes:

@@ -39,3 +39,15 @@ class Names:
             logger.info("A channel's name is not known: %s", type(error).__name__)
             return None
         return str(channel.get("name") or "") or None
+
+
+def names_of(client: WebClient, user_id: str | None) -> list[str]:
+    """Return all that Slack calls somebody; nothing where it does not say."""
+    try:
+        user = client.users_info(user=user_id)["user"] if user_id else {}
+    except (SlackClientError, OSError) as error:
+        logger.info("A name is not known: %s", type(error).__name__)
+        return []
+    profile = user.get("profile") or {}
+    ways = ("real_name", "real_name_normalized", "display_name")
+    return [profile[each] for each in ways if profile.get(each)]

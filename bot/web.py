@@ -1,37 +1,40 @@
-"""HTTP: health pages, and Slack's requests where there is no Socket Mode."""
+"""HTTP: health, calendars, pages behind links, and Slack without Socket Mode."""
 
 import contextlib
 import hashlib
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Mapping
+from functools import partial
 from typing import Protocol
+from urllib.parse import parse_qsl
 
 from slack_bolt import App
 from slack_bolt.adapter.starlette.handler import to_bolt_request, to_starlette_response
 from starlette.applications import Starlette
 from starlette.concurrency import run_in_threadpool
+from starlette.middleware import Middleware
 from starlette.requests import Request
-from starlette.responses import JSONResponse, PlainTextResponse, Response
+from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot.deps import Deps
 from bot.domain.errors import NotSavedError
+from bot.web_guard import Guard
+from templates.linked import Page
 
 # A view may have 250 kB; with everything around it a request stays below this.
 MAX_BODY_BYTES = 1_000_000
 _STAMP_DIGITS = 12
 _ETAG = 32
 # Kept by nobody on the way, and asked for anew each time (RFC 9111, 5.2.2).
-_PRIVATE = {
-    "Cache-Control": "private, no-cache",
-    "X-Content-Type-Options": "nosniff",
-    "X-Robots-Tag": "noindex",
-    "Referrer-Policy": "no-referrer",
-}
+_PRIVATE = {"Cache-Control": "private, no-cache"}
+_FORM_BYTES = 200_000
 
 
 class Service(Protocol):
     """What the web page side needs of the running bot."""
 
     slack: App
+    deps: Deps
 
     def start(self) -> None:
         """Start every thread."""
@@ -41,6 +44,9 @@ class Service(Protocol):
 
     def calendar(self, secret: str) -> bytes | None:
         """Return the calendar that a secret address opens; None for no such."""
+
+    def page(self, token: str, typed: Mapping[str, str]) -> Page:
+        """Return the page behind a link in an e-mail."""
 
     def problems(self) -> list[str]:
         """Say what keeps the bot from working; empty when it is ready."""
@@ -58,7 +64,8 @@ def create(
 
     ``/healthz`` says that the process lives, ``/readyz`` (200 or 503) that it can
     work, ``/slack/events`` takes Slack's signed requests in HTTP mode. Where the bot
-    has a public address, ``/calendar/<secret>.ics`` gives a person's calendar.
+    has a public address, ``/calendar/<secret>.ics`` gives a person's calendar, and
+    ``/answer/<link>`` the page for an e-mail.
     """
 
     @contextlib.asynccontextmanager
@@ -91,15 +98,29 @@ def create(
         response = await run_in_threadpool(service.slack.dispatch, bolt_request)
         return to_starlette_response(response)
 
-    def calendar(request: Request) -> Response:
-        return _calendar(service, request)
-
     routes = [Route("/healthz", alive), Route("/readyz", ready)]
     if slack_over_http:
         routes.append(Route("/slack/events", events, methods=["POST"]))
     if has_calendars:
-        routes.append(Route("/calendar/{secret}.ics", calendar))
-    return Starlette(routes=routes, lifespan=lifespan)
+        routes.append(Route("/calendar/{secret}.ics", partial(_calendar, service)))
+    if service.deps.has_links:
+        page = partial(_page, service)
+        routes.append(Route("/answer/{token}", page, methods=["GET", "POST"]))
+    guard = Middleware(Guard, clock=service.deps.clock)
+    return Starlette(routes=routes, lifespan=lifespan, middleware=[guard])
+
+
+async def _page(service: Service, request: Request) -> Response:
+    """Answer a browser; this address, too, is a key and in no log."""
+    body = await _body_up_to(request, _FORM_BYTES) if request.method == "POST" else b""
+    if body is None:
+        return PlainTextResponse("That is too long. Go back and shorten it.", 413)
+    typed = dict(parse_qsl(body.decode(errors="replace")))
+    page = await run_in_threadpool(service.page, request.path_params["token"], typed)
+    if page.file:
+        saved = {"Content-Disposition": 'attachment; filename="my-data.json"'}
+        return Response(page.file, media_type="application/json", headers=saved)
+    return HTMLResponse(page.html, page.status)
 
 
 def _calendar(service: Service, request: Request) -> Response:
@@ -128,7 +149,7 @@ def _knows(if_none_match: str, etag: str) -> bool:
 
 
 async def _body_up_to(request: Request, limit: int) -> bytes | None:
-    """Read the body, or nothing when it is longer than Slack ever sends."""
+    """Read the body, or nothing when it is longer than that."""
     body = b""
     async for chunk in request.stream():
         body += chunk

@@ -12,9 +12,7 @@ from handlers.asking import Ask, Asking, Options
 from handlers.callers import NewcomerError, newcomer
 from handlers.errors import Work
 from handlers.listeners import Listeners, asked
-from templates import privacy
 from templates.members import lists, messages, welcome
-from templates.messages import as_view
 
 
 def register(listeners: Listeners, deps: Deps) -> None:
@@ -34,8 +32,6 @@ def register(listeners: Listeners, deps: Deps) -> None:
     listeners.view(welcome.WELCOME, take=asks(_take_welcome), then=asks(go_on))
     listeners.view(welcome.NOT_LISTED, take=asks(_take_unlisted), then=asks(go_on))
     on.options(welcome.CLUSTER_SEARCH, take=_find_cluster)
-    listeners.action(privacy.READ, then=asks(_read_privacy))
-    listeners.word("/sig", "privacy", then=lambda args, _: _privacy(Ask(args, deps)))
     listeners.event("user_change", then=asks(_account_changed))
     on.action(messages.CHOOSE_CLUSTER, then=_choose)
     on.action(messages.ADD_CLUSTER, messages.DECLINE_CLUSTER, then=_decide)
@@ -72,18 +68,6 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
     return welcome.options(members.search_clusters(ask.deps.db, ask.origin, typed))
-
-
-def _privacy(ask: Ask) -> None:
-    """Show the notice, also to those who are not in the group yet."""
-    found = members.arrival(ask.deps.db, ask.origin)
-    ask.tell(privacy.whole(found.sig.name, found.chairs))
-
-
-def _read_privacy(ask: Ask) -> None:
-    origin = replace(ask.origin, sig_id=int(ask.value))
-    found = members.arrival(ask.deps.db, origin)
-    ask.open(as_view(privacy.whole(found.sig.name, found.chairs), ""))
 
 
 def _take_welcome(ask: Ask) -> None:

@@ -1,6 +1,7 @@
 """Somebody speaks to the bot, in a channel or alone: an answer, never silence."""
 
 import copy
+import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import partial
@@ -8,10 +9,13 @@ from typing import Any
 
 from slack_bolt import Args
 
+from bot import workbooks
 from bot.deps import Deps
 from bot.domain.sigs import Sig
+from bot.domain.text import decode_slack
 from bot.services import home, members
 from bot.services.members import Origin
+from bot.slack_files import SharedFile
 from handlers.callers import origin_of, profile_of
 from handlers.errors import guarded, tell
 from handlers.listeners import Listeners
@@ -121,6 +125,9 @@ class _Greetings:
             self._invite(args, origin, sig, asks)
             return
         members.require_access(self.deps.clock, who)
+        if table := _table_in(args):
+            self.listeners.give(args, who, table)
+            return
         if not wishes:
             mine = home.read(*self.deps.given, caller=who, places={})
             tell(args, short.screen(mine))
@@ -158,3 +165,14 @@ class _Greetings:
         """Return what was said to the bot, without its own name."""
         mine = f"<@{self.deps.identity.bot_user_id}>"
         return text.replace(mine, " ").strip()
+
+
+def _table_in(args: Args) -> SharedFile | None:
+    """Return a message as a file, where it is a table that somebody pasted."""
+    text = str(args.body.get("text") or "")
+    rows = [line for line in text.split("\n") if re.search(r"[\t|;]|,\S", line)]
+    cells = ("\t".join(map(decode_slack, row.split("\t"))) for row in text.split("\n"))
+    data = "\n".join(cells).encode(errors="replace")
+    if len(rows) > 1 and workbooks.is_table(data):
+        return SharedFile(name="", user=args.body["user_id"], data=data)
+    return None

@@ -12,6 +12,8 @@ from slack_bolt import App, Args, BoltResponse
 from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Permission
 from bot.domain.text import decode_slack
+from bot.services.callers import Caller
+from bot.slack_files import SharedFile
 from handlers.callers import NewcomerError
 from handlers.errors import (
     Work,
@@ -199,6 +201,11 @@ class Listeners:
             self.files.append(FileKind(command, lambda _: True, then))
         else:
             self.files.insert(0, FileKind(command, is_it, then))
+
+    def give(self, args: Args, who: Caller, file: SharedFile) -> None:
+        """Give a file, or a text that stands for one, to the feature of its kind."""
+        args.context["member"], args.context["file"] = who, file
+        next(each for each in self.files if each.is_it(file.data)).then(args)
 
     def _command(self, name: str) -> Command:
         return self.commands.setdefault(name, Command(name, self.rights))

@@ -7,10 +7,12 @@ from dataclasses import replace
 from slack_sdk.models.views import View
 
 from bot.deps import Deps
+from bot.domain.dates.cells import day_and_time
 from bot.domain.meeting_views import Changed, Versions, Which
 from bot.domain.references import Kind, label
 from bot.domain.schedules import Scope, typed_of_meeting, typed_of_rule
 from bot.services.actions import showing
+from bot.services.callers import today
 from bot.services.meetings import changing, listing, reshaping, scheduling
 from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
@@ -103,8 +105,13 @@ def _take_schedule(ask: Ask) -> Post:
 
 
 def _move(ask: Ask, text: str) -> None:
-    found = ask.read(changing.editable, text=text)
-    about = replace(_about(ask, found), typed=typed_of_meeting(found.meeting))
+    name, _, when = f" {text}".partition(" to ")
+    found = ask.read(changing.editable, text=name.strip())
+    day, near = today(ask.deps.clock, ask.who.sig), found.meeting.starts_local.date()
+    said = day_and_time(when, today=day, near=near)
+    about = replace(
+        _about(ask, found), typed={**typed_of_meeting(found.meeting), **said}
+    )
     ask.open(form.change(about, found, reader=ask.zone))
 
 

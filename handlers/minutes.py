@@ -9,7 +9,7 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import Record, fits_form, split
 from bot.domain.permissions import Permission
-from bot.services import holding, minutes
+from bot.services import holding, minutes, outlook
 from bot.slack_canvases import Made
 from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners, Rights
@@ -201,7 +201,7 @@ def _make_canvas(ask: Ask) -> None:
         user=str(ask.who.person.user_id),
         title=f"Minutes of {record.meeting.ref}",
         markdown=document.canvas_text(record),
-        channel=None if is_draft else ask.who.sig.channel_id,
+        channel=None if is_draft else ask.read(outlook.free_channel),
     )
     if made is not Made.NOWHERE:
         ask.tell(cards.canvas_made(record, is_shared=made is Made.IN_CHANNEL))

@@ -2,12 +2,13 @@
 
 from slack_bolt import Args
 
-from bot import slack_files
+from bot import slack_files, workbooks
 from bot.deps import Deps
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.practices import outside
 from bot.domain.practices.outside import Reading
+from bot.domain.whitepaper.incoming import require_size
 from bot.services import practices
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
@@ -26,11 +27,13 @@ def register(listeners: Listeners, deps: Deps) -> None:
 
     def look(args: Args) -> None:
         """Fetch the file once the form is closed, and look at it as what it is."""
-        file_id = args.context["file_id"]
-        file = slack_files.fetch(args.client, file_id)
-        args.context["file"], args.body["file_id"] = file, file_id
-        args.context["member"] = Ask(args, deps).who
-        next(each for each in listeners.files if each.is_it(file.data)).then(args)
+        ask = Ask(args, deps)
+        if file_id := args.context["file_id"]:
+            args.body["file_id"] = file_id
+            file = slack_files.fetch(args.client, file_id, require=require_size)
+        else:
+            file = SharedFile(name="", user=ask.origin.user_id, data=_pasted(ask))
+        listeners.give(args, ask.who, file)
 
     on = Asking(listeners, deps)
     on.word(COMMAND, "import", then=_open)
@@ -51,11 +54,19 @@ def _open(ask: Ask, _: str) -> None:
 def _take_file(ask: Ask) -> None:
     ask.require(Permission.SUBMIT_PRACTICE)
     added = uploads.read(ask.view, views.FILE)
-    if added is None:
-        raise InvalidInputError({views.FILE: "Please add the form."})
-    outside.require_form(added.name, added.size)
-    ask.args.context["file_id"] = added.id
+    if added is None and not _pasted(ask):
+        raise InvalidInputError({views.FILE: "Please add the form, or paste a table."})
+    if _pasted(ask) and (added or not workbooks.is_table(_pasted(ask))):
+        said = "Please paste a table with its headings, or add a file instead."
+        raise InvalidInputError({views.PASTED: said})
+    if added and not added.name.lower().endswith(workbooks.ENDINGS):
+        outside.require_form(added.name, added.size)
+    ask.args.context["file_id"] = added and added.id
     ask.args.ack()
+
+
+def _pasted(ask: Ask) -> bytes:
+    return str(ask.typed.get(views.PASTED) or "").encode(errors="replace")
 
 
 def _shared(ask: Ask) -> None:
@@ -83,7 +94,7 @@ def _pressed(ask: Ask) -> tuple[Ask, SharedFile, Reading, File]:
     about = views.read_file(ask.value)
     ask = ask.of(about.sig_id)
     ask.require(Permission.SUBMIT_PRACTICE)
-    file = slack_files.fetch(ask.args.client, about.file_id)
+    file = slack_files.fetch(ask.args.client, about.file_id, require=require_size)
     return ask, file, _read(ask, file, about.page), about
 
 

@@ -17,6 +17,7 @@ def register(listeners: Listeners, deps: Deps) -> None:
     """Bind the listeners of this feature."""
     on = Asking(listeners, deps)
     on.word(COMMAND, "rsvp", then=_typed)
+    on.word(COMMAND, "remind", then=_remind)
     on.action(views.YES, views.MAYBE, views.NO, then=_answer)
     on.action(views.REPRESENTED, then=_ask_who)
     on.form(views.WHO, take=_take_who)
@@ -25,6 +26,11 @@ def register(listeners: Listeners, deps: Deps) -> None:
 
 def _typed(ask: Ask, text: str) -> None:
     ask.tell(views.shown(ask.read(rsvps.shown, text=text)))
+
+
+def _remind(ask: Ask, text: str) -> None:
+    name = text if any(map(str.isdigit, text)) else ""  # not "the others"
+    ask.tell(views.reminded(ask.save(rsvps.remind, text=name)))
 
 
 def _answer(ask: Ask) -> None:

@@ -1,9 +1,9 @@
-"""A lock that serves its waiters in the order in which they came."""
+"""Transactions, in a fair order, with errors that people can read."""
 
 import logging
 from collections import deque
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from threading import Event, Lock, get_ident
 from typing import Any
 
@@ -13,6 +13,8 @@ from sqlmodel import Session
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import NotSavedError
 from storage.engines import WRITING, make_engine, read_url
+from storage.tables import metadata
+from storage.tables.practices import WORDS
 
 
 class FairLock:
@@ -132,6 +134,14 @@ class Database:
                 session.expunge_all()
                 session.commit()
 
+    @contextmanager
+    def together(self, *, is_saved: bool) -> Iterator["Database"]:
+        """Let several use cases be one transaction; a rehearsal unless it is saved."""
+        with self.begin() as session:
+            yield _Within(session)
+            if not is_saved:
+                session.rollback()
+
     def ping(self) -> bool:
         """Say whether the database answers."""
         try:
@@ -140,6 +150,24 @@ class Database:
         except NotSavedError:
             return False
         return True
+
+    def compact(self) -> bool:
+        """Write its files anew, without what was deleted; False: it is too busy now."""
+        steps = [f'VACUUM (FULL, ANALYZE) "{name}"' for name in metadata.tables]
+        if self._is_sqlite:
+            words = f"INSERT INTO {WORDS}({WORDS}) VALUES ('rebuild')"  # noqa: S608 - constant
+            steps = [words, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
+        with self._my_turn(), closing(self._engine.raw_connection()) as connection:
+            raw: Any = connection.driver_connection
+            if not self._is_sqlite:
+                connection.detach()  # nobody else shall get one without transactions
+                raw.autocommit = True
+            try:
+                *_, last = map(raw.execute, steps)
+            except raw.OperationalError as error:
+                logger.info("database: not compacted, %s", type(error).__name__)
+                return False
+            return not (self._is_sqlite and last.fetchone()[0])
 
     def close(self) -> None:
         """Close all connections."""
@@ -166,6 +194,21 @@ class Database:
         finally:
             self._writer = None
             self._turn.release()
+
+
+class _Within(Database):
+    """Gives everybody the same open transaction."""
+
+    def __init__(self, session: Session) -> None:
+        self._session = session
+
+    @contextmanager
+    def begin(self) -> Iterator[Session]:
+        yield self._session
+        self._session.flush()
+        self._session.expire_all()
+
+    read = begin
 
 
 def open_database(url: str, *, clock: Clock = system_clock) -> Database:

@@ -12,13 +12,13 @@ from bot.domain.members import Member
 from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
-from storage import members
+from storage import mailboxes, members
 from storage.tables import AgendaItemRow, MeetingRow, MembershipRow, OutboxRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guest:
-    """An external who is invited by e-mail, because they have no Slack account."""
+    """Somebody who is invited by e-mail."""
 
     member: Member
     email: str
@@ -71,8 +71,19 @@ def guests(session: Session, sig_id: int) -> tuple[Guest, ...]:
     )
 
 
+def by_mail(session: Session, sig_id: int) -> tuple[Guest, ...]:
+    """Return who is invited by e-mail: guests, and whoever agreed to take part so."""
+    agreed = {
+        person_id: Guest(member=each.member, email=each.address)
+        for person_id, each in mailboxes.of_group(session, sig_id).items()
+        if each.agreed_at
+    }
+    invited = {each.member.person.id: each for each in guests(session, sig_id)}
+    return tuple((invited | agreed).values())
+
+
 def set_email(session: Session, sig_id: int, person_id: int, email: str) -> None:
-    """Store the address to which an external's invitations go."""
+    """Store the address to which somebody's e-mails go."""
     statement = (
         sa.update(MembershipRow)
         .where(

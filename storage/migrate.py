@@ -19,6 +19,8 @@ from bot.domain.clock import system_clock
 from bot.domain.errors import NotSavedError, UnavailableError
 from storage.engines import WRITING, make_engine, read_url
 from storage.practices.indexing import index_missing
+from storage.tables import metadata
+from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
 # Any fixed number: two processes that start at once take turns.
@@ -51,7 +53,40 @@ def is_current(database_url: str) -> bool:
     if _is_yet_to_be_made(database_url):
         return False
     with _connection(database_url) as connection:
-        return MigrationContext.configure(connection).get_current_revision() == head()
+        return revision_of(connection) == head()
+
+
+def revision_of(connection: sa.Connection) -> str | None:
+    """Return the schema that a database has; None while it is empty."""
+    return MigrationContext.configure(connection).get_current_revision()
+
+
+def present(database_url: str) -> str | None:
+    """Return the same by its address, or raise ``UnavailableError`` for a newer one."""
+    if _is_yet_to_be_made(database_url):
+        return None
+    with _connection(database_url) as connection:
+        found = revision_of(connection)
+    if found is not None and found > head():
+        raise UnavailableError(_NEWER)
+    return found
+
+
+def replace(
+    database_url: str, revision: str, fill: Callable[[sa.Connection], None]
+) -> None:
+    """Begin anew with a schema, ``fill`` it, bring it up to date; all or nothing."""
+
+    def anew(config: Config, _: str) -> None:
+        connection = config.attributes["connection"]
+        rest = " CASCADE" if connection.dialect.name == "postgresql" else ""
+        for name in (*metadata.tables, WORDS, "alembic_version"):
+            connection.exec_driver_sql(f'DROP TABLE IF EXISTS "{name}"{rest}')
+        command.upgrade(config, revision)
+        fill(connection)
+        command.upgrade(config, "head")
+
+    _run(database_url, anew, revision, then=_index_practices)
 
 
 def upgrade(database_url: str, revision: str = "head") -> None:

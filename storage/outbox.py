@@ -21,7 +21,9 @@ from storage.tables import OutboxRow, SigRow
 
 # An alias costs a millisecond to make; a statement may use the same one each time.
 _PARENT = aliased(OutboxRow)
-_IS_MAIL = col(OutboxRow.kind) == MessageKind.MEETING_MAIL.value
+_IS_MAIL = col(OutboxRow.kind).in_(
+    [MessageKind.MEETING_MAIL.value, MessageKind.LETTER.value]
+)
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import datetime, timedelta
 from typing import Any
 
 import sqlalchemy as sa
@@ -122,3 +122,12 @@ def _update(
         .execution_options(synchronize_session=False)
     )
     session.connection().execute(statement)
+
+
+def doubt(session: Session, *, since: datetime | None, now: datetime) -> None:
+    """Let all that is due be looked up in Slack, from then on, before it is posted."""
+    is_due = col(OutboxRow.due_at) <= now
+    waiting = sa.update(OutboxRow).filter_by(state=MessageState.PENDING).where(is_due)
+    over = now - timedelta(seconds=1)
+    values = {"lease_until": over, "first_tried_at": since or OutboxRow.due_at}
+    session.connection().execute(waiting.values(state=MessageState.CLAIMED, **values))

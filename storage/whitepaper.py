@@ -5,6 +5,7 @@ from dataclasses import replace
 from sqlmodel import Session, select
 
 from bot.domain.consensus import count
+from bot.domain.pictures import PASTED
 from bot.domain.practices import PracticeStatus
 from bot.domain.recommendations import Recommendation
 from bot.domain.successions import Lineage
@@ -20,6 +21,7 @@ from storage import (
     matching,
     meetings,
     networks,
+    pictures,
     practices,
     schemes,
     sections,
@@ -72,7 +74,12 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         contributors=contributor_credits.contributors(session, sig_id),
     )
     line = lineage_of(snapshot)
-    return replace(snapshot, recommendations=_recommendations(session, sig_id, line))
+    named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
+    return replace(
+        snapshot,
+        recommendations=_recommendations(session, sig_id, line),
+        pictures=pictures.named(session, sig_id, named),
+    )
 
 
 def _recommendations(

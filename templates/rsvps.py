@@ -9,8 +9,9 @@ from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.quorum import Count, Forecast
 from bot.domain.rsvps import REPRESENTED_LIMIT, Guest, Replies, account_of
 from templates import forms, pages
+from templates.documents.words import count
 from templates.forms import About
-from templates.messages import Post, button, row, section
+from templates.messages import Post, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 YES = "rsvp_yes"
@@ -220,3 +221,12 @@ def _line(guest: Guest) -> str:
 
 def _post(text: str, rest: Sequence[Block]) -> Post:
     return Post(text=cut(text, _TEXT), blocks=[section(text), *rest])
+
+
+def reminded(number: int) -> Post:
+    """Say how many are asked once more."""
+    if not number:
+        return paragraph("Every other cluster that I can write to has answered.")
+    return paragraph(
+        f"I remind {count(number, 'silent cluster')} in private, once today."
+    )

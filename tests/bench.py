@@ -21,6 +21,7 @@ from datetime import date
 from pathlib import Path
 
 import bench_home
+import bench_records
 
 from bot.domain.clock import system_clock
 from bot.domain.exchange import Document, Entry, PracticeRecord
@@ -293,6 +294,8 @@ PARTS = {
     "paper": paper,
     "home": home_tab,
     "search": search,
+    "publications": bench_records.printing,
+    "erasing": bench_records.erasing,
 }
 
 

@@ -293,6 +293,11 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.MEETING_FILE_NOTE: _of(K.MEETING_FILE_NOTE, "coming_id", to="member", key=_file),
     K.MEETING_REMINDER: _of(K.MEETING_REMINDER, "coming_id", to="channel", key=_before),
     K.MINUTES_MISSING: _without_minutes,
+    K.PRACTICE_PROPOSAL: lambda scene: _of(
+        K.PRACTICE_PROPOSAL, "comment_answered", key=f"practice:{scene.ids.accepted}:"
+    )(scene),
+    K.MEETING_NUDGE: _of(K.MEETING_NUDGE, "moved_id", to="member"),
+    K.RETENTION: _of(K.RETENTION, _any_row, to="chair"),
     K.DELIVERY_FAILED: _of(K.DELIVERY_FAILED, _any_row, to="chair"),
 }
 _WITHOUT_CHANNEL = {K.CHANNEL_ARCHIVED, K.CHANNEL_DELETED, K.CHANNEL_LEFT}

@@ -1,5 +1,7 @@
 """A paper with everything a format has to show, for tests of PDF and Word."""
 
+from io import BytesIO
+
 from factories_paper import (
     AS_OF,
     a_practice,
@@ -7,9 +9,10 @@ from factories_paper import (
     a_section,
     a_snapshot,
 )
+from PIL import Image
 
+from bot.domain.pictures import Picture
 from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.editions import Picture
 from templates import documents
 
 # A red square of 8 by 8 pixels.
@@ -86,3 +89,10 @@ def paper(analysis=ANALYSIS, **changes):
         sections=sections,
     )
     return documents.draft(a_snapshot(paper=about, **values), as_of=AS_OF).markdown
+
+
+def photo(size=(1600, 1200), **more):
+    """Return a picture as a camera saves it."""
+    made = BytesIO()
+    Image.radial_gradient("L").resize(size).save(made, "JPEG", **more)
+    return made.getvalue()

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 import typer
 from typer.core import TyperGroup
 
-from bot.cli import data, demo, doctor, forms, papers, reports, run
+from bot.cli import data, demo, doctor, forms, keeping, papers, reports, run, site
 from bot.cli.extras import how_to_add
 from bot.domain.errors import ConvenorError, ImportRejectedError, NotInstalledError
 from bot.settings import SettingsError
@@ -41,7 +41,7 @@ app = typer.Typer(
     add_completion=False,
     pretty_exceptions_enable=False,
 )
-for part in (run, demo, doctor, data, papers, reports, forms):
+for part in (run, demo, doctor, data, keeping, papers, site, reports, forms):
     part.register(app)
 
 

@@ -1,30 +1,26 @@
 """`convenor import`, `export` and `migrate`: the group's data without Slack."""
 
-from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from collections.abc import Iterable
+from contextlib import closing
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from bot.cli import forms, returned
-from bot.cli.files import read_up_to
+from bot import workbooks
+from bot.cli import forms, keeping, returned
+from bot.cli.files import brought, read_up_to
+from bot.cli.opening import DatabaseUrl, Group
 from bot.domain import encodings
 from bot.domain.clock import system_clock
 from bot.domain.errors import UnavailableError
 from bot.domain.exchange.decoding import MAX_BYTES
-from bot.services import exchange
-from bot.settings import load_database_url
+from bot.domain.spreadsheets.columns import Kind
+from bot.services import backups, exchange, sigs
+from bot.settings import load_database_url, load_without_slack
 from storage import migrate
-from storage.database import Database, open_database
+from storage.database import open_database
 
-_DatabaseUrl = Annotated[
-    str | None, typer.Option("--database-url", help="As DATABASE_URL in .env.")
-]
-_Sig = Annotated[
-    int | None,
-    typer.Option("--sig", help="Number of the group, where there are several."),
-]
 _HEAD = 10_000
 _SAVE_AS = "Please save it as CSV in UTF-8."
 _NO_FORM = (
@@ -45,8 +41,8 @@ def import_command(
         Path,
         typer.Argument(
             help="A group, as export writes it (.json), or a form for one practice or "
-            "several that was filled in (.md or .csv), or a table that Convenor "
-            "wrote (.csv)."
+            "several that was filled in (.md, .docx, .csv), any table (.xlsx, .csv), "
+            "or everything.zip."
         ),
     ],
     *,
@@ -55,9 +51,12 @@ def import_command(
         typer.Option(help="For a form: the cluster whose voice answers for it."),
     ] = None,
     yes: Annotated[bool, typer.Option("--yes", help="For a form: do not ask.")] = False,
+    kind: Annotated[
+        Kind | None, typer.Option("--as", help="For a table: what its rows are.")
+    ] = None,
     encoding: forms.Encoding = None,
-    database_url: _DatabaseUrl = None,
-    sig: _Sig = None,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Take a file into the database: all of it, or nothing and a list of reasons.
 
@@ -65,34 +64,45 @@ def import_command(
     becomes a draft of its sponsor, as with: convenor practice import.
     """
     url = load_database_url(database_url)
-    if _is_table(file):
-        data = read_up_to(file, MAX_BYTES)
-        text = (
-            encodings.decode(data, _SAVE_AS, page=encoding).text
-            if encoding
-            else encodings.text_of(data, _SAVE_AS)
-        )
-        with _opened(url) as database:
-            report = exchange.import_table(
-                database, system_clock, file.name, text, sig_id=sig
-            )
-        _echo(report.lines)
+    if file.suffix == ".zip":
+        keeping.take_in(url, file)
         return
-    if file.exists() and returned.is_known(read_up_to(file, _HEAD)):
-        with _opened(url) as database:
+    if _is_table(file):
+        _import_table(url, file, encoding, sig)
+        return
+    data = brought(file)[1] if file.exists() else b""
+    if returned.is_known(data[:_HEAD]) and not workbooks.is_table(data):
+        with closing(open_database(url)) as database:
             _echo(returned.take_back(database, file, sponsor, yes=yes, sig_id=sig))
         return
     if forms.is_form(file):
         forms.import_form(
-            url, file, sponsor=sponsor or "", yes=yes, sig_id=sig, encoding=encoding
+            url,
+            file,
+            sponsor=sponsor or "",
+            yes=yes,
+            sig_id=sig,
+            encoding=encoding,
+            kind=kind,
         )
         return
     if sponsor is not None:
         raise UnavailableError(_NO_FORM.format(file=file))
-    if not migrate.is_current(url):
-        migrate.upgrade(url)
-    with _opened(url) as database:
+    _upgrade(url)
+    with closing(open_database(url)) as database:
         report = exchange.import_file(database, system_clock, file, sig_id=sig)
+    _echo(report.lines)
+
+
+def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -> None:
+    data = read_up_to(file, MAX_BYTES)
+    text = (
+        encodings.decode(data, _SAVE_AS, page=encoding).text
+        if encoding
+        else encodings.text_of(data, _SAVE_AS)
+    )
+    with closing(open_database(url)) as db:
+        report = exchange.import_table(db, system_clock, file.name, text, sig_id=sig)
     _echo(report.lines)
 
 
@@ -113,8 +123,15 @@ def _echo(lines: Iterable[str]) -> None:
 def export_command(
     directory: Annotated[Path, typer.Argument(help="The folder to write into.")],
     *,
-    database_url: _DatabaseUrl = None,
-    sig: _Sig = None,
+    everything: Annotated[
+        bool,
+        typer.Option(
+            "--everything",
+            help="Also polls, reviews, drafts and all else, as everything.zip.",
+        ),
+    ] = False,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Write the group into a folder: JSON and CSV to import again, Markdown to read.
 
@@ -124,26 +141,22 @@ def export_command(
     if not migrate.is_current(url):
         message = "The database is empty or out of date. Run: convenor migrate"
         raise UnavailableError(message)
-    with _opened(url) as database:
+    with closing(open_database(url)) as database:
         written = exchange.export(database, sig, directory)
+        if everything:
+            written += (directory / "everything.zip",)
+            chosen = sigs.only(database, sig).id
+            backups.write(database, system_clock, written[-1], sig_id=chosen)
     for path in written:
         typer.echo(path)
 
 
-def migrate_command(*, database_url: _DatabaseUrl = None) -> None:
+def migrate_command(*, database_url: DatabaseUrl = None) -> None:
     """Bring the database to the schema of this version; a new one is made."""
     url = load_database_url(database_url)
-    was_current = migrate.is_current(url)
-    if not was_current:
-        migrate.upgrade(url)
-    said = "already up to date" if was_current else "now up to date"
+    said = "now up to date" if _upgrade(url) else "already up to date"
     typer.echo(f"The database is {said} (schema {migrate.head()}).")
 
 
-@contextmanager
-def _opened(url: str) -> Iterator[Database]:
-    database = open_database(url)
-    try:
-        yield database
-    finally:
-        database.close()
+def _upgrade(url: str) -> bool:
+    return backups.upgrade(url, system_clock, load_without_slack().convenor_backups)

@@ -4,7 +4,10 @@ import logging
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from email.utils import parsedate_to_datetime
+from http import HTTPStatus
 from http.client import HTTPException
+from urllib.error import HTTPError
+from urllib.request import urlopen
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 import typer
@@ -78,6 +81,7 @@ def findings() -> Iterator[Finding]:
     yield from _templates(settings)
     yield _database(settings)
     yield from _mail(settings)
+    yield from _address(settings)
     client = WebClient(
         token=settings.slack_bot_token.get_secret_value(),
         base_url=settings.slack_api_url,
@@ -114,6 +118,31 @@ def _mail(settings: Settings) -> Iterator[Finding]:
     except NotSentError as error:
         advice = f"{error}. Check CONVENOR_SMTP_URL: host, port, user and password."
         yield Finding(name, advice)
+
+
+def _address(settings: Settings) -> Iterator[Finding]:
+    """Open a link as one in an e-mail is opened, where there are e-mails."""
+    url = settings.convenor_url
+    if settings.mail_server is None:
+        return
+    if url is None:
+        yield Finding("Answers by e-mail are off (optional; set CONVENOR_URL)")
+        return
+    try:
+        urlopen(f"{url}/answer/test", timeout=_MAIL_SECONDS).close()  # noqa: S310 - the setting is checked
+        status = 200
+    except HTTPError as error:
+        with error:
+            status = error.code
+    except OSError:
+        status = HTTPStatus.BAD_GATEWAY
+    if status >= HTTPStatus.BAD_GATEWAY:
+        yield Finding(f"Public address {url} is silent: check again while the bot runs")
+        return
+    advice = f"Your web server has to pass {url}/answer/ on to HOST and PORT."
+    yield Finding(
+        f"Public address {url}", None if status == HTTPStatus.GONE else advice
+    )
 
 
 def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:

@@ -1,8 +1,11 @@
 """Files that an operator names on the command line."""
 
+from collections.abc import Mapping
 from pathlib import Path
 
+from bot import workbooks
 from bot.domain.errors import ConvenorError
+from bot.domain.whitepaper.incoming import MAX_BYTES
 
 
 def read_up_to(file: Path, most: int) -> bytes:
@@ -17,3 +20,23 @@ def read_up_to(file: Path, most: int) -> bytes:
     except OSError as error:
         reason = (error.strerror or str(error)).lower()
         raise ConvenorError(f"{file} cannot be read: {reason}.") from None
+
+
+def brought(file: Path) -> tuple[str, bytes]:
+    """Return name and bytes of a form or a table, whichever program saved it."""
+    return workbooks.as_written(file.name, read_up_to(file, MAX_BYTES))
+
+
+def write_all(folder: Path, files: Mapping[str, bytes]) -> list[Path]:
+    """Write files into a folder, which is made; return their paths.
+
+    Raises:
+        ConvenorError: it cannot be written.
+    """
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, content in files.items():
+            (folder / name).write_bytes(content)
+    except OSError as error:
+        raise ConvenorError(f"{folder} cannot be written: {error.strerror}.") from None
+    return [folder / name for name in files]

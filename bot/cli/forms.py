@@ -1,25 +1,27 @@
 """`convenor practice`: the form for people without Slack, and taking it in."""
 
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from bot.cli.files import read_up_to
+from bot import workbooks
+from bot.cli import spreadsheets
+from bot.cli.files import brought
+from bot.cli.opening import opened
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.practices import outside
-from bot.domain.practices.outside import MAX_BYTES, Reading
+from bot.domain.practices.outside import Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
+from bot.domain.spreadsheets.columns import Kind
 from bot.services import practices, sigs
 from bot.services.practices import Kept
 from bot.settings import load_database_url
 from storage import migrate
-from storage.database import Database, open_database
+from storage.database import Database
 from templates.practices import forms_outside
 from templates.practices import imports as views
 
@@ -71,7 +73,7 @@ def form(
     """
     themes, name = DEFAULT_THEMES, _NAMELESS
     if migrate.is_current(database_url):
-        with _opened(database_url) as database:
+        with opened(database_url) as database:
             themes, chosen = practices.form_for(database, sig_id)
             name = chosen.name if chosen else name
     elif sig_id is not None:
@@ -106,7 +108,7 @@ def is_form(file: Path) -> bool:
     try:
         outside.require_form(file.name, 0)
     except InvalidInputError:
-        return False
+        return file.name.lower().endswith(workbooks.ENDINGS)
     return True
 
 
@@ -118,21 +120,31 @@ def import_form(
     yes: bool,
     sig_id: int | None,
     encoding: str | None = None,
+    kind: Kind | None = None,
 ) -> None:
-    """Read a form, show what is in it, ask, and take it in.
+    """Read a form or a table, show what is in it, ask, and take it in.
 
     Raises:
         NotFoundError: there is no group, or no such cluster, or nobody in Slack
             speaks for it.
         ConvenorError: the file cannot be read, or is no form.
     """
-    if not migrate.is_current(database_url):
-        raise NotFoundError(_NO_GROUP)
-    with _opened(database_url) as database:
+    with opened(database_url) as database:
+        if kind or workbooks.is_table(_form_in(file)[1]):
+            spreadsheets.take_in(
+                database_url,
+                brought(file)[1],
+                sponsor=sponsor,
+                yes=yes,
+                sig_id=sig_id,
+                encoding=encoding,
+                kind=kind,
+            )
+            return
         chosen = sigs.only(database, sig_id)
         themes, _ = practices.form_for(database, chosen.id)
         asked = forms_outside.questions(themes)
-        reading = outside.read(file.name, _bytes_of(file), asked, page=encoding)
+        reading = outside.read(*_form_in(file), asked, page=encoding)
         typer.echo(views.plain_text(file.name, reading))
         if not reading.is_fine:
             typer.echo("Nothing was imported.", err=True)
@@ -168,18 +180,9 @@ def _said(kept: Kept) -> str:
     return f"There already, from the same file: {title}"
 
 
-def _bytes_of(file: Path) -> bytes:
-    data = read_up_to(file, MAX_BYTES)
+def _form_in(file: Path) -> tuple[str, bytes]:
+    name, data = brought(file)
     if _PAPER in data:
         message = f"{file} is a draft of the paper. Run: convenor whitepaper import"
         raise ConvenorError(f"{message} {file}")
-    return data
-
-
-@contextmanager
-def _opened(url: str) -> Iterator[Database]:
-    database = open_database(url)
-    try:
-        yield database
-    finally:
-        database.close()
+    return name, data

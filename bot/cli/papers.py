@@ -9,21 +9,27 @@ from typing import Annotated
 import typer
 
 from bot import redrafting
-from bot.cli.files import read_up_to
+from bot.cli.files import read_up_to, write_all
+from bot.cli.opening import DatabaseUrl, Group, group_in
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
+from bot.domain.pictures import ALT_LIMIT, Picture, name_of
+from bot.domain.pictures import MAX_BYTES as PICTURE_BYTES
+from bot.domain.references import Kind, parse
+from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.editions import Format
 from bot.domain.whitepaper.incoming import MAX_BYTES
-from bot.services import sigs, whitepaper
+from bot.domain.whitepaper.publications import Publication
+from bot.services import pictures as brought
+from bot.services import whitepaper
 from bot.services.members import today
 from bot.services.whitepaper import importing
 from bot.settings import load_database_url, load_templates_folder
-from storage import migrate
-from storage.database import Database, open_database
+from storage.database import Database
 from templates import documents
-from templates.documents import checking, pictures
-from templates.documents.exporting import export, file_name
+from templates.documents import checking, pictures, publications
+from templates.documents.photos import made_small
 from templates.whitepaper import imports as views
 
 _DATE_FORMATS = ["%Y-%m-%d"]
@@ -46,6 +52,7 @@ def register(app: typer.Typer) -> None:
     """Add the commands."""
     group = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
     group.command()(draft)
+    group.command()(picture)
     group.command("import")(import_draft)
     app.add_typer(group, name="whitepaper")
 
@@ -60,12 +67,15 @@ def draft(
     formats: Annotated[
         list[FileFormat] | None, typer.Option("--format", help="Repeat it for several.")
     ] = None,
-    database_url: Annotated[
-        str | None, typer.Option(help="As DATABASE_URL in .env.")
+    publication: Annotated[
+        Publication, typer.Option(help="What to make of the same records.")
+    ] = Publication.REPORT,
+    practice: Annotated[
+        list[str] | None,
+        typer.Option(help="For slides: of this practice, such as P-7."),
     ] = None,
-    sig: Annotated[
-        int | None, typer.Option(help="Number of the group, where there are several.")
-    ] = None,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Assemble the white paper from the database and write it as files."""
     for path in write(
@@ -74,6 +84,8 @@ def draft(
         as_of=as_of.date() if as_of else None,
         formats=[Format(each) for each in formats or _ALWAYS],
         sig_id=sig,
+        kind=publication,
+        numbers=[parse(each, Kind.PRACTICE) for each in practice or ()],
     ):
         typer.echo(path)
 
@@ -85,6 +97,8 @@ def write(
     as_of: date | None,
     formats: Sequence[Format],
     sig_id: int | None = None,
+    kind: Publication = Publication.REPORT,
+    numbers: Sequence[int] = (),
 ) -> list[Path]:
     """Write the files; return their paths.
 
@@ -93,66 +107,67 @@ def write(
         ConvenorError: the folder cannot be written.
         UnavailableError: what makes one of the formats is not installed here.
     """
-    if not migrate.is_current(database_url):
-        raise NotFoundError("There is no group here yet. Run: convenor import FILE")
-    database = open_database(database_url)
-    try:
-        chosen = sigs.only(database, sig_id)
-        snapshot = whitepaper.material_of(database, chosen.id)
-        custom = checking.load(load_templates_folder())
-        # Without a date it is the group's own day, as in Slack.
-        day = as_of or today(system_clock, chosen)
-        paper = documents.draft(snapshot, as_of=day, custom=custom, draw=pictures.draw)
-        if {Format.MARKDOWN, Format.DOCX} & {*formats}:  # these come back edited
+    with group_in(database_url, sig_id) as (database, chosen):
+        paper, shown = drafted(database, chosen, as_of)
+        comes_back = {Format.MARKDOWN, Format.DOCX} & {*formats}
+        if comes_back and kind is Publication.REPORT:
             redrafting.remember(database, chosen.id, paper.markdown)
-    finally:
-        database.close()
-    paths = []
-    try:
-        output.mkdir(parents=True, exist_ok=True)
-        for form in formats:
-            path = output / file_name(paper.version, form)
-            written = export(paper.edition, form, pictures=paper.pictures)
-            path.write_bytes(written.content)
-            paths.append(path)
-        if Format.MARKDOWN in formats:  # it only names its pictures
-            for picture in paper.pictures:
-                path = output / picture.name
-                path.write_bytes(picture.content)
-                paths.append(path)
-    except OSError as error:
-        raise ConvenorError(f"{output} cannot be written: {error.strerror}.") from None
-    return paths
+    files = publications.files(paper, kind, shown, forms=formats, numbers=numbers)
+    return write_all(output, files)
 
 
-_NO_GROUP = "There is no group here yet. Run: convenor import FILE"
+def drafted(
+    database: Database, sig: Sig, as_of: date | None = None
+) -> tuple[documents.Draft, Sequence[Picture]]:
+    """Return the paper, with the logo and the pictures of its practices."""
+    snapshot = whitepaper.material_of(database, sig.id)
+    custom = checking.load(load_templates_folder())
+    # Without a date it is the group's own day, as in Slack.
+    day = as_of or today(system_clock, sig)
+    paper = documents.draft(snapshot, as_of=day, custom=custom, draw=pictures.draw)
+    numbers = (box.number for box in paper.document.register)
+    return paper, brought.printed(database, sig.id, numbers)
+
+
+def picture(
+    of: Annotated[str, typer.Argument(help="A practice such as P-7, or: logo.")],
+    file: Annotated[Path, typer.Argument(help="JPEG, PNG, WebP or GIF.")],
+    *,
+    alt: Annotated[str, typer.Option(help="What it shows, for who cannot see it.")],
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
+) -> None:
+    """Give a practice a picture, or the group a logo."""
+    number, typed = 0 if of == "logo" else parse(of, Kind.PRACTICE), Typed({"alt": alt})
+    words = typed.line("alt", ALT_LIMIT, missing="Please say what it shows.") or ""
+    typed.require()
+    content = made_small(read_up_to(file, PICTURE_BYTES))
+    with group_in(database_url, sig) as (database, chosen):
+        known = whitepaper.material_of(database, chosen.id).practices
+        if number and number not in {each.number for each in known}:
+            raise NotFoundError(f"No practice P-{number} was submitted in this group.")
+        new = Picture(name=name_of(number), alt=words, content=content)
+        brought.keep_for(database, chosen.id, [new])
+    typer.echo("Saved, for the booklet, slides and the web pages.")
+
+
 _CHANGED = "The paper was changed meanwhile. Look again, and run it once more."
 
 
 def import_draft(
-    file: Annotated[Path, typer.Argument(help="A draft that was edited (.md).")],
+    file: Annotated[Path, typer.Argument(help="A draft that was edited (.md, .docx).")],
     *,
     yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
-    database_url: Annotated[
-        str | None, typer.Option(help="As DATABASE_URL in .env.")
-    ] = None,
-    sig: Annotated[
-        int | None, typer.Option(help="Number of the group, where there are several.")
-    ] = None,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Take an edited draft back: show what would change, ask, then change it.
 
     Only what stands between the marks is taken, all of it or nothing. Where two people
     changed the same lines both texts are kept; one is chosen in Slack.
     """
-    url = load_database_url(database_url)
-    if not migrate.is_current(url):
-        raise NotFoundError(_NO_GROUP)
-    database = open_database(url)
-    try:
-        typer.echo(take_back(database, sigs.only(database, sig), file, yes=yes))
-    finally:
-        database.close()
+    with group_in(database_url, sig) as (database, chosen):
+        typer.echo(take_back(database, chosen, file, yes=yes))
 
 
 def take_back(

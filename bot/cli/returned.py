@@ -6,12 +6,11 @@ from pathlib import Path
 import typer
 
 from bot.cli import forms
-from bot.cli.files import read_up_to
+from bot.cli.files import brought
 from bot.domain.clock import Clock, system_clock
 from bot.domain.practices.outside import Outside, Reading
 from bot.domain.returned import Returned, is_table
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.incoming import MAX_BYTES
 from bot.services import exchange, practices, sigs
 from bot.services.actions import common
 from bot.services.members import today
@@ -44,7 +43,7 @@ def take_back(
     New practices are drafts of whoever speaks for the ``sponsor``.
     """
     sig = sigs.only(database, sig_id)
-    found = _read(database, sig, read_up_to(file, MAX_BYTES), clock)
+    found = _read(database, sig, brought(file)[1], clock)
     typer.echo(views.plain_text(file.name, found))
     if found.problems:
         raise typer.Exit(1)

@@ -50,6 +50,7 @@ def serve(settings: Settings) -> None:
             port=settings.port,
             log_config=None,
             access_log=False,
+            server_header=False,
             timeout_graceful_shutdown=_HTTP_DRAIN_SECONDS,
         )
     )

@@ -24,6 +24,7 @@ from bot.domain.clock import Clock
 from bot.domain.outbox import LATE, Message, MessageState
 from bot.rendering import INSTEAD, RENDER, UPDATES
 from bot.services import outbox as outbox_cases
+from bot.services import privacy
 from storage import outbox as rows
 from storage.database import Database
 from templates import notices
@@ -91,6 +92,8 @@ class Delivery:
             self._carry(message, scheme)
         elif message.kind in UPDATES:
             self._update(message)
+        elif privacy.is_unwanted(self.db, message):
+            self._finish(message, MessageState.CANCELLED, "no reminders are wanted")
         else:
             self._send(message)
 

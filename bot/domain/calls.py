@@ -186,12 +186,13 @@ class Draft:
     """A call that is not sent yet, and the accounts that would get it.
 
     ``asked`` are these by the name of their cluster; where there is none, nobody can
-    be written to.
+    be written to, but for the clusters that take part ``by_mail``.
     """
 
     call: Call
     last_day: date
     asked: Mapping[str, str | None]
+    by_mail: Collection[str] = ()
 
 
 def count(

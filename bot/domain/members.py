@@ -167,6 +167,13 @@ def voting(members: Iterable[Member]) -> Mapping[int, int]:
     return {cluster: each.person.id for cluster, each in found.items()}
 
 
+def asked_in_private(members: Iterable[Member]) -> Mapping[int, Member]:
+    """Return of each cluster the one who votes, among those who can be written to."""
+    reachable = {each.person.id: each for each in members if each.person.user_id}
+    voters = voting(reachable.values())
+    return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
+
+
 def _precedence(member: Member) -> tuple[int, datetime, int]:
     rank = {Role.MEMBER: 0, Role.ALTERNATE: 2}.get(member.place.role, 1)
     return rank, member.joined_at, member.person.id

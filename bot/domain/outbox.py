@@ -31,6 +31,7 @@ class MessageKind(StrEnum):
     PRACTICE_SUPERSEDED = "practice_superseded"
     PRACTICE_QUESTION = "practice_question"
     PRACTICE_IMPORTED = "practice_imported"
+    PRACTICE_PROPOSAL = "practice_proposal"
     REVIEW_ASKED = "review_asked"
     REVIEW_NUDGE = "review_nudge"
     REVIEW_OVER = "review_over"
@@ -68,6 +69,7 @@ class MessageKind(StrEnum):
     MEETING_CANCELLED = "meeting_cancelled"
     MEETING_REOPENED = "meeting_reopened"
     MEETING_ANSWERS = "meeting_answers"
+    MEETING_NUDGE = "meeting_nudge"
     AGENDA_PROPOSED = "agenda_proposed"
     MEETING_OVERTAKEN = "meeting_overtaken"
     MEETING_HOLIDAY = "meeting_holiday"
@@ -76,6 +78,7 @@ class MessageKind(StrEnum):
     MEETING_FILE = "meeting_file"
     MEETING_FILE_NOTE = "meeting_file_note"
     MEETING_MAIL = "meeting_mail"
+    LETTER = "letter"
     MEETING_STARTED = "meeting_started"
     MEETING_CLOSED = "meeting_closed"
     MEETING_ENDED = "meeting_ended"
@@ -115,7 +118,19 @@ class MessageKind(StrEnum):
     COMMENTS_OPENED = "comments_opened"
     COMMENTS_REMINDER = "comments_reminder"
     COMMENT_ANSWERED = "comment_answered"
+    RETENTION = "retention"
     DELIVERY_FAILED = "delivery_failed"
+
+
+# What somebody who wants no reminders does not get in private.
+REMINDERS = frozenset(
+    {
+        *(each for each in MessageKind if each.endswith(("_reminder", "_nudge"))),
+        MessageKind.ACTION_DIGEST,
+        MessageKind.MINUTES_MISSING,
+        MessageKind.PRACTICE_QUESTION,
+    }
+)
 
 
 class MessageState(StrEnum):

@@ -157,6 +157,7 @@ class Person:
     state: PersonState = PersonState.ACTIVE
     notice_version: str | None = None
     notice_seen_at: datetime | None = None
+    is_reminded: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,7 +8,7 @@ order do no harm.
 import csv
 import io
 import re
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 
@@ -48,22 +48,40 @@ class Table:
 
 def read(text: str, is_name: Callable[[str], bool]) -> Table:
     """Return the table in a file, read so that the most of its names are known."""
-    text = _FENCE.sub("", text)
-    said = _SAID.match(text)
-    separators = said[1] if said else _SEPARATORS
-    text = text[said.end() :] if said else text
+    text, separators = _bare(text)
     found = (_table(text, separator, is_name) for separator in separators)
     return max(found, key=lambda table: table.met)
 
 
-def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Table:
+def ways(text: str) -> Iterator[Sequence[Sequence[str]]]:
+    """Yield the rows as they are with each separator.
+
+    Where quotation marks do not pair they are text, as in cells pasted from Word.
+    """
+    text, separators = _bare(text)
+    for separator in separators:
+        rows, broken = _split(text, separator)
+        yield rows if broken is None else [e.split(separator) for e in text.split("\n")]
+
+
+def _bare(text: str) -> tuple[str, str]:
+    text = _FENCE.sub("", text)
+    said = _SAID.match(text)
+    return (text[said.end() :], said[1]) if said else (text, _SEPARATORS)
+
+
+def _split(text: str, separator: str) -> tuple[list[list[str]], int | None]:
     rows: list[list[str]] = []
-    broken = None
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True)
     try:
         rows += reader
     except csv.Error:
-        broken = len(rows)
+        return rows, len(rows)
+    return rows, None
+
+
+def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Table:
+    rows, broken = _split(text, separator)
     looked_at = [cells[:_LOOKED_AT] for cells in rows[:_LOOKED_AT]]
     # The column with the most names, or the row where the table lies on its side.
     names, met = _most(zip_longest(*looked_at, fillvalue=""), is_name)

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from typing import Self
 from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
@@ -9,11 +10,13 @@ from sqlmodel import Session
 from bot.domain import privacy
 from bot.domain.clock import Clock
 from bot.domain.errors import NotAllowedError, NotFoundError, SetupNeededError
+from bot.domain.members import Member
 from bot.domain.permissions import Actor, Permission, Role, may, require
 from bot.domain.sigs import Person, Sig
 from storage import members as rows
 from storage import sigs as sig_rows
 from storage.database import Database
+from storage.mapping import record_of
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -64,6 +67,11 @@ class Caller:
     sig: Sig
     person: Person
     actor: Actor
+
+    @classmethod
+    def of(cls, sig: Sig, member: Member) -> Self:
+        """Return somebody who is known in another way than by a Slack account."""
+        return cls(sig=sig, person=member.person, actor=record_of(Actor, member.place))
 
     @property
     def has_seen_notice(self) -> bool:

@@ -7,13 +7,13 @@ from sqlmodel import Session
 from bot.domain import rsvps as rules
 from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.members import Member
+from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.quorum import Answer, Forecast, forecast
 from bot.domain.rsvps import Guest, Replies
-from bot.domain.sigs import Sig
-from bot.services.meetings.common import asked, numbered
+from bot.domain.sigs import Person, Sig
+from bot.services.meetings.common import asked, numbered, told
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import meetings as meeting_rows
@@ -75,6 +75,38 @@ def shown(work: Asked, *, text: str) -> Replies:
 def people(work: Asked, *, meeting_id: int) -> Replies:
     """Return who answered what, by person."""
     return _replies(work, _invited(work, meeting_id))
+
+
+@saves(Permission.SCHEDULE_MEETINGS)
+def remind(work: Asked, *, text: str) -> int:
+    """Ask the voices of the silent clusters, once a day at most; return how many."""
+    meeting = asked(work, text)
+    rules.require_open(meeting, now=work.now)
+    silent = [each for each in _silent(work, meeting) if each.id != work.actor_id]
+    for each in silent:
+        work.send(
+            MessageKind.MEETING_NUDGE,
+            meeting.id,
+            to=each.user_id,
+            key=f"meeting:{meeting.id}:nudge:{work.today}:{each.id}",
+            due=work.sig.when_awake(work.now, each.zone),
+            until=meeting.starts_at,
+        )
+    return len(silent)
+
+
+@told
+def unanswered(work: Work, meeting: Meeting, message: Message) -> Meeting | None:
+    """Return the meeting of a reminder, while the cluster is silent."""
+    is_silent = message.recipient in {each.user_id for each in _silent(work, meeting)}
+    return meeting if is_silent and rules.is_open(meeting, now=work.now) else None
+
+
+def _silent(work: Work, meeting: Meeting) -> list[Person]:
+    keys = forecast_of(work.session, work.sig, meeting).silent
+    voices = asked_in_private(member_rows.roster(work.session, work.sig.id))
+    active = cluster_rows.active(work.session, work.sig.id)
+    return [voices[e.id].person for e in active if e.key in keys and e.id in voices]
 
 
 def forecast_of(session: Session, sig: Sig, meeting: Meeting) -> Forecast:

@@ -6,7 +6,7 @@ from datetime import datetime, timedelta
 from functools import partial
 
 from bot.domain.clock import Clock
-from bot.services import calls, outbox, practices, unsent
+from bot.services import calls, letters, outbox, practices, unsent
 from bot.services.actions import reminding as actions
 from bot.services.meetings import reminding, scheduling
 from bot.services.recommendations import rounds
@@ -47,6 +47,7 @@ class Upkeep:
         yield partial(actions.plan_all, self.db, self.clock)
         yield partial(calls.plan_all, self.db, self.clock)
         yield partial(practices.ask_all, self.db, self.clock)
+        yield partial(letters.plan_all, self.db, self.clock)
         yield partial(rounds.count_what_is_over, self.db, self.clock)
         yield partial(importing.forget_old, self.db, self.clock)
         yield partial(unsent.forget_old, self.db, self.clock)

@@ -125,22 +125,29 @@ class UseCase(Protocol[P, T_co]):
 Does = Callable[Concatenate[Asked, P], T]
 
 
-def reads(permission: Permission | None) -> Callable[[Does[P, T]], UseCase[P, T]]:
+def reads(
+    permission: Permission | None, *, after_access: bool = False
+) -> Callable[[Does[P, T]], UseCase[P, T]]:
     """Make a use case of a function that changes nothing, for those who may.
 
-    Without a permission it is for all whose access to the group is not over.
+    Without a permission it is for all whose access to the group is not over. What
+    is about their own data is theirs ``after_access`` as well.
     """
-    return _use_case(permission, Database.read)
+    return _use_case(permission, lambda db: db.read(), after_access=after_access)
 
 
-def saves(permission: Permission | None) -> Callable[[Does[P, T]], UseCase[P, T]]:
+def saves(
+    permission: Permission | None, *, after_access: bool = False
+) -> Callable[[Does[P, T]], UseCase[P, T]]:
     """Make a use case of a function: all that it does is saved, or nothing of it."""
-    return _use_case(permission, Database.begin)
+    return _use_case(permission, lambda db: db.begin(), after_access=after_access)
 
 
 def _use_case(
     permission: Permission | None,
     opened: Callable[[Database], AbstractContextManager[Session]],
+    *,
+    after_access: bool,
 ) -> Callable[[Does[P, T]], UseCase[P, T]]:
     def make(does: Does[P, T]) -> UseCase[P, T]:
         def run(
@@ -150,10 +157,10 @@ def _use_case(
             *args: P.args,
             **kwargs: P.kwargs,
         ) -> T:
-            if permission is None:
-                require_access(clock, caller)
-            else:
+            if permission is not None:
                 require_permission(clock, caller, permission)
+            elif not after_access:
+                require_access(clock, caller)
             with opened(db) as session:
                 return does(Asked.by(caller, session, clock()), *args, **kwargs)
 

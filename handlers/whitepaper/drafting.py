@@ -9,13 +9,14 @@ from slack_sdk.errors import SlackApiError
 from bot.delivery import refusals
 from bot.domain.errors import UnavailableError
 from bot.domain.whitepaper import Edition, Snapshot
+from bot.domain.whitepaper.publications import Publication, asked_for
+from bot.services import pictures as brought
 from bot.services.whitepaper import drafting, publishing
-from bot.services.whitepaper.publishing import Publication
 from bot.slack_files import Parcel
 from handlers.asking import Ask, Asking
 from handlers.errors import guarded
 from templates import documents, notices
-from templates.documents import Draft, citation, pictures
+from templates.documents import Draft, citation, pictures, publications
 from templates.documents.exporting import to_edit
 from templates.messages import Post
 from templates.reports import File, Upload
@@ -34,9 +35,19 @@ def bind(on: Asking) -> None:
     on.form(editions.WITHDRAW, take=_withdraw)
 
 
-def _draft(ask: Ask, _: str) -> None:
+def _draft(ask: Ask, text: str) -> None:
     # Asked before anything is posted: who may not draft hears it alone.
     snapshot, as_of = ask.read(drafting.material)
+    kind, numbers = asked_for(text)
+
+    def excerpt(draft: Draft, parcel: Parcel) -> None:
+        printed = (box.number for box in draft.document.register)
+        shown = brought.printed(ask.deps.db, ask.who.sig.id, printed)
+        forms = publications.formats()
+        files = publications.files(draft, kind, shown, forms=forms, numbers=numbers)
+        # It names the edition that it is made from, so there is one.
+        ask.save(drafting.keep, edition=draft.edition, pictures=draft.pictures)
+        parcel.show(views.excerpt(kind, draft, parcel.upload(_named(files))))
 
     def keep(draft: Draft, parcel: Parcel) -> None:
         edition = ask.save(
@@ -47,7 +58,8 @@ def _draft(ask: Ask, _: str) -> None:
         upload = _upload(parcel, edition, files)
         parcel.show(views.drafted(draft, upload, edition.summary))
 
-    _assemble(ask, snapshot, as_of, views.assembling(snapshot), then=keep)
+    then = keep if kind is Publication.REPORT else excerpt
+    _assemble(ask, snapshot, as_of, views.assembling(snapshot), then=then)
 
 
 def _ask(ask: Ask, _: str) -> None:
@@ -62,7 +74,7 @@ def _publish(ask: Ask) -> None:
 
     def keep(draft: Draft, parcel: Parcel) -> None:
         printed = {box.number for box in draft.document.register}
-        publication = Publication(
+        publication = publishing.Publication(
             edition=draft.edition, practices=printed, pictures=draft.pictures
         )
         edition = ask.save(publishing.publish, publication=publication)
@@ -125,8 +137,11 @@ def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
 
 
 def _upload(parcel: Parcel, edition: Edition, files: Mapping[str, bytes]) -> Upload:
-    made = [File(name=name, title=name, content=each) for name, each in files.items()]
-    return parcel.upload(made, comment=views.file_comment(edition))
+    return parcel.upload(_named(files), comment=views.file_comment(edition))
+
+
+def _named(files: Mapping[str, bytes]) -> list[File]:
+    return [File(name=name, title=name, content=each) for name, each in files.items()]
 
 
 def _open_withdrawal(ask: Ask, text: str) -> None:

@@ -5,6 +5,7 @@ from slack_sdk.models.views import View
 
 from bot import slack_canvases
 from bot.domain.whitepaper.editions import Format, read_request
+from bot.services import outlook
 from bot.services.whitepaper import crediting, drafting, publishing
 from bot.slack_canvases import Made
 from bot.slack_files import Parcel
@@ -94,7 +95,7 @@ def _export(ask: Ask, text: str) -> None:
             user=parcel.to,
             title=f"White paper, edition {edition.version}",
             markdown=canvas_text(edition.markdown, pictures=drawn),
-            channel=ask.who.sig.channel_id,
+            channel=ask.read(outlook.free_channel),
         )
         if made is Made.NOWHERE:
             parcel.show(exporting.no_canvas(edition))

@@ -57,6 +57,7 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     | {
         "notice_version": "the privacy notice is shown again",
         "notice_seen_at": "the privacy notice is shown again",
+        "is_reminded": "what somebody chose for their own reminders; personal",
         "key": "a person has a key in each group",
     },
     "practice": _LOCKED
@@ -112,7 +113,11 @@ LEFT_OUT: Mapping[str, str] = {
     "cluster_proposal": "a newcomer's wish that waits for an answer; personal",
     "digest_pause": "what somebody chose for their own reminders; personal",
     "edition_picture": "pictures of editions; the next draft makes them anew",
+    "erasure": "work of this server about somebody who was deleted",
     "former_member": "whoever left the group is in no file",
+    "group_page": "a canvas in the workspace of this server",
+    "mailbox": "an address is personal, and links are signed for this server",
+    "picture": "no text, and larger than all the rest",
     "home_tab": "what App Home shows somebody; it is read anew",
     "inbound": "what Slack may send again to this server",
     "introduction": "who answered what to an introduction is told to nobody",

@@ -4,14 +4,17 @@ from storage.tables.calls import CallAnswerRow, CallPracticeRow, CallRow
 from storage.tables.columns import Table
 from storage.tables.delivery import (
     DigestPauseRow,
+    GroupPageRow,
     HomeTabRow,
     InboundRow,
+    MailboxRow,
     OutboxRow,
     UnsentFormRow,
 )
 from storage.tables.groups import (
     AuditEventRow,
     ClusterProposalRow,
+    ErasureRow,
     FormerMemberRow,
     MembershipRow,
     PersonRow,
@@ -55,6 +58,7 @@ from storage.tables.paper import (
     EditionPictureRow,
     EditionRow,
     PaperImportRow,
+    PictureRow,
     SectionCommentRow,
     SectionConflictRow,
     SectionDraftRow,

@@ -4,6 +4,7 @@ from datetime import datetime
 
 import sqlalchemy as sa
 
+from bot.domain.privacy import Use
 from storage.tables.columns import (
     Json,
     Table,
@@ -12,6 +13,7 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Author, Kept, Made, Said
 
 
 class CallRow(Table, table=True):
@@ -21,30 +23,32 @@ class CallRow(Table, table=True):
     """
 
     __tablename__ = "call"
+    __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    nonce: str
-    text: str
+    nonce: Made[str]
+    text: Said[str]
     opened_at: datetime
     closes_at: datetime
     is_for_practices: bool = False
     is_withdrawn: bool = False
-    author_id: int | None = mention("person.id")
+    author_id: Author = mention("person.id")
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class CallAnswerRow(Table, table=True):
     """What a cluster said last, and who said it."""
 
     __tablename__ = "call_answer"
+    __kept__ = Kept(Use.GROUP, "answers for the cluster")
 
     call_id: int = parent("call.id", primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    person_id: int | None = mention("person.id")
-    text: str = ""
+    person_id: Author = mention("person.id")
+    text: Said[str] = ""
     is_named: bool = False
     said_at: datetime
 
@@ -53,6 +57,7 @@ class CallPracticeRow(Table, table=True):
     """A practice that came of a call."""
 
     __tablename__ = "call_practice"
+    __kept__ = Kept(Use.GROUP)
 
     call_id: int = parent("call.id", primary_key=True)
     practice_id: int = parent("practice.id", primary_key=True, index=True)

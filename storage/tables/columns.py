@@ -2,12 +2,14 @@
 
 from datetime import datetime
 from enum import StrEnum
-from typing import Any
+from typing import Any, ClassVar
 
 import sqlalchemy as sa
 from sqlalchemy.engine.default import DefaultExecutionContext
 from sqlalchemy.orm import registry
 from sqlmodel import Field, SQLModel
+
+from storage.tables.personal import Kept
 
 # Named constraints can be altered by a migration on both databases.
 _NAMES = {
@@ -32,6 +34,8 @@ class Table(
     SQLModel, registry=registry(metadata=sa.MetaData(naming_convention=_NAMES))
 ):
     """A table whose rows know when they were made and last changed."""
+
+    __kept__: ClassVar[Kept]
 
     created_at: datetime = Field(default=None, sa_column_kwargs={"default": _now})
     updated_at: datetime = Field(

@@ -6,6 +6,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.outbox import MessageState
+from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
     Table,
@@ -15,6 +16,7 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Kept, Made, Said, Secret
 
 _UNSENT = sa.text("state IN ('pending', 'claimed')")
 
@@ -30,6 +32,13 @@ class OutboxRow(Table, table=True):
     """
 
     __tablename__ = "outbox"
+    __kept__ = Kept(
+        Use.RUNNING,
+        "notes of messages sent",
+        Period.LOG,
+        "due_at < :before AND updated_at < :before AND state NOT IN "
+        "('pending', 'claimed') AND substr(recipient, 1, 1) NOT IN ('C', 'G')",
+    )
     __table_args__ = (
         sa.Index(
             "ix_outbox_due",
@@ -42,34 +51,35 @@ class OutboxRow(Table, table=True):
     )
 
     id: int = primary_key()
-    key: str = Field(unique=True)
-    kind: str
+    key: Made[str] = Field(unique=True)
+    kind: Made[str]
     sig_id: int | None = parent("sig.id", default=None)
     object_id: int
-    recipient: str
+    recipient: Made[str]
     due_at: datetime
     not_after: datetime | None = None
-    thread_ts: str | None = None
-    thread_key: str | None = None
+    thread_ts: Made[str | None] = None
+    thread_key: Made[str | None] = None
     retry_at: datetime | None = None
     state: MessageState = Field(sa_type=enum_type(MessageState, "state"))
     attempts: int = 0
     uncertain: bool = False
     first_tried_at: datetime | None = None
-    claimed_by: str | None = None
+    claimed_by: Made[str | None] = None
     lease_until: datetime | None = None
     sent_at: datetime | None = None
-    channel_id: str | None = None
-    ts: str | None = None
-    reason: str | None = None
+    channel_id: Made[str | None] = None
+    ts: Made[str | None] = None
+    reason: Made[str | None] = None
 
 
 class InboundRow(Table, table=True):
     """Something Slack may send again: its key, so that the second time is known."""
 
     __tablename__ = "inbound"
+    __kept__ = Kept(Use.RUNNING)
 
-    key: str = Field(primary_key=True)
+    key: Made[str] = Field(primary_key=True)
     received_at: datetime = Field(index=True)
 
 
@@ -83,21 +93,23 @@ class HomeTabRow(Table, table=True):
     """
 
     __tablename__ = "home_tab"
+    __kept__ = Kept(Use.RUNNING, "own settings")
 
     person_id: int = parent("person.id", primary_key=True)
     sig_id: int | None = mention("sig.id")
-    places: Json = json_field(default={})
+    places: Made[Json] = json_field(default={})
     opened_at: datetime = Field(index=True)
     read_at: datetime | None = None
     seen_event: int = 0
-    shown_hash: str | None = None
-    fingerprint: str | None = None
+    shown_hash: Made[str | None] = None
+    fingerprint: Made[str | None] = None
 
 
 class DigestPauseRow(Table, table=True):
     """Somebody gets no weekly summary of a group: until a day, or at all (no day)."""
 
     __tablename__ = "digest_pause"
+    __kept__ = Kept(Use.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
@@ -112,9 +124,39 @@ class UnsentFormRow(Table, table=True):
     """
 
     __tablename__ = "unsent_form"
+    __kept__ = Kept(Use.PAPER, "unsent texts")
 
     person_id: int = parent("person.id", primary_key=True)
     sig_id: int = parent("sig.id", primary_key=True)
-    form: str = Field(primary_key=True)
-    view: str
-    typed: Json = json_field(default={})
+    form: Made[str] = Field(primary_key=True)
+    view: Made[str]
+    typed: Said[Json] = json_field(default={})
+
+
+class MailboxRow(Table, table=True):
+    """Somebody gets e-mails of a group; the address stands in their membership.
+
+    ``secret`` signs the links in them: with another one, all of these end. Before
+    ``agreed_at`` they get only the question whether they want to, and as a guest their
+    invitations.
+    """
+
+    __tablename__ = "mailbox"
+    __kept__ = Kept(Use.RUNNING, "own settings")
+
+    sig_id: int = parent("sig.id", primary_key=True)
+    person_id: int = parent("person.id", primary_key=True)
+    secret: Secret[str] = Field(repr=False)
+    agreed_at: datetime | None = None
+
+
+class GroupPageRow(Table, table=True):
+    """The canvas that is kept true; ``fingerprint`` stands for what it says."""
+
+    __tablename__ = "group_page"
+    __kept__ = Kept(Use.RUNNING)
+
+    sig_id: int = parent("sig.id", primary_key=True)
+    channel_id: Made[str]
+    canvas_id: Made[str]
+    fingerprint: Made[str]

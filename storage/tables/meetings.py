@@ -14,6 +14,7 @@ from bot.domain.meetings import (
     Rsvp,
 )
 from bot.domain.polls import PollAnswer, PollState
+from bot.domain.privacy import Period, Use
 from bot.domain.recurrence import Cadence, OnHoliday
 from storage.tables.columns import (
     Json,
@@ -24,6 +25,7 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Author, Kept, Made, Said, Secret
 
 
 class MeetingRow(Table, table=True):
@@ -35,6 +37,7 @@ class MeetingRow(Table, table=True):
     """
 
     __tablename__ = "meeting"
+    __kept__ = Kept(Use.MEETINGS)
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -44,45 +47,46 @@ class MeetingRow(Table, table=True):
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     number: int
-    key: str | None = None
-    title: str
+    key: Made[str | None] = None
+    title: Said[str]
     starts_local: NaiveDatetime
-    zone: str
+    zone: Made[str]
     starts_at: datetime = Field(index=True)
     duration_minutes: int
-    mode: str
+    mode: Made[str]
     status: MeetingStatus = Field(sa_type=enum_type(MeetingStatus, "status"))
     minutes_status: MinutesStatus = Field(
         sa_type=enum_type(MinutesStatus, "minutes_status")
     )
-    note: str | None = None
+    note: Said[str | None] = None
     moved_from: date | None = None
     series_id: int | None = mention("meeting_series.id")
     occurs_on: date | None = None
-    uid: str | None = None
+    uid: Made[str | None] = None
     sequence: int = 0
-    join_url: str = ""
-    place: str = ""
-    cancelled_reason: str = ""
+    join_url: Said[str] = ""
+    place: Said[str] = ""
+    cancelled_reason: Said[str] = ""
     began_at: datetime | None = None
     ended_at: datetime | None = None
-    guests: list[str] = json_field(default=())
-    thread_channel_id: str | None = None
-    thread_ts: str | None = None
+    guests: Said[list[str]] = json_field(default=())
+    thread_channel_id: Made[str | None] = None
+    thread_ts: Made[str | None] = None
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class AgendaItemRow(Table, table=True):
     """One point of an agenda; ``carried_from_id`` is where it was not finished."""
 
     __tablename__ = "agenda_item"
+    __kept__ = Kept(Use.MEETINGS, "agenda points")
 
     id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     position: int
-    kind: str
-    title: str
+    kind: Made[str]
+    title: Said[str]
     minutes: int
     presenter_person_id: int | None = mention("person.id")
     presenter_cluster_id: int | None = mention("cluster.id")
@@ -91,7 +95,7 @@ class AgendaItemRow(Table, table=True):
     state: AgendaState = Field(
         default=AgendaState.ACCEPTED, sa_type=enum_type(AgendaState, "state")
     )
-    proposed_by: int | None = mention("person.id")
+    proposed_by: Author = mention("person.id")
     carried_from_id: int | None = mention("agenda_item.id")
     version: int = 1
 
@@ -100,6 +104,7 @@ class AttendanceRow(Table, table=True):
     """A cluster or an external person was there, sent apologies, or was absent."""
 
     __tablename__ = "attendance"
+    __kept__ = Kept(Use.MEETINGS, "attendance as a guest")
     __table_args__ = (
         sa.UniqueConstraint("meeting_id", "cluster_id"),
         sa.UniqueConstraint("meeting_id", "person_id"),
@@ -110,7 +115,7 @@ class AttendanceRow(Table, table=True):
     meeting_id: int = parent("meeting.id")
     cluster_id: int | None = parent("cluster.id", default=None)
     person_id: int | None = parent("person.id", default=None)
-    state: str
+    state: Made[str]
     position: int
 
 
@@ -121,26 +126,33 @@ class RsvpRow(Table, table=True):
     """
 
     __tablename__ = "rsvp"
+    __kept__ = Kept(
+        Use.MEETINGS,
+        "answers to invitations",
+        Period.ANSWERS,
+        "meeting_id IN (SELECT id FROM meeting WHERE starts_at < :before)",
+    )
 
     meeting_id: int = parent("meeting.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     cluster_id: int | None = mention("cluster.id")
     answer: Rsvp = Field(sa_type=enum_type(Rsvp, "answer"))
-    represented_by: str = ""
+    represented_by: Said[str] = ""
 
 
 class MeetingNoteRow(Table, table=True):
     """Something said in a meeting; ``source`` is unique for what Slack repeats."""
 
     __tablename__ = "meeting_note"
+    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
     id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
-    text: str
-    author_id: int | None = mention("person.id")
-    source: str | None = Field(default=None, unique=True)
+    text: Said[str]
+    author_id: Author = mention("person.id")
+    source: Made[str | None] = Field(default=None, unique=True)
     version: int = 1
 
 
@@ -151,36 +163,39 @@ class MinutesRow(Table, table=True):
     """
 
     __tablename__ = "minutes"
+    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
     __table_args__ = (sa.UniqueConstraint("meeting_id", "revision"),)
 
     id: int = primary_key()
     meeting_id: int = parent("meeting.id")
     revision: int
-    body: str
-    sha256: str
-    author_id: int | None = mention("person.id")
-    reason: str = ""
-    takes_in: Json = json_field(default={})
+    body: Said[str]
+    sha256: Made[str]
+    author_id: Author = mention("person.id")
+    reason: Said[str] = ""
+    takes_in: Made[Json] = json_field(default={})
 
 
 class MinutesAnswerRow(Table, table=True):
     """What somebody says about circulated minutes: a correction, or no text: right."""
 
     __tablename__ = "minutes_answer"
+    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
     id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     revision: int
-    person_id: int | None = mention("person.id")
-    text: str = ""
+    person_id: Author = mention("person.id")
+    text: Said[str] = ""
     is_settled: bool = False
-    source: str = Field(unique=True)
+    source: Made[str] = Field(unique=True)
 
 
 class MinutesApprovalRow(Table, table=True):
     """Which version of the minutes was approved, when, and in which meeting."""
 
     __tablename__ = "minutes_approval"
+    __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
     meeting_id: int = parent("meeting.id", primary_key=True)
     revision: int
@@ -197,6 +212,7 @@ class DecisionRow(Table, table=True):
     """
 
     __tablename__ = "decision"
+    __kept__ = Kept(Use.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -208,36 +224,37 @@ class DecisionRow(Table, table=True):
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
     number: int
-    key: str | None = None
-    text: str
-    kind: str
+    key: Made[str | None] = None
+    text: Said[str]
+    kind: Made[str]
     status: DecisionStatus = Field(sa_type=enum_type(DecisionStatus, "status"))
     votes_for: int | None = None
     votes_against: int | None = None
     votes_abstain: int | None = None
     supersedes_id: int | None = mention("decision.id")
-    dissent: str = ""
+    dissent: Said[str] = ""
     decided_on: date | None = None
     due_at: datetime | None = None
     quorum_met: bool | None = None
     author_id: int | None = mention("person.id")
-    source: str | None = Field(default=None, unique=True)
+    source: Made[str | None] = Field(default=None, unique=True)
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class BallotRow(Table, table=True):
     """How one cluster voted on a decision: the last word of any of its people."""
 
     __tablename__ = "ballot"
+    __kept__ = Kept(Use.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.CheckConstraint("choice IN ('for', 'against', 'abstain')", name="choice"),
     )
 
     decision_id: int = parent("decision.id", primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    choice: str
-    person_id: int | None = mention("person.id")
+    choice: Made[str]
+    person_id: Author = mention("person.id")
 
 
 class MeetingSeriesRow(Table, table=True):
@@ -250,10 +267,11 @@ class MeetingSeriesRow(Table, table=True):
     """
 
     __tablename__ = "meeting_series"
+    __kept__ = Kept(Use.MEETINGS)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
-    title: str
+    title: Said[str]
     cadence: Cadence = Field(sa_type=enum_type(Cadence, "cadence"))
     every: int = 1
     weekday: int | None = None
@@ -262,18 +280,18 @@ class MeetingSeriesRow(Table, table=True):
     starts_on: date
     ends_on: date | None = None
     local_time: time
-    zone: str
+    zone: Made[str]
     duration_minutes: int
-    mode: str
-    join_url: str = ""
-    place: str = ""
-    skip_months: list[int] = json_field(default=())
-    holiday_countries: list[str] = json_field(default=())
+    mode: Made[str]
+    join_url: Said[str] = ""
+    place: Said[str] = ""
+    skip_months: Made[list[int]] = json_field(default=())
+    holiday_countries: Made[list[str]] = json_field(default=())
     on_holiday: OnHoliday = Field(sa_type=enum_type(OnHoliday, "on_holiday"))
     ahead: int = 3
-    reminder_minutes: list[int] | None = json_field()
+    reminder_minutes: Made[list[int] | None] = json_field()
     replaces_id: int | None = mention("meeting_series.id")
-    source: str | None = Field(default=None, unique=True)
+    source: Made[str | None] = Field(default=None, unique=True)
     version: int = 1
 
 
@@ -284,22 +302,23 @@ class PollRow(Table, table=True):
     """
 
     __tablename__ = "poll"
+    __kept__ = Kept(Use.MEETINGS, "polls")
     __table_args__ = (sa.UniqueConstraint("sig_id", "number"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     number: int
-    title: str
-    zone: str
+    title: Said[str]
+    zone: Made[str]
     duration_minutes: int
-    mode: str
-    join_url: str = ""
-    place: str = ""
+    mode: Made[str]
+    join_url: Said[str] = ""
+    place: Said[str] = ""
     deadline_at: datetime
     state: PollState = Field(sa_type=enum_type(PollState, "state"))
     author_id: int | None = mention("person.id")
     meeting_id: int | None = mention("meeting.id")
-    source: str | None = Field(default=None, unique=True)
+    source: Made[str | None] = Field(default=None, unique=True)
     version: int = 1
 
 
@@ -307,6 +326,7 @@ class PollSlotRow(Table, table=True):
     """One time that a poll offers, in the poll's zone."""
 
     __tablename__ = "poll_slot"
+    __kept__ = Kept(Use.MEETINGS)
     __table_args__ = (sa.UniqueConstraint("poll_id", "starts_local"),)
 
     id: int = primary_key()
@@ -320,6 +340,12 @@ class PollAnswerRow(Table, table=True):
     """What one person said of one time."""
 
     __tablename__ = "poll_answer"
+    __kept__ = Kept(
+        Use.MEETINGS,
+        "answers to polls",
+        Period.ANSWERS,
+        "slot_id IN (SELECT id FROM poll_slot WHERE starts_at < :before)",
+    )
 
     slot_id: int = parent("poll_slot.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
@@ -331,7 +357,8 @@ class CalendarFeedRow(Table, table=True):
     """The secret address of a person's calendar of one group, kept as its hash."""
 
     __tablename__ = "calendar_feed"
+    __kept__ = Kept(Use.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
-    token_sha256: str = Field(unique=True)
+    token_sha256: Secret[str] = Field(unique=True)

@@ -7,6 +7,7 @@ from sqlmodel import Field
 
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import OfferKind, OfferState
+from bot.domain.privacy import Use
 from bot.domain.successions import SuccessionKind
 from storage.tables.columns import (
     Json,
@@ -17,29 +18,31 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Author, Kept, Made, Said
 
 
 class OrganisationRow(Table, table=True):
     """A cluster organisation or the organisation of an external stakeholder."""
 
     __tablename__ = "organisation"
+    __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    key: str
-    name: str
-    name_original: str | None = None
-    language: str | None = None
-    kind: str
-    country: str
-    nuts: str | None = None
-    nuts_name: str | None = None
-    nuts_version: str | None = None
-    acronym: str | None = None
-    city: str | None = None
-    website: str | None = None
-    legal_form: str | None = None
+    key: Made[str]
+    name: Said[str]
+    name_original: Said[str | None] = None
+    language: Made[str | None] = None
+    kind: Made[str]
+    country: Made[str]
+    nuts: Made[str | None] = None
+    nuts_name: Said[str | None] = None
+    nuts_version: Made[str | None] = None
+    acronym: Said[str | None] = None
+    city: Said[str | None] = None
+    website: Said[str | None] = None
+    legal_form: Said[str | None] = None
     status: OrganisationStatus = Field(
         default=OrganisationStatus.ACTIVE,
         sa_type=enum_type(OrganisationStatus, "status"),
@@ -51,79 +54,83 @@ class ClusterRow(Table, table=True):
     """The profile of an organisation that is a member cluster."""
 
     __tablename__ = "cluster"
+    __kept__ = Kept(Use.GROUP)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     organisation_id: int = parent("organisation.id", unique=True)
-    scope: str | None = None
+    scope: Made[str | None] = None
     members_total: int | None = None
     members_companies: int | None = None
     members_research: int | None = None
     members_care: int | None = None
     members_public: int | None = None
-    members_as_of: str | None = None
+    members_as_of: Made[str | None] = None
     staff_fte: float | None = None
     established: int | None = None
-    membership_criteria: str | None = None
-    strategy_period: str | None = None
-    strategy_url: str | None = None
-    excellence_label: str | None = None
-    hubs: list[Json] = json_field(default=())
-    zone: str | None = None
-    s3_priorities: list[str] = json_field(default=())
+    membership_criteria: Said[str | None] = None
+    strategy_period: Said[str | None] = None
+    strategy_url: Said[str | None] = None
+    excellence_label: Said[str | None] = None
+    hubs: Said[list[Json]] = json_field(default=())
+    zone: Made[str | None] = None
+    s3_priorities: Said[list[str]] = json_field(default=())
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class NetworkRow(Table, table=True):
     """A network, project or platform the group keeps relations with."""
 
     __tablename__ = "network"
+    __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    slug: str
-    name: str
-    kind: str
-    relation: str
-    source: str | None = None
-    acronym: str | None = None
-    website: str | None = None
-    scope: str | None = None
+    slug: Made[str]
+    name: Said[str]
+    kind: Made[str]
+    relation: Made[str]
+    source: Made[str | None] = None
+    acronym: Said[str | None] = None
+    website: Said[str | None] = None
+    scope: Made[str | None] = None
     liaison_person_id: int | None = mention("person.id")
     last_contact_on: date | None = None
-    next_step: str | None = None
+    next_step: Said[str | None] = None
     ended_on: date | None = None
     version: int = 1
     position: int
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class SchemeRow(Table, table=True):
     """A funding scheme that members can apply to."""
 
     __tablename__ = "scheme"
+    __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    slug: str
-    name: str
-    country: str | None = None
-    eligible: str | None = None
+    slug: Made[str]
+    name: Said[str]
+    country: Made[str | None] = None
+    eligible: Said[str | None] = None
     starts_on: date | None = None
     ends_on: date | None = None
-    website: str | None = None
+    website: Said[str | None] = None
     version: int = 1
     position: int
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class ClusterNetworkRow(Table, table=True):
     """A cluster takes part in a network."""
 
     __tablename__ = "cluster_network"
+    __kept__ = Kept(Use.GROUP)
 
     cluster_id: int = parent("cluster.id", primary_key=True)
     network_id: int = parent("network.id", primary_key=True)
@@ -137,18 +144,19 @@ class ThemeRow(Table, table=True):
     """
 
     __tablename__ = "theme"
+    __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    slug: str
-    label: str
-    description: str = ""
+    slug: Made[str]
+    label: Said[str]
+    description: Said[str] = ""
     merged_into_id: int | None = mention("theme.id")
-    moved: Json | None = json_field()
+    moved: Made[Json | None] = json_field()
     version: int = 1
     position: int
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class SuccessionRow(Table, table=True):
@@ -159,20 +167,21 @@ class SuccessionRow(Table, table=True):
     """
 
     __tablename__ = "succession"
+    __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     kind: SuccessionKind = Field(sa_type=enum_type(SuccessionKind, "kind"))
     effective_on: date
-    note: str = ""
-    nonce: str
+    note: Said[str] = ""
+    nonce: Made[str]
     made_by: int | None = mention("person.id")
     made_at: datetime
     undone_at: datetime | None = None
-    moved: Json | None = json_field()
+    moved: Made[Json | None] = json_field()
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class SuccessionPartRow(Table, table=True):
@@ -182,6 +191,7 @@ class SuccessionPartRow(Table, table=True):
     """
 
     __tablename__ = "succession_part"
+    __kept__ = Kept(Use.GROUP)
     __table_args__ = (
         sa.UniqueConstraint("succession_id", "predecessor_id", "successor_id"),
     )
@@ -190,37 +200,39 @@ class SuccessionPartRow(Table, table=True):
     succession_id: int = parent("succession.id")
     predecessor_id: int | None = mention("cluster.id", index=True)
     successor_id: int | None = mention("cluster.id", index=True)
-    predecessor_name: str
-    successor_name: str
+    predecessor_name: Said[str]
+    successor_name: Said[str]
 
 
 class OfferRow(Table, table=True):
     """What a cluster looks for or offers."""
 
     __tablename__ = "offer"
+    __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
-    nonce: str
+    nonce: Made[str]
     kind: OfferKind = Field(sa_type=enum_type(OfferKind, "kind"))
     cluster_id: int = parent("cluster.id", index=True)
-    person_id: int | None = mention("person.id", index=True)
+    person_id: Author = mention("person.id", index=True)
     theme_id: int | None = mention("theme.id")
     practice_id: int | None = mention("practice.id")
-    text: str
+    text: Said[str]
     until: date
     stated_on: date
     may_print: bool = False
     state: OfferState = Field(sa_type=enum_type(OfferState, "state"))
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class IntroductionRow(Table, table=True):
     """A need and an offer that fit, who was asked, and what they said to it."""
 
     __tablename__ = "introduction"
+    __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)
 
     id: int = primary_key()

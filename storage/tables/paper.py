@@ -4,10 +4,12 @@ A position of a cluster is a comment that everybody of the cluster may edit.
 """
 
 from datetime import date, datetime
+from typing import Annotated
 
 import sqlalchemy as sa
 from sqlmodel import Field
 
+from bot.domain.privacy import Period, Use
 from bot.domain.whitepaper import EditionState, SectionMode, SectionState
 from bot.domain.whitepaper.comments import CommentKind, CommentState
 from bot.domain.whitepaper.conflicts import ConflictState, ImportState
@@ -21,24 +23,26 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Author, Kept, Made, Said, Theirs
 
 
 class WhitePaperRow(Table, table=True):
     """The paper's own record; a group has one."""
 
     __tablename__ = "white_paper"
+    __kept__ = Kept(Use.PAPER)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", unique=True)
-    key: str | None = None
-    title: str
-    subtitle: str
-    language: str
-    licence: str
-    status: str
-    label: str
+    key: Made[str | None] = None
+    title: Said[str]
+    subtitle: Said[str]
+    language: Made[str]
+    licence: Made[str]
+    status: Made[str]
+    label: Made[str]
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class SectionRow(Table, table=True):
@@ -49,6 +53,7 @@ class SectionRow(Table, table=True):
     """
 
     __tablename__ = "section"
+    __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (
         sa.UniqueConstraint("paper_id", "key"),
         sa.CheckConstraint(
@@ -58,8 +63,8 @@ class SectionRow(Table, table=True):
 
     id: int = primary_key()
     paper_id: int = parent("white_paper.id")
-    key: str
-    title: str
+    key: Made[str]
+    title: Said[str]
     position: int
     mode: SectionMode = Field(sa_type=enum_type(SectionMode, "mode"))
     owner_person_id: int | None = mention("person.id")
@@ -71,7 +76,7 @@ class SectionRow(Table, table=True):
     state: SectionState = Field(
         default=SectionState.EMPTY, sa_type=enum_type(SectionState, "state")
     )
-    template: str | None = None
+    template: Made[str | None] = None
     removed_at: datetime | None = None
 
 
@@ -79,15 +84,16 @@ class SectionRevisionRow(Table, table=True):
     """One hand-written text of a section, byte for byte; never changed."""
 
     __tablename__ = "section_revision"
+    __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("section_id", "revision"),)
 
     id: int = primary_key()
     section_id: int = parent("section.id")
     revision: int
-    body: str
-    sha256: str
-    author_id: int | None = mention("person.id")
-    reason: str = ""
+    body: Said[str]
+    sha256: Made[str]
+    author_id: Author = mention("person.id")
+    reason: Said[str] = ""
 
 
 class EditionRow(Table, table=True):
@@ -97,20 +103,21 @@ class EditionRow(Table, table=True):
     """
 
     __tablename__ = "edition"
+    __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("sig_id", "label"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    label: str
+    label: Made[str]
     as_of: date
-    sha256: str
-    fingerprint: str
-    summary: str
-    markdown: str
+    sha256: Made[str]
+    fingerprint: Made[str]
+    summary: Said[str]
+    markdown: Said[str]
     state: EditionState = Field(
         default=EditionState.DRAFT, sa_type=enum_type(EditionState, "state")
     )
-    said: str = ""
+    said: Said[str] = ""
     settled_at: datetime | None = None
 
 
@@ -118,25 +125,27 @@ class EditionPictureRow(Table, table=True):
     """A picture of an edition, byte for byte; never changed."""
 
     __tablename__ = "edition_picture"
+    __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("edition_id", "name"),)
 
     id: int = primary_key()
     edition_id: int = parent("edition.id")
     position: int
-    name: str
-    alt: str
-    content: bytes
-    sha256: str
+    name: Made[str]
+    alt: Said[str]
+    content: Made[bytes]
+    sha256: Made[str]
 
 
 class ContributorCreditRow(Table, table=True):
     """The roles that a person, or an editor, chose instead of the counted ones."""
 
     __tablename__ = "contributor_credit"
+    __kept__ = Kept(Use.PAPER, "credits")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
-    roles: list[str] = json_field(default=())
+    roles: Made[list[str]] = json_field(default=())
     changed_by: int | None = mention("person.id")
     version: int = 1
 
@@ -145,11 +154,12 @@ class SectionDraftRow(Table, table=True):
     """A text that could not be saved, kept for its author until it is."""
 
     __tablename__ = "section_draft"
+    __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
 
     section_id: int = parent("section.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
-    body: str
-    reason: str = ""
+    body: Said[str]
+    reason: Said[str] = ""
     base_revision: int
 
 
@@ -157,13 +167,14 @@ class CommentWindowRow(Table, table=True):
     """A time to comment on the paper, or on some sections of it, by key."""
 
     __tablename__ = "comment_window"
+    __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
-    nonce: str
-    sections: list[str] = json_field(default=())
-    note: str = ""
+    nonce: Made[str]
+    sections: Made[list[str]] = json_field(default=())
+    note: Said[str] = ""
     opened_at: datetime
     closes_at: datetime
     opened_by: int | None = mention("person.id")
@@ -174,22 +185,25 @@ class SectionCommentRow(Table, table=True):
     """What somebody said about a section, or the position of their cluster."""
 
     __tablename__ = "section_comment"
+    __kept__ = Kept(Use.PAPER, "comments")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    nonce: str
+    nonce: Made[str]
     section_id: int = parent("section.id", index=True)
     window_id: int | None = mention("comment_window.id")
     kind: CommentKind = Field(sa_type=enum_type(CommentKind, "kind"))
-    person_id: int | None = mention("person.id", index=True)
+    person_id: Annotated[int | None, Theirs(goes="kind <> 'position'")] = mention(
+        "person.id", index=True
+    )
     cluster_id: int | None = mention("cluster.id", index=True)
-    text: str
-    proposal: str = ""
-    consolidates: list[int] = json_field(default=())
+    text: Said[str]
+    proposal: Said[str] = ""
+    consolidates: Made[list[int]] = json_field(default=())
     is_late: bool = False
     state: CommentState = Field(sa_type=enum_type(CommentState, "state"))
-    answer: str = ""
+    answer: Said[str] = ""
     answered_by: int | None = mention("person.id")
     version: int = 1
 
@@ -202,15 +216,16 @@ class PaperImportRow(Table, table=True):
     """
 
     __tablename__ = "paper_import"
+    __kept__ = Kept(Use.PAPER, "work on the paper")
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     person_id: int | None = mention("person.id")
-    name: str
-    sha256: str
-    text: str
-    preview: str
-    notes: list[Json] = json_field(default=[])
+    name: Said[str]
+    sha256: Made[str]
+    text: Said[str]
+    preview: Made[str]
+    notes: Said[list[Json]] = json_field(default=[])
     state: ImportState = Field(sa_type=enum_type(ImportState, "state"))
 
 
@@ -222,19 +237,32 @@ class SectionConflictRow(Table, table=True):
     """
 
     __tablename__ = "section_conflict"
+    __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("import_id", "section_key"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     import_id: int = parent("paper_import.id")
     section_id: int | None = mention("section.id")
-    section_key: str
-    title: str
+    section_key: Made[str]
+    title: Said[str]
     fate: Fate = Field(sa_type=enum_type(Fate, "fate"))
-    base: str
-    current: str
-    edited: str
+    base: Said[str]
+    current: Said[str]
+    edited: Said[str]
     revision: int
     state: ConflictState = Field(sa_type=enum_type(ConflictState, "state"))
     settled_by: int | None = mention("person.id")
     version: int = 1
+
+
+class PictureRow(Table, table=True):
+    """A picture that somebody brought: of a practice, in a text, or the logo."""
+
+    __tablename__ = "picture"
+    __kept__ = Kept(Use.PAPER)
+
+    sig_id: int = parent("sig.id", primary_key=True)
+    name: Made[str] = Field(primary_key=True)
+    alt: Said[str]
+    content: Made[bytes]

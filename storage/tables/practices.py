@@ -8,7 +8,7 @@ declared for both, so they are made beside the table.
 """
 
 from datetime import date, datetime
-from typing import Any
+from typing import Annotated, Any
 
 import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import TSVECTOR
@@ -29,6 +29,7 @@ from bot.domain.practices import (
     Verdict,
     Visibility,
 )
+from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
     Table,
@@ -38,6 +39,7 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Kept, Made, Proof, Said, Theirs
 
 
 class PracticeRow(Table, table=True):
@@ -50,6 +52,12 @@ class PracticeRow(Table, table=True):
     """
 
     __tablename__ = "practice"
+    __kept__ = Kept(
+        Use.PAPER,
+        "practices and drafts",
+        Period.DRAFTS,
+        "number IS NULL AND updated_at < :before",
+    )
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -64,84 +72,88 @@ class PracticeRow(Table, table=True):
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     number: int | None = None
-    key: str | None = None
+    key: Made[str | None] = None
     status: PracticeStatus = Field(sa_type=enum_type(PracticeStatus, "status"))
     version: int = 1
     revision: int = 1
     accepted_revision: int | None = None
-    nonce: str | None = None
-    submission_nonce: str | None = None
+    nonce: Made[str | None] = None
+    submission_nonce: Made[str | None] = None
     cluster_id: int | None = Field(default=None, foreign_key="cluster.id", index=True)
-    author_id: int | None = mention("person.id", index=True)
+    author_id: Annotated[int | None, Theirs(goes="number IS NULL")] = mention(
+        "person.id", index=True
+    )
     submitted_at: datetime | None = None
     accepted_at: datetime | None = None
     label: Label | None = Field(default=None, sa_type=enum_type(Label, "label"))
     is_ruling: bool = False
-    reason: str = ""
+    reason: Said[str] = ""
     superseded_by: int | None = None
-    unknown: list[str] = json_field(default=())
-    extra: Json | None = json_field()
+    unknown: Made[list[str]] = json_field(default=())
+    extra: Said[Json | None] = json_field()
 
 
 class PracticeRevisionRow(Table, table=True):
     """One text of a practice; changed only while the practice is a draft."""
 
     __tablename__ = "practice_revision"
+    __kept__ = Kept(Use.PAPER, "texts of practices")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
     id: int = primary_key()
     practice_id: int = parent("practice.id")
     revision: int
-    title: str
-    title_original: str | None = None
-    language: str | None = None
-    summary: str
-    problem: str
-    description: str
-    organisation: str
-    country: str | None = None
-    nuts: str | None = None
-    nuts_name: str | None = None
-    nuts_version: str | None = None
+    title: Said[str]
+    title_original: Said[str | None] = None
+    language: Made[str | None] = None
+    summary: Said[str]
+    problem: Said[str]
+    description: Said[str]
+    organisation: Said[str]
+    country: Made[str | None] = None
+    nuts: Made[str | None] = None
+    nuts_name: Said[str | None] = None
+    nuts_version: Made[str | None] = None
     scope: Scope | None = Field(default=None, sa_type=enum_type(Scope, "scope"))
     type: PracticeType | None = Field(
         default=None, sa_type=enum_type(PracticeType, "type")
     )
     stage: Stage | None = Field(default=None, sa_type=enum_type(Stage, "stage"))
-    start: str | None = None
-    end: str | None = None
-    stakeholders: str
-    target_groups: list[str] = json_field(default=())
-    resources: str
-    funding: Json | None = json_field()
-    evidence: str
+    start: Made[str | None] = None
+    end: Made[str | None] = None
+    stakeholders: Said[str]
+    target_groups: Made[list[str]] = json_field(default=())
+    resources: Said[str]
+    funding: Said[Json | None] = json_field()
+    evidence: Said[str]
     evidence_level: EvidenceLevel | None = Field(
         default=None, sa_type=enum_type(EvidenceLevel, "evidence_level")
     )
-    difficulties: str
-    transfer: str
+    difficulties: Said[str]
+    transfer: Said[str]
     transfer_readiness: TransferReadiness | None = Field(
         default=None, sa_type=enum_type(TransferReadiness, "transfer_readiness")
     )
     trl: int | None = None
-    links: list[str] = json_field(default=())
+    links: Said[list[str]] = json_field(default=())
     attribution: Attribution = Field(sa_type=enum_type(Attribution, "attribution"))
     visibility: Visibility = Field(sa_type=enum_type(Visibility, "visibility"))
-    valid_as_of: str | None = None
-    submitter_role: str
-    provenance: list[Json] = json_field(default=())
-    formatted: list[str] = json_field(default=())
+    valid_as_of: Made[str | None] = None
+    submitter_role: Said[str]
+    provenance: Said[list[Json]] = json_field(default=())
+    formatted: Made[list[str]] = json_field(default=())
     twinning_role: TwinningRole | None = Field(
         default=None, sa_type=enum_type(TwinningRole, "twinning_role")
     )
-    looking_for: str = ""
-    interest_disclosure: str = ""
+    looking_for: Said[str] = ""
+    interest_disclosure: Said[str] = ""
 
 
 class PracticeThemeRow(Table, table=True):
     """A text of a practice touches a theme."""
 
     __tablename__ = "practice_theme"
+    __kept__ = Kept(Use.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
@@ -152,6 +164,7 @@ class PracticeNetworkRow(Table, table=True):
     """A text of a practice names a network."""
 
     __tablename__ = "practice_network"
+    __kept__ = Kept(Use.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
     network_id: int = Field(primary_key=True, foreign_key="network.id", index=True)
@@ -165,26 +178,28 @@ class PracticeEditRow(Table, table=True):
     """
 
     __tablename__ = "practice_edit"
+    __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
 
     practice_id: int = parent("practice.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     version: int
     revision: int
-    content: Json = json_field(default=())
+    content: Said[Json] = json_field(default=())
 
 
 class ConsentRow(Table, table=True):
     """The author's word about printing; the newest row counts, old ones are proof."""
 
     __tablename__ = "consent"
+    __kept__ = Kept(Use.PAPER, "consents")
 
     id: int = primary_key()
     practice_id: int = parent("practice.id", index=True)
-    person_id: int | None = mention("person.id")
+    person_id: Proof = mention("person.id")
     publish: bool
-    licence: str
+    licence: Made[str]
     attribution: Attribution = Field(sa_type=enum_type(Attribution, "attribution"))
-    policy_version: str
+    policy_version: Made[str]
     given_on: date
     withdrawn_on: date | None = None
     names_no_patient: bool = False
@@ -197,22 +212,25 @@ class ReviewRow(Table, table=True):
     """
 
     __tablename__ = "practice_review"
+    __kept__ = Kept(Use.PAPER, "reviews")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision", "reviewer_id"),)
 
     id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     practice_id: int = parent("practice.id")
     revision: int
-    reviewer_id: int | None = mention("person.id", index=True)
+    reviewer_id: Annotated[int | None, Theirs(goes="given_at IS NULL")] = mention(
+        "person.id", index=True
+    )
     cluster_id: int | None = mention("cluster.id")
     kind: ReviewKind = Field(sa_type=enum_type(ReviewKind, "kind"))
     state: ReviewState = Field(sa_type=enum_type(ReviewState, "state"))
     verdict: Verdict | None = Field(default=None, sa_type=enum_type(Verdict, "verdict"))
     label: Label | None = Field(default=None, sa_type=enum_type(Label, "label"))
     names_no_patient: bool = False
-    answers: Json = json_field(default=())
-    remarks: Json = json_field(default=())
-    comment: str = ""
+    answers: Made[Json] = json_field(default=())
+    remarks: Said[Json] = json_field(default=())
+    comment: Said[str] = ""
     asked_at: datetime
     given_at: datetime | None = None
     version: int = 1
@@ -233,13 +251,14 @@ class PracticeSearchRow(Table, table=True):
     """
 
     __tablename__ = "practice_search"
+    __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
     id: int = primary_key()
     practice_id: int = parent("practice.id")
     revision: int
     visibility: Visibility = Field(sa_type=enum_type(Visibility, "visibility"))
-    words: str | None = Field(
+    words: Made[str | None] = Field(
         default=None, sa_type=sa.Text().with_variant(TSVECTOR(), "postgresql")
     )
 

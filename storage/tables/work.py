@@ -7,6 +7,7 @@ from sqlmodel import Field
 
 from bot.domain.actions import ActionStatus
 from bot.domain.consensus import Stance
+from bot.domain.privacy import Use
 from bot.domain.recommendations import RecommendationStatus
 from storage.tables.columns import (
     Json,
@@ -17,6 +18,7 @@ from storage.tables.columns import (
     parent,
     primary_key,
 )
+from storage.tables.personal import Author, Kept, Made, Said
 
 
 class ActionItemRow(Table, table=True):
@@ -26,6 +28,7 @@ class ActionItemRow(Table, table=True):
     """
 
     __tablename__ = "action_item"
+    __kept__ = Kept(Use.MEETINGS, "action items")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -37,37 +40,38 @@ class ActionItemRow(Table, table=True):
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     number: int
-    key: str | None = None
-    title: str
-    owner_person_id: int | None = mention("person.id", index=True)
+    key: Made[str | None] = None
+    title: Said[str]
+    owner_person_id: Author = mention("person.id", index=True)
     owner_cluster_id: int | None = mention("cluster.id")
     meeting_id: int | None = mention("meeting.id")
     due_on: date | None = None
     status: ActionStatus = Field(sa_type=enum_type(ActionStatus, "status"))
     done_on: date | None = None
-    priority: str
-    note: str | None = None
-    evidence: str | None = None
+    priority: Made[str]
+    note: Said[str | None] = None
+    evidence: Said[str | None] = None
     version: int = 1
-    detail: str = ""
-    reason: str = ""
+    detail: Said[str] = ""
+    reason: Said[str] = ""
     snoozed_until: date | None = None
     decision_id: int | None = mention("decision.id")
     practice_id: int | None = mention("practice.id", index=True)
     section_id: int | None = mention("section.id")
     agenda_item_id: int | None = mention("agenda_item.id")
-    permalink: str = ""
+    permalink: Made[str] = ""
     said_by_id: int | None = mention("person.id")
-    source: str | None = Field(default=None, unique=True)
+    source: Made[str | None] = Field(default=None, unique=True)
     recorded_by_id: int | None = mention("person.id")
     done_by_id: int | None = mention("person.id")
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class ActionCarryRow(Table, table=True):
     """An open action that was carried over to the agenda of a meeting, or read out."""
 
     __tablename__ = "action_carry"
+    __kept__ = Kept(Use.MEETINGS)
 
     action_id: int = parent("action_item.id", primary_key=True)
     meeting_id: int = parent("meeting.id", primary_key=True, index=True)
@@ -78,6 +82,7 @@ class ActionCoOwnerRow(Table, table=True):
     """Who helps with an action item."""
 
     __tablename__ = "action_co_owner"
+    __kept__ = Kept(Use.MEETINGS, "help with action items")
     __table_args__ = (
         sa.CheckConstraint(
             "(person_id IS NULL) <> (cluster_id IS NULL)", name="co_owner"
@@ -99,6 +104,7 @@ class RecommendationRow(Table, table=True):
     """
 
     __tablename__ = "recommendation"
+    __kept__ = Kept(Use.PAPER, "recommendations")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
@@ -107,31 +113,32 @@ class RecommendationRow(Table, table=True):
     id: int = primary_key()
     sig_id: int = parent("sig.id")
     number: int
-    key: str | None = None
-    title: str
-    statement: str
-    rationale: str
-    addressees: list[str] = json_field(default=())
-    horizon: str | None = None
+    key: Made[str | None] = None
+    title: Said[str]
+    statement: Said[str]
+    rationale: Said[str]
+    addressees: Made[list[str]] = json_field(default=())
+    horizon: Made[str | None] = None
     status: RecommendationStatus = Field(
         sa_type=enum_type(RecommendationStatus, "status")
     )
     decision_id: int | None = mention("decision.id")
-    dissent: str | None = None
-    provenance: list[Json] = json_field(default=())
-    author_id: int | None = mention("person.id")
+    dissent: Said[str | None] = None
+    provenance: Said[list[Json]] = json_field(default=())
+    author_id: Author = mention("person.id")
     author_cluster_id: int | None = mention("cluster.id")
     other_id: int | None = mention("recommendation.id")
-    reason: str = ""
-    source: str | None = Field(default=None, unique=True)
+    reason: Said[str] = ""
+    source: Made[str | None] = Field(default=None, unique=True)
     version: int = 1
-    extra: Json | None = json_field()
+    extra: Said[Json | None] = json_field()
 
 
 class RecommendationPracticeRow(Table, table=True):
     """A practice is evidence for a recommendation."""
 
     __tablename__ = "recommendation_practice"
+    __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     practice_id: int = parent("practice.id", primary_key=True, index=True)
@@ -142,6 +149,7 @@ class RecommendationThemeRow(Table, table=True):
     """A recommendation belongs to a theme."""
 
     __tablename__ = "recommendation_theme"
+    __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     theme_id: int = Field(primary_key=True, foreign_key="theme.id", index=True)
@@ -152,6 +160,7 @@ class RecommendationRoundRow(Table, table=True):
     """A time in which the clusters are asked; the last one of each counts."""
 
     __tablename__ = "recommendation_round"
+    __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
@@ -164,12 +173,13 @@ class RecommendationPositionRow(Table, table=True):
     """What one cluster said in a round; its last word counts, whoever says it."""
 
     __tablename__ = "recommendation_position"
+    __kept__ = Kept(Use.PAPER, "recommendations")
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
-    person_id: int | None = mention("person.id")
+    person_id: Author = mention("person.id")
     stance: Stance = Field(sa_type=enum_type(Stance, "stance"))
-    reason: str = ""
+    reason: Said[str] = ""
     is_printed: bool = False
     said_at: datetime

@@ -101,12 +101,17 @@ def new(about: Form, begun: Beginning) -> View:
 
 def preview(about: Form, draft: Draft) -> View:
     """Show what will be sent, and to whom, before it is."""
-    lost = [name for name, account in draft.asked.items() if account is None]
+    lost = [
+        name
+        for name, account in draft.asked.items()
+        if account is None and name not in draft.by_mail
+    ]
     asked = [
         f"• {mrkdwn(cut(name, _NAME))}: <@{account}>"
         for name, account in draft.asked.items()
         if account is not None
     ]
+    asked += [f"• {mrkdwn(cut(name, _NAME))}: by e-mail" for name in draft.by_mail]
     until = long_date(draft.last_day)
     head = f"One private message each, to answer until {until}:"
     asks = "Practices about " if draft.call.is_for_practices else ""

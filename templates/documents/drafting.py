@@ -113,7 +113,8 @@ def draft(
         snapshot.editions, fingerprint, first=snapshot.paper.version, as_of=as_of
     )
     markdown = write(printed)
-    pictures = draw(document)
+    pasted = (each for each in snapshot.pictures if each.name in markdown)
+    pictures = (*draw(document), *pasted)
     page = render_html(
         markdown,
         title=document.title,

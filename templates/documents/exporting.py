@@ -14,10 +14,10 @@ _NAME = "white-paper-"
 _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 
-def file_name(version: str, form: Format) -> str:
+def file_name(version: str, form: str, name: str = _NAME) -> str:
     """Return the name of an edition's file."""
     shown = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
-    return f"{_NAME}{shown}.{form}"
+    return f"{name}{shown}.{form}"
 
 
 def is_paper(name: str) -> bool:

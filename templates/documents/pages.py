@@ -1,8 +1,7 @@
-"""The facts at the head of the paper's Markdown: title, edition, date, language."""
+"""The paper as a page of HTML, of which every other format is made."""
 
 from __future__ import annotations
 
-import base64
 import json
 import re
 from collections.abc import Iterator, Sequence
@@ -22,6 +21,7 @@ from bot.domain.text import clean_with_tabs, normalise_line
 from bot.domain.whitepaper.markers import Region, split
 from templates.documents.extensions import render_by_hand, render_generated
 from templates.documents.handwritten import Heading, Rendered
+from templates.documents.photos import address_of
 from templates.documents.values import Picture
 
 _FRONT_MATTER = re.compile(r"\A---\n(?P<lines>.*?)\n---\n", re.DOTALL)
@@ -41,6 +41,7 @@ class Facts:
     language: str = ENGLISH
     licence: str = ""
     snapshot: str = ""
+    layout: str = ""
 
 
 def read_facts(markdown: str) -> tuple[Facts, str]:
@@ -58,6 +59,7 @@ def read_facts(markdown: str) -> tuple[Facts, str]:
         language=language_tag(found.get("language", "")),
         licence=found.get("licence", ""),
         snapshot=found.get("snapshot", ""),
+        layout=found.get("layout", ""),
     )
     return facts, markdown[match.end() :]
 
@@ -170,6 +172,7 @@ _FOLDER = Path(__file__).parent
 _STRAY_MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*?-->\s*$", re.MULTILINE)
 # As nh3 writes it: every quotation mark inside a value is a character reference.
 _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
+_SOURCE = re.compile(r'(?<=<img src=")[^"]+')
 # Where a hand-written region begins and ends: only files that come back need it.
 _EDGE = '<p id="own{}:{}"></p>'
 _EDGES = re.compile(_EDGE.format(r"(?:\.end)?", r"[\w.-]+"), re.ASCII)
@@ -225,11 +228,13 @@ def render_html(
     hand-written region are rendered on their own. Pictures are part of the page.
     """
     content = render_content(markdown, pictures)
+    layout = content.facts.layout
     return _page().substitute(
         title=escape(normalise_line(title)),
         language=language_tag(language),
         facts=_about(content.facts),
         style=_style(),
+        layout=f' class="{escape(layout)}"' if layout else "",
         header=_embedded(content.header, pictures),
         contents=_contents(content.headings),
         main=_embedded(content.main, pictures),
@@ -257,6 +262,11 @@ def _content(markdown: str, pictures: tuple[Picture, ...]) -> Content:
     headings = [heading for part in parts for heading in part.headings]
     edged = main.strip()
     return Content(facts, header, _EDGES.sub("", edged).strip(), edged, headings)
+
+
+def render_fragment(markdown: str) -> str:
+    """Return what a template wrote as sanitised HTML, for a page of its own."""
+    return _sanitised(render_generated(markdown).html)
 
 
 def _render(part: str | Region, pictures: frozenset[str]) -> Rendered:
@@ -291,11 +301,8 @@ def _known(image: str, pictures: Sequence[Picture]) -> str:
 
 
 def _embedded(content: str, pictures: Sequence[Picture]) -> str:
-    for picture in pictures:
-        data = base64.b64encode(picture.content).decode()
-        named, inside = escape(picture.name), f"data:image/png;base64,{data}"
-        content = content.replace(f'<img src="{named}"', f'<img src="{inside}"')
-    return content
+    known = {escape(each.name): each for each in pictures}
+    return _SOURCE.sub(lambda name: address_of(known[name[0]]), content)
 
 
 def _about(facts: Facts) -> str:

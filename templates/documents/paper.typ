@@ -1,7 +1,7 @@
 // The paper in print. Everything that people wrote comes as data in paper.json, so
 // none of it is ever read as Typst; this program alone decides how it looks.
 #let paper = json("paper.json")
-#let pictures = paper.pictures.pairs().map(((name, it)) => (name, bytes(it))).to-dict()
+#let is-short = paper.layout == "position"
 
 #let ink = rgb("#1b1f27")
 #let quiet = rgb("#4d5767")
@@ -89,12 +89,22 @@
       else if kind == "rule" { line(length: 100%, stroke: 0.5pt + line-colour) }
       else if kind == "picture" {
         let (file, alt) = rest
-        align(center, image(pictures.at(file), alt: alt))
+        let it = paper.pictures.at(file)
+        let width = if "width" in it { it.width * 1mm } else { auto }
+        let side = if file == "logo.jpg" { left } else { center }
+        align(side, image(bytes(it.data), alt: alt, width: width))
+      }
+      else if kind == "box" and paper.layout == "booklet" {
+        set text(size: 12pt)
+        set par(spacing: 1.3em)
+        walk(rest.at(1))
+        pagebreak(weak: true)
       }
       else if kind == "box" {
         let (look, body) = rest
         block(
           width: 100%, above: 1.5em, below: 1.7em,
+          breakable: not is-short or repr(body).len() > 3000,
           inset: (x: 11pt, top: 11pt, bottom: 12pt),
           fill: if look == "advice" { tint } else { none },
           stroke: (top: 2pt + accent, rest: 0.5pt + line-colour),
@@ -128,23 +138,24 @@
   }
 }
 
-// The cover.
-#page(
-  paper: "a4", fill: accent, margin: (x: 26mm, top: 84mm, bottom: 30mm),
-  {
-    set text(fill: white)
-    show link: set text(fill: white)
-    show title: set text(size: 29pt, weight: 600, fill: white)
-    show title: set par(leading: 0.5em)
-    set par(leading: 0.6em)
-    title(walk(paper.cover.title))
-    v(4mm)
-    for (place, words) in paper.cover.lines.enumerate() {
-      let size = if place == 0 { 15pt } else { 11.5pt }
-      block(below: if place == 0 { 14mm } else { 4mm }, text(size: size, walk(words)))
-    }
-  },
-)
+// The cover: a page of its own, or in a position paper the top of the first one.
+#let cover(size, gap) = {
+  set text(fill: white)
+  show link: set text(fill: white)
+  show title: set text(size: size, weight: 600, fill: white)
+  show title: set par(leading: 0.5em)
+  set par(leading: 0.6em)
+  title(walk(paper.cover.title))
+  v(4mm)
+  for (place, words) in paper.cover.lines.enumerate() {
+    let size = if place == 0 { 15pt } else { 11.5pt }
+    block(below: if place == 0 { gap } else { 4mm }, text(size: size, walk(words)))
+  }
+}
+#if not is-short {
+  let margin = (x: 26mm, top: 84mm, bottom: 30mm)
+  page(paper: "a4", fill: accent, margin: margin, cover(29pt, 14mm))
+}
 
 #set page(
   paper: "a4",
@@ -153,7 +164,10 @@
   header: context {
     set text(size: 8.5pt, fill: quiet)
     let page = here().page()
-    let sections = query(heading.where(level: 1, outlined: true))
+    if page == 1 { return }
+    // A booklet has a section a page: to ask for all on each would take gigabytes.
+    let sections = if paper.layout != "" { () }
+      else { query(heading.where(level: 1, outlined: true)) }
     // The first one that begins here, else the one that goes on here.
     let here-first = sections.find(it => it.location().page() == page)
     let before = sections.filter(it => it.location().page() < page)
@@ -174,6 +188,8 @@
     )
   },
 )
+
+#if is-short { block(width: 100%, fill: accent, inset: 9mm, cover(22pt, 6mm)) }
 
 #if paper.depth > 0 {
   show outline.entry.where(level: 1): set text(weight: 600)

@@ -15,7 +15,9 @@ from pathlib import Path
 from typing import Any
 
 from bot.domain.errors import NotInstalledError, UnavailableError
+from bot.domain.whitepaper.publications import Publication
 from templates.documents.pages import Content, Element, Facts, read_tree, render_content
+from templates.documents.photos import address_of, printed_width, size_of
 from templates.documents.typesetter import Printer, typeset
 from templates.documents.typesetting import Typesetter, cover
 from templates.documents.values import Picture, Written
@@ -124,11 +126,25 @@ def _paper(
         "language": _language(facts.language),
         "foot": printed(_foot(facts)),
         "cover": {"title": title or [plain_title], "lines": lines},
-        "depth": _depth(main),
-        # The typesetter takes only texts, so a picture comes as its numbers.
-        "pictures": {each.name: list(each.content) for each in pictures},
+        "layout": facts.layout,
+        "depth": 0 if facts.layout == Publication.POSITION else _depth(main),
+        "pictures": {each.name: _as_text(each) for each in pictures},
         "body": setter.body(main),
     }
+
+
+def _as_text(picture: Picture) -> dict[str, Any]:
+    """Return a picture for the typesetter, which takes only texts.
+
+    As numbers the photos of a booklet would fill the memory: they come inside an SVG.
+    """
+    if not picture.is_brought:
+        return {"data": list(picture.content)}
+    width, height = size_of(picture)
+    size = f'width="{width}" height="{height}"'
+    inside = f'<image {size} href="{address_of(picture)}"/>'
+    drawing = f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{inside}</svg>'
+    return {"data": drawing, "width": printed_width(picture)}
 
 
 def _parts(day: date | None) -> dict[str, int] | None:

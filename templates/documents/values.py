@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from bot.domain.whitepaper.editions import Picture
+from bot.domain.pictures import Picture
 
 __all__ = ["Picture", "Replacement", "Written"]
 

@@ -5,7 +5,6 @@ are Word's own, so that its navigation and screen readers know them.
 """
 
 import io
-import struct
 import zipfile
 from collections.abc import Sequence
 from datetime import date, datetime, time
@@ -14,7 +13,9 @@ from importlib.util import find_spec
 from typing import Any
 
 from bot.domain.errors import NotInstalledError
+from bot.domain.whitepaper.publications import Publication
 from templates.documents.pages import Facts, read_tree, render_content
+from templates.documents.photos import printed_width, size_of
 from templates.documents.typesetting import Node, Typesetter, cover
 from templates.documents.values import Picture, Written
 from templates.documents.word_markup import NAMESPACES, WordWriter, word_text
@@ -72,7 +73,7 @@ class _Paper:
         # Not imported at the top, because all else works without this extra.
         self.document: Any = import_module("docx").Document()
         self.facts = facts
-        self.pictures = {each.name: each.content for each in pictures}
+        self.pictures = {each.name: each for each in pictures}
         self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
 
     def write(
@@ -85,7 +86,12 @@ class _Paper:
             *(_styled("Subtitle", self.writer.line(line)) for line in lines),
         ]
         contents = _contents(self.writer.headings)
-        self._fill("".join([*first, _PAGE_BREAK, contents, _PAGE_BREAK, text]))
+        is_booklet = self.facts.layout == Publication.BOOKLET
+        if self.facts.layout != Publication.POSITION:
+            first += [_PAGE_BREAK, contents, "" if is_booklet else _PAGE_BREAK]
+        self._fill("".join([*first, text]))
+        if is_booklet:
+            self.document.styles["Heading 1"].paragraph_format.page_break_before = True
         self._add_notes()
         number_lists(self.document, self.writer.numberings)
         foot = " · ".join(each for each in _foot(self.facts) if each)
@@ -133,11 +139,13 @@ class _Paper:
 
     def _draw(self, name: str, alt: str) -> str:
         """Return the markup of a picture, as wide as the text at most."""
-        content = self.pictures[name]
-        width, height = struct.unpack(">II", content[16:24])
+        found = self.pictures[name]
+        width, height = size_of(found)
         shown = min(_WIDTH, width * 9525)
+        if found.is_brought:
+            shown = round(printed_width(found) * 36_000)
         picture = self.document.part.new_pic_inline(
-            io.BytesIO(content), shown, round(shown * height / max(width, 1))
+            io.BytesIO(found.content), shown, round(shown * height / max(width, 1))
         )
         picture.docPr.set("descr", alt)
         drawn = import_module("lxml.etree").tostring(picture, encoding="unicode")

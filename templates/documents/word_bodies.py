@@ -17,6 +17,7 @@ from templates.documents.word_pieces import NOTE, Piece, letters
 _CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
 _ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
 _SIDES = re.compile(r"\|[ :|-]+\|")
+_PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
 _NEW_NOTE = "note"
 
 
@@ -40,6 +41,7 @@ class _Block:
 
 def edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
     """Return the text with its edits; ``pieces`` are what Word showed of it."""
+    body = _without_pictures(body, [pieces[at] for at in edits.changed])
     blocks = _found(body, pieces)
     if blocks is None:
         now = {at: (piece,) for at, piece in enumerate(pieces)} | {**edits.changed}
@@ -61,6 +63,13 @@ def edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
     for text in _between(edits, seen, len(pieces)):
         made += ["", text]
     return _with_notes("\n".join(made + lines[at:]), body)
+
+
+def _without_pictures(body: str, changed: Sequence[Piece]) -> str:
+    """Take out pictures that stood alone and were changed: no letters find them."""
+    for name in _PICTURE.findall("".join(e.text for e in changed if not e.words)):
+        body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
+    return body
 
 
 def _between(edits: Edits, start: int, end: int) -> Iterator[str]:

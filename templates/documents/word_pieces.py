@@ -12,6 +12,7 @@ from typing import Any
 from bot.domain.rich_text import Block, BlockKind, Span, tidy, to_markdown
 from templates.documents.pages import Element
 from templates.documents.word_markup import END, OWN
+from templates.text import markdown_inline
 
 _EDGE = re.compile(rf"(?P<kind>{OWN}|{END})_(?P<snapshot>[0-9a-f]*)_\d+")
 _MARKED = re.compile(r"\d+|\[.*\]")
@@ -22,6 +23,8 @@ _SUP, _SUB, _NOTE = "\U000f0000\U000f0001", "\U000f0002\U000f0003", "\U000f0004"
 _END_OF_NOTE = "\U000f0005"
 _RECORD = "\U000f0006\U000f0007"
 _REFERENCE = re.compile(f"{_RECORD[0]}([PRDM]-[0-9]+){_RECORD[1]}")
+_SHOWN = "\U000f0008"
+_SHOWN_AT = re.compile(f"{_SHOWN}([0-9]+){_SHOWN}")
 _BACK = "↑"
 _PICTURE = "(a picture in the Word file)"
 _HTML = str.maketrans(
@@ -79,6 +82,7 @@ class Reading:
     notes: dict[str, str] = field(default_factory=dict)
     remarks: dict[str, Remark] = field(default_factory=dict)
     cited: dict[str, str] = field(default_factory=dict)
+    pictures: list[str] = field(default_factory=list)
 
     def text(self) -> WordText:
         """Return what the file says, without its notes and comments at the end."""
@@ -125,6 +129,7 @@ class Reading:
             return None
         names = [_target(each, "comment-") for each in block.find("a")]
         text = NOTE.sub(lambda match: self._note(match[1]), text.translate(_HTML))
+        text = _SHOWN_AT.sub(lambda match: self.pictures[int(match[1])], text)
         return Piece(
             text=_REFERENCE.sub(_referred, text).translate(_LEFT),
             words=letters("".join(_words(block))),
@@ -185,7 +190,7 @@ class Reading:
         note = ""
         for child in element.children:
             if isinstance(child, str):
-                yield Span(child, **styles)
+                yield Span(child.replace(_SHOWN, ""), **styles)
                 continue
             anchor = next(child.find("a"), child)
             target = anchor.attributes.get("href", "")
@@ -201,9 +206,16 @@ class Reading:
             elif child.tag == "br":
                 yield Span("\n")
             elif child.tag == "img":
-                yield Span(_PICTURE)
+                yield Span(self._picture(child))
             elif not _target(anchor, "comment-"):
                 yield from self._styled(child, styles)
+
+    def _picture(self, image: Element) -> str:
+        name, alt = (image.attributes.get(each) for each in ("src", "alt"))
+        if not name:
+            return _PICTURE
+        self.pictures.append(f"![{markdown_inline(alt or 'Picture')}]({name})")
+        return f"{_SHOWN}{len(self.pictures) - 1}{_SHOWN}"
 
     def _styled(self, child: Element, styles: dict[str, Any]) -> Iterator[Span]:
         name = {"strong": "bold", "em": "italic", "s": "strike", "code": "code"}

@@ -8,6 +8,7 @@ import re
 import zipfile
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from functools import partial
 from importlib import import_module
 from io import BytesIO
 from typing import Any
@@ -17,6 +18,7 @@ from bot.domain.whitepaper.incoming import rejected
 from templates.documents.pages import read_tree
 from templates.documents.word import require_available
 from templates.documents.word_markup import OWN
+from templates.documents.word_pictures import Album
 from templates.documents.word_pieces import Reading, WordText, letters
 
 MAIN = "word/document.xml"
@@ -87,8 +89,8 @@ def snapshot_of(data: bytes) -> str:
     return found["snapshot"].decode() if found else ""
 
 
-def read_word(data: bytes) -> WordFile:
-    """Return what an edited file says.
+def read_word(data: bytes, album: Album | None = None) -> WordFile:
+    """Return what an edited file says; ``album`` collects its pictures.
 
     Raises:
         ImportRejectedError: it cannot be opened, or is too large.
@@ -106,17 +108,17 @@ def read_word(data: bytes) -> WordFile:
             tree = etree.fromstring(file.read(MAIN), _parser(etree))
             authors = _authors(file, etree)
         tracked = tuple(_tracked(tree))
-        accepted = _text(data, authors)
-        plain = _text(_declined(data, tree, etree), authors) if tracked else accepted
+        text = partial(_text, authors=authors, album=album or Album())
+        accepted = text(data)
+        plain = text(_declined(data, tree, etree)) if tracked else accepted
     except (zipfile.BadZipFile, KeyError, etree.XMLSyntaxError, OSError, ValueError):
         raise rejected(_BROKEN) from None
     return WordFile(plain=plain, accepted=accepted, tracked=tracked)
 
 
 def _require_readable(file: zipfile.ZipFile) -> None:
-    texts = (each for each in file.infolist() if each.filename.endswith(".xml"))
-    if sum(each.file_size for each in texts) > _LARGEST:
-        raise rejected(f"Its text has more than {_LARGEST // 1_000_000} MB.")
+    if sum(each.file_size for each in file.infolist()) > _LARGEST:
+        raise rejected(f"Unpacked it has more than {_LARGEST // 1_000_000} MB.")
 
 
 def _parser(etree: Any) -> Any:
@@ -153,13 +155,13 @@ def _declined(data: bytes, tree: Any, etree: Any) -> bytes:
     return made.getvalue()
 
 
-def _text(data: bytes, authors: Mapping[str, str]) -> WordText:
+def _text(data: bytes, authors: Mapping[str, str], album: Album) -> WordText:
     mammoth = import_module("mammoth")
     read = mammoth.convert_to_html(
         BytesIO(data),
         style_map=_STYLES,
         transform_document=mammoth.transforms.run(_with_code),
-        convert_image=mammoth.images.img_element(lambda _: {"src": ""}),
+        convert_image=mammoth.images.img_element(album),
         include_embedded_style_map=False,
     )
     return Reading(read_tree(read.value), authors).text()

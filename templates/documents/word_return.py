@@ -6,19 +6,19 @@ differs was edited. Paragraphs that nobody touched keep their own Markdown.
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from rapidfuzz.fuzz import ratio
 
 from bot.domain.whitepaper.aligning import Span, changed
-from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.markers import Region, split, with_bodies
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
 from templates.documents.values import Picture
 from templates.documents.word import render_docx
 from templates.documents.word_bodies import Edits, edited
+from templates.documents.word_pictures import Album
 from templates.documents.word_pieces import NOTE, Piece, WordText, letters
 from templates.documents.word_reading import WordFile, read_word
 
@@ -28,11 +28,6 @@ _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILI
 _SECTION = "sec-"
 _FIRST = "title_page"
 _SOMEBODY = "Somebody"
-# The smallest picture there is: that one stands there matters, not what is on it.
-_DOT = bytes.fromhex(
-    "89504e470d0a1a0a0000000d49484452000000010000000108060000001f15c4890000000d49444154"
-    "789c6360606060000000050001a5f645400000000049454e44ae426082"
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -41,6 +36,7 @@ class Returned:
 
     markdown: str
     notes: tuple[GeneratedEdit, ...]
+    pictures: tuple[Picture, ...] = ()
 
 
 def returned(data: bytes, markdown: str) -> Returned:
@@ -49,15 +45,18 @@ def returned(data: bytes, markdown: str) -> Returned:
     Raises:
         ImportRejectedError: the file cannot be read.
     """
-    base = _went_out(markdown)
-    return _Returning(markdown, read_word(data), base.pieces, base.own).done()
+    base, drawn = _went_out(markdown)
+    album = Album(markdown, dict(drawn))
+    found = _Returning(markdown, read_word(data, album), base.pieces, base.own).done()
+    return replace(found, pictures=tuple(album.new.values()))
 
 
 @lru_cache(maxsize=1)
-def _went_out(markdown: str) -> WordText:
+def _went_out(markdown: str) -> tuple[WordText, Mapping[str, str]]:
     """Read what went out; several people often bring the same edition back."""
-    dots = [Picture(name=name, alt="", content=_DOT) for name in OWN_PICTURES]
-    return read_word(render_docx(markdown, pictures=dots).content).plain
+    album = Album(markdown)
+    written = render_docx(markdown, pictures=album.dots())
+    return read_word(written.content, album).plain, album.drawn
 
 
 @dataclass(slots=True)

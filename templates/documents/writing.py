@@ -102,7 +102,7 @@ def _is_stamped(name: str, custom: Custom) -> bool:
 
 
 def _joined(document: Document, printed: Stamp, written: Mapping[str, str]) -> str:
-    parts = [_front_matter(document, printed), written[_TITLE_PAGE]]
+    parts = [front_matter(document, printed), written[_TITLE_PAGE]]
     for section in document.sections:
         if section.key != _TITLE_PAGE:
             parts.append(f"## {markdown_inline(section.title)} {_anchor_of(section)}")
@@ -110,7 +110,8 @@ def _joined(document: Document, printed: Stamp, written: Mapping[str, str]) -> s
     return "\n\n".join(part for part in parts if part) + "\n"
 
 
-def _front_matter(document: Document, printed: Stamp) -> str:
+def front_matter(document: Document, printed: Stamp, **more: str) -> str:
+    """Return the facts at the head of the Markdown."""
     facts = {
         "title": document.title,
         "subtitle": document.subtitle,
@@ -121,6 +122,7 @@ def _front_matter(document: Document, printed: Stamp) -> str:
         "status": document.status,
         "language": document.language,
         "licence": document.licence,
+        **more,
     }
     lines = [f"{name}: {quoted(value)}" for name, value in facts.items()]
     return "\n".join(["---", *lines, "---"])

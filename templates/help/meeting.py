@@ -97,5 +97,10 @@ LINES = (
         "externals without Slack, who are invited by e-mail",
         Permission.INVITE_EXTERNAL,
     ),
+    Line(
+        "/meeting remind",
+        "ask the silent clusters whether they come",
+        Permission.SCHEDULE_MEETINGS,
+    ),
     Line("/meeting help", "this list"),
 )

@@ -65,5 +65,6 @@ LINES = (
         "add a form that somebody without Slack filled in",
         Permission.SUBMIT_PRACTICE,
     ),
+    Line("/practice picture P-7", "give yours a picture", Permission.SUBMIT_PRACTICE),
     Line("/practice help", "this list"),
 )

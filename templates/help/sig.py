@@ -116,6 +116,10 @@ LINES = (
         "the figures of a year: text, table and chart",
         Permission.READ_STATUS,
     ),
-    Line("/sig privacy", "what happens with your data"),
+    Line("/sig mail", "take part by e-mail"),
+    Line(
+        "/sig page", "a page in the channel that I keep true", Permission.CHANGE_GROUP
+    ),
+    Line("/sig privacy", "your data: see it, correct it, have it deleted"),
     Line("/sig help", "this list"),
 )

@@ -55,6 +55,12 @@ LINES = (
         Permission.READ_WHITEPAPER,
     ),
     Line(
+        "/whitepaper draft booklet",
+        "a practice a page; also: position (a short paper), slides, slides P-7",
+        Permission.DRAFT_WHITEPAPER,
+    ),
+    Line("/whitepaper logo", "the logo on these", Permission.DRAFT_WHITEPAPER),
+    Line(
         "/whitepaper status",
         "how far the paper is, and what is missing",
         Permission.READ_WHITEPAPER,

@@ -21,10 +21,11 @@ from slack_sdk.models.views import View
 
 from bot.domain.home import Home, Page, Screen
 from bot.domain.sigs import Sig
+from templates import privacy
 from templates.forms import note
 from templates.home import buttons, holes, parts, short
 from templates.home.arriving import first_steps
-from templates.messages import section
+from templates.messages import button, section
 from templates.text import cut, mrkdwn, plain
 
 CALLBACK = "home"
@@ -98,6 +99,7 @@ def _quick(home: Home) -> ActionsBlock:
         found.append(buttons.button("New action", buttons.NEW_ACTION, sig_id))
     found.append(buttons.button("Next meeting", buttons.MEETING, sig_id))
     found.append(buttons.button("Help", buttons.HELP, sig_id))
+    found.append(button("My data", privacy.MINE, str(sig_id)))
     return ActionsBlock(block_id="home_quick", elements=found)
 
 

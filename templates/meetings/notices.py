@@ -35,6 +35,11 @@ def announced(shown: Shown) -> Post:
     return cards.post(shown, lead=f":calendar: *{shown.meeting.ref} is coming up.*")
 
 
+def nudge(shown: Shown) -> Post:
+    """Ask the voice of a silent cluster in private."""
+    return cards.post(shown, lead=f"*Does your cluster come to {shown.meeting.ref}?*")
+
+
 def moved(shown: Shown) -> Post:
     """Say that a meeting is at another time."""
     lead = f":arrow_right: *{shown.meeting.ref} was moved.* Please answer again."

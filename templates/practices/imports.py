@@ -23,8 +23,8 @@ IMPORT = "practice_import"
 TAKE = "practice_import_take"
 READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
-FILE = "file"
-_ENDINGS = ("md", "markdown", "csv", "tsv", "txt")
+FILE, PASTED = "file", "pasted"
+_ENDINGS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx")
 _PROBLEMS = 15
 _TITLE = 150
 _SHOWN = 2600
@@ -49,13 +49,14 @@ def view(sig_id: int) -> View:
     send = button("Send me the empty form", SEND_FORM)
     kilobytes = MAX_BYTES // 1000
     hint = (
-        f"A .md or .csv file of up to {kilobytes} kB. Nothing is saved before you have "
-        "seen what is in it."
+        f"Word, Excel, or a .md or .csv file of up to {kilobytes} kB. Nothing is saved "
+        "before you have seen what is in it."
     )
     blocks = [
         section(_HOW),
         *row(send),
-        uploads.ask(FILE, "The form, filled in", _ENDINGS, hint=hint, required=True),
+        uploads.ask(FILE, "The form, filled in, or any table", _ENDINGS, hint=hint),
+        forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
     ]
     meta = {"g": sig_id}
     return forms.dialog(

@@ -11,6 +11,7 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.references import Kind, label
+from bot.domain.whitepaper.comments import Comment
 from templates.messages import Post, paragraph
 from templates.practices import buttons, words
 from templates.practices.buttons import button
@@ -103,6 +104,16 @@ def edited(practice: Practice) -> Post:
     return paragraph(
         text, compare_button(practice), button("Edit", buttons.EDIT, practice)
     )
+
+
+def proposal(found: tuple[Practice, Comment]) -> Post:
+    """Tell the author what somebody changed or remarked in the white paper."""
+    practice, comment = found
+    text = f"A proposal for *{practice.ref}* {_quoted(practice)}, from the white paper."
+    text += f"\n{cut(mrkdwn(comment.text), 1200)}"
+    if comment.proposal:
+        text += f"\n*Proposed:* {cut(mrkdwn(comment.proposal), 1200)}"
+    return paragraph(text, button("Edit", buttons.EDIT, practice))
 
 
 def accepted(practice: Practice) -> Post:

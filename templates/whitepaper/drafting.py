@@ -1,6 +1,7 @@
 """Messages about the white paper: progress, result, what is missing."""
 
 from bot.domain.whitepaper import Edition, Snapshot
+from bot.domain.whitepaper.publications import Publication
 from templates.documents import Draft
 from templates.messages import Post, paragraph, section
 from templates.reports import Upload
@@ -77,3 +78,15 @@ def _missing(missing: tuple[str, ...]) -> str:
 
 def _count(number: int, one: str, many: str | None = None) -> str:
     return f"{number} {one if number == 1 else many or one + 's'}"
+
+
+def excerpt(kind: Publication, draft: Draft, upload: Upload) -> Post:
+    """Say that a position paper, a booklet or slides are made, and where they are."""
+    said = {
+        Upload.DONE: "To change something, edit the white paper or the practice.",
+        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can type "
+        f"`convenor whitepaper draft --publication {kind}`.",
+        Upload.UNCERTAIN: "Slack did not confirm the files. If they are not here, "
+        "please ask again.",
+    }
+    return paragraph(f"*{kind.word}*, from edition {draft.version}. {said[upload]}")

@@ -23,6 +23,7 @@ _CHANGES = frozenset(
         *("/meeting start", "/meeting end", f"/meeting agenda{GIVEN}", _DONE),
         *(f"/action{GIVEN}", f"/decision{GIVEN}", "/practice new", "/sig offer"),
         *("/whitepaper draft", "/whitepaper edit", "/whitepaper recommend"),
+        *("/whitepaper draft booklet", "/whitepaper draft position", "/meeting remind"),
     }
 )
 # In a sentence only with its hyphen; alone also as "p7" or "A 13".
@@ -36,6 +37,8 @@ _TO_CLUSTERS = re.compile(
     r" cl[uú]ster(?:s|es)?[,:]? (?:for |nach )?(.+)",
     re.IGNORECASE,
 )
+_FORMAT = re.compile(r"\b(pdf|word|docx|markdown|canvas)\b")
+_TO = re.compile(r".*\b(?:to|auf) ((?:next )?(?:\d|\w+(?:day|tag|woch)\b|tomorrow).*)")
 _KINDS = {
     "P": "/practice",
     "M": "/meeting",
@@ -122,4 +125,8 @@ def _said(line: str, commands: Commands) -> Sequence[Wish]:
 def _wish(found: str, line: str) -> Wish:
     command, _, word = found.removesuffix(GIVEN).partition(" ")
     about = given(line) if found.endswith(GIVEN) else ""
+    if found == "/whitepaper export":
+        about = next(iter(_FORMAT.findall(line.lower())), "html")
+    elif found == "/meeting move" and (when := _TO.match(line)):
+        about = f"to {when[1]}"
     return Wish(command, f"{word} {about}".strip(), asks_first=found in _CHANGES)

@@ -3,8 +3,10 @@
 import re
 
 import pytest
+from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
+RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 # Roles of the accessibility tree that people operate.
 OPERATED = {
     "button",
@@ -70,3 +72,12 @@ def unnamed(tab: Page) -> list[str]:
     ]
     assert any(role in OPERATED for role, _name in roles)
     return [role for role, name in roles if role in OPERATED and not name]
+
+
+def assert_open_to_all(tab, rules=20):
+    # The page forbids scripts; axe is one, so only in these tests it may run.
+    options = {"runOnly": {"type": "tag", "values": RULES}, "preload": False}
+    found = Axe().run(tab, options=options)
+
+    assert found.response["violations"] == [], found.generate_report()
+    assert len(found.response["passes"]) > rules

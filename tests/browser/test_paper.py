@@ -1,7 +1,7 @@
 """The paper's page in a real browser: axe finds nothing, and nothing sticks out."""
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
+from browser.hands import assert_open_to_all
 from factories_paper import AS_OF, corpus_snapshot
 from printed_paper import SQUARE, paper
 
@@ -10,7 +10,6 @@ from templates.documents.pages import render_html
 
 WIDE = {"width": 1366, "height": 900}
 NARROW = {"width": 360, "height": 740}
-RULES = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 STICKS_OUT = "document.documentElement.scrollWidth > window.innerWidth"
 
 
@@ -36,14 +35,6 @@ def read(new_tab, page):
         return tab
 
     return opening
-
-
-def assert_open_to_all(tab):
-    # The page forbids scripts; axe is one, so only in these tests it may run.
-    found = Axe().run(tab, options={"runOnly": {"type": "tag", "values": RULES}})
-
-    assert found.response["violations"] == [], found.generate_report()
-    assert len(found.response["passes"]) > 20
 
 
 @pytest.mark.parametrize("viewport", [WIDE, NARROW], ids=["wide", "narrow"])

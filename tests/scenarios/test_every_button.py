@@ -19,6 +19,7 @@ from who_may.scene import Scene, clock
 
 from bot import app as composition
 from bot.domain.outbox import MessageKind
+from bot.domain.spreadsheets import columns
 from bot.playground.server import Playground
 from bot.rendering import CARRIED
 from bot.settings import load
@@ -26,16 +27,23 @@ from storage import sigs
 from storage.database import open_database
 from storage.tables import PersonRow
 from templates import help as helps
+from templates import spreadsheets
 from templates.home import answers, buttons
 
 GUESTS = (
     "Guests take part when a member cluster invites them. Please ask the chair of this "
     "group; you are welcome to write in the channel."
 )
+_OF_TABLES = (
+    spreadsheets.TAKE,
+    spreadsheets.COLUMNS,
+    *(f"{spreadsheets.READ_AS}{each}" for each in columns.Kind),
+)
 _POLITE = (
     GUESTS,
     "You are not in this group any more.",
     "You are in no group yet.",
+    "This group has nothing stored about you.",
     "Only an admin or owner of this workspace can make a channel the home of a group.",
     "Nobody leads Group at the moment. Ask an admin or owner of this workspace",
     "Only the chair and the secretariat of that group, or an admin of this workspace",
@@ -198,8 +206,10 @@ def _forged(sig_id):
         "action_page_before": f'{{"g": {sig_id}, "f": "all", "o": 0}}',
         "action_page_after": f'{{"g": {sig_id}, "f": "all", "o": 10}}',
         **dict.fromkeys(buttons.WISHES, f'{{"g": {sig_id}, "a": "/meeting next"}}'),
+        "mail_stop": f"{sig_id}:1",
         "help_all": "/sig",
-        "privacy_read": str(sig_id),
+        **dict.fromkeys(("privacy_read", "privacy_mine", "privacy_send"), str(sig_id)),
+        "privacy_erase": f'{{"g": {sig_id}, "p": 1, "n": []}}',
         "home_before": "actions:0",
         "home_after": "actions:10",
         **dict.fromkeys(_OF_HOME, f'{{"g": {sig_id}, "a": "M-1"}}'),
@@ -209,6 +219,7 @@ def _forged(sig_id):
             (
                 "practice_import_take",
                 "table_take",
+                *_OF_TABLES,
                 "practice_import_read_as_0",
                 "practice_import_read_as_1",
             ),
@@ -233,6 +244,7 @@ def _forged(sig_id):
         *("members_remove", "members_put_back", "members_change_one"),
         *("members_invitation", "clusters_page_before", "networks_page_before"),
         *("schemes_page_before", "schemes_page_after"),
+        *("mail_other", "mail_own", "picture_remove"),
         *("themes_page_before", "match_page_before"),
         *("practice_page_before", "decision_page_before", "decision_page_after"),
         *("editions_page_before", "editions_page_after", "recommendation_show"),
@@ -332,11 +344,14 @@ def test_every_button_of_every_message(floor, who):
 @BOTH
 def test_every_button_that_only_members_are_shown(floor, who):
     person, seen = floor.slack.person(who), floor.buttons()
-    for action_id in floor.bound.actions.keys() - OWN_FORM:
-        known = seen.get(action_id) or _forged(floor.scene.sig.id).get(
-            action_id.partition(":")[0]
-        )
-        assert known, f"write in _forged what the button {action_id} carries"
+    forged = _forged(floor.scene.sig.id)
+    carried = {
+        each: seen.get(each) or forged.get(each.partition(":")[0])
+        for each in sorted(floor.bound.actions.keys() - OWN_FORM)
+    }
+    unknown = [each for each, known in carried.items() if not known]
+    assert not unknown, "write in _forged what these buttons carry"
+    for action_id, known in carried.items():
         for pressed in known:
             press = partial(floor.forge_press, person, action_id, pressed)
             for sentence in floor.told(person, press):

@@ -130,8 +130,9 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
 @pytest.mark.parametrize(
     ("name", "data", "answer"),
     [
-        ("form.docx", b"PK\x03\x04", "I read forms that end in .md or .csv."),
-        ("form.md", b"PK\x03\x04" + bytes(50), "This is a Word, Excel or zip file"),
+        ("form.docx", b"PK\x03\x04", "I cannot open this."),
+        ("form.pdf", b"%PDF", "I read "),
+        ("form.md", b"PK\x03\x04" + bytes(50), "I cannot open this."),
         ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is a picture"),
         ("form.md", bytes(range(128)) * 9, "This is not a text file"),
         ("form.md", bytes(range(256)) * 9, "I cannot read the letters of this"),

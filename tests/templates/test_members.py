@@ -17,8 +17,10 @@ from bot.domain.members import (
     Roster,
 )
 from bot.domain.permissions import Role
+from bot.domain.privacy import Keeping
 from bot.domain.sigs import Person, ProposalState, Sig
 from bot.playground import checks
+from storage.privacy import register
 from templates import labels, privacy
 from templates.members import forms, lists, messages, welcome
 
@@ -77,7 +79,8 @@ def test_what_is_too_long_to_keep_is_dropped_and_known_to_be():
 
 
 def test_the_notice_says_everything_that_it_must():
-    said = " ".join(privacy.notice("Group", [Person(id=1, user_id="U1")]))
+    parts = privacy.words.notice("Group", register.uses(), Keeping())
+    said = privacy.notice(parts, [Person(id=1, user_id="U1")]).text
 
     for words in (
         "responsible",
@@ -92,7 +95,7 @@ def test_the_notice_says_everything_that_it_must():
         "<@U1>",
     ):
         assert words in said
-    assert "the chair of the group" in " ".join(privacy.notice("Group", []))
+    assert "the chair of the group" in privacy.notice(parts, []).text
 
 
 @pytest.mark.parametrize(

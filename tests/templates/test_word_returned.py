@@ -10,7 +10,7 @@ from pathlib import Path
 
 import docx
 import pytest
-from printed_paper import ANALYSIS, SQUARE, paper
+from printed_paper import ANALYSIS, SQUARE, paper, photo
 from word_editor import WordEditor
 
 from bot.domain.errors import ImportRejectedError
@@ -159,6 +159,45 @@ def test_whole_paragraphs_can_be_suggested_too(word, markdown):
     ]
 
 
+def test_a_picture_comes_in_stays_and_goes(word, markdown):
+    end = next(each for each in word.document.paragraphs if each.text == "The end.")
+    end.insert_paragraph_before().add_run().add_picture(BytesIO(photo()))
+    found = returned(word.saved(), markdown)
+    (new,) = found.pictures
+    assert f"+ ![Picture]({new.name})" in lines(markdown, found.markdown)
+
+    shown = [replace(SQUARE, name=COVERAGE), new]
+    again = WordEditor(render_docx(found.markdown, pictures=shown).content)
+    assert returned(again.saved(), found.markdown) == replace(found, pictures=())
+
+    drawing = again.document.inline_shapes[-1]._inline
+    drawing.getparent().remove(drawing)
+    gone = returned(again.saved(), found.markdown).markdown
+    assert lines(found.markdown, gone) == [f"- ![Picture]({new.name})"]
+
+
+def test_macros_are_left_alone(written, markdown):
+    made = BytesIO(written)
+    with zipfile.ZipFile(made, "a") as file:
+        file.writestr("word/vbaProject.bin", b"a macro")
+
+    assert returned(made.getvalue(), markdown).markdown == markdown
+
+
+def test_a_deleted_heading_and_a_moved_paragraph_lose_no_words(word, markdown):
+    first, *_, last = (
+        e for e in word.document.paragraphs if e.style.name == "Heading 1"
+    )
+    word.write("The end.", " Moved.")
+    first._p.addnext(next(e for e in word.document.paragraphs if "Moved." in e.text)._p)
+    last._p.getparent().remove(last._p)
+
+    found = returned(word.saved(), markdown)
+
+    assert "The end. Moved." in found.markdown
+    assert any(last.text in note.before and not note.after for note in found.notes)
+
+
 def test_a_file_that_libreoffice_saved_comes_back():
     """It was edited there, saved as OpenDocument, and from that as .docx."""
     markdown = (_DATA / "edited_paper.md").read_text("utf-8")
@@ -199,10 +238,10 @@ def _marks(markdown):
     return re.findall("<!-- sig.*?-->", markdown)
 
 
-def _bomb():
+def _bomb(name="word/document.xml"):
     made = BytesIO()
     with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as file:
-        file.writestr("word/document.xml", b" " * 30_000_001)
+        file.writestr(name, b" " * 30_000_001)
     return made.getvalue()
 
 
@@ -227,6 +266,7 @@ def _packed(name):
         pytest.param(lambda _: _packed("word/document.xml"), "damaged", id="no XML"),
         pytest.param(lambda _: _packed("content.xml"), "save it as .docx", id="odt"),
         pytest.param(lambda _: _bomb(), "30 MB", id="unpacks to too much"),
+        pytest.param(lambda _: _bomb("word/media/a.png"), "30 MB", id="so does a part"),
     ],
 )
 def test_a_file_that_cannot_be_read_says_why(written, spoil, words):

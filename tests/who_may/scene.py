@@ -43,7 +43,7 @@ class Scene:
     def account(self, name: str) -> str:
         return f"{self.prefix}{name.upper()}"
 
-    def do(self, use_case, name, **arguments):
+    def do(self, use_case, name, /, **arguments):
         who = self.callers[name]
         return use_case(self.database, clock, caller=who, **arguments)
 

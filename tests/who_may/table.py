@@ -15,6 +15,7 @@ from who_may.table_home import HOME
 from who_may.table_matching import MATCHING
 from who_may.table_meetings import MEETINGS
 from who_may.table_minutes import MINUTES
+from who_may.table_own import OWN
 from who_may.table_paper_exports import PAPER_EXPORTS
 from who_may.table_paper_imports import PAPER_IMPORTS
 from who_may.table_paper_writing import PAPER_WRITING
@@ -44,6 +45,7 @@ TABLE: Table = (
     | PAPER_IMPORTS
     | PAPER_EXPORTS
     | HOME
+    | OWN
     | EDITIONS
     | COVERAGE
     | RECOMMENDATIONS

@@ -66,6 +66,12 @@ AGENDAS: Table = {
     "agendas.editing.move": (asks(ORDER, arguments=point(to=Move.UP)),),
     "rsvps.answer": (asks(ANSWER, arguments=invited(said=Rsvp.YES)),),
     "rsvps.answerable": (asks(ANSWER, arguments=invited()),),
+    "rsvps.remind": (
+        asks(
+            Permission.SCHEDULE_MEETINGS,
+            arguments=lambda s, _: {"text": f"M-{s.ids.coming}"},
+        ),
+    ),
     "rsvps.shown": (asks(ANSWER, arguments=coming),),
     "rsvps.people": (asks(PEOPLE, arguments=invited()),),
     "attendance.shown": (asks(PEOPLE, arguments=running),),

@@ -192,6 +192,7 @@ WRITING: Table = {
     ),
     "practices.questions.answer": (Case(MINE, own_idea(change=shorter)),),
     "practices.questions.leave_open": (Case(MINE, own_idea(field="problem")),),
+    "practices.questions.next_of": (Case(MINE, own_idea()),),
     "practices.questions.confirm": (Case(MINE, own_idea(revision=1, needed=1)),),
     "practices.reading.require_possible": (
         asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),

@@ -249,7 +249,10 @@ def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
     given.scene.seen.add(("series", series.key))
     needed = () if "cadence" in given.wrong else _NEEDED[series.cadence]
     given.complain_of((name, _MISSING) for name in needed if not given.says(name))
-    note_order(given, series, "starts_on", "ends_on")
+    # One that was ended or changed from its first meeting on ends the day before.
+    first, last = series.starts_on, series.ends_on
+    if "starts_on" in given.wrong or not last or (first - last).days != 1:
+        note_order(given, series, "starts_on", "ends_on")
     if not set(series.holiday_countries) <= set(public_holidays.countries()):
         reason = "I do not know the public holidays of one of these."
         given.complain_of([("holiday_countries", reason)])

@@ -140,6 +140,7 @@ def _box(
             provenance=content.provenance,
         ),
         label=practice.label,
+        accepted_at=practice.accepted_at,
     )
 
 

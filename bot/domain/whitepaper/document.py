@@ -4,7 +4,7 @@ Only what may be printed is in here. Whatever else there is appears as a number.
 """
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from enum import StrEnum
 
 from bot.domain.clusters import Cluster, Network, Theme
@@ -84,6 +84,7 @@ class CaseBox:
     cluster: str = ""
     label: Label | None = None
     carries: tuple[Recommendation, ...] = ()
+    accepted_at: datetime | None = None
 
     @property
     def ref(self) -> str:

@@ -15,18 +15,6 @@ from bot.domain.whitepaper.values import Edition, EditionState
 OWN_PICTURES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Picture:
-    """One PNG picture; ``name`` is what the Markdown writes: ``![alt](coverage.png)``.
-
-    ``alt`` says in words what it shows (WCAG 2.2, 1.1.1).
-    """
-
-    name: str
-    alt: str
-    content: bytes
-
-
 SNAPSHOT_DIGITS = 16
 _NUMBERED = re.compile(r"(\d+)\.(\d+)", re.ASCII)
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 
+from bot.domain.pictures import PASTED
 from bot.domain.whitepaper.document import Counts, Gap, GapKind
 from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.values import Section
@@ -60,6 +61,7 @@ def structure_remarks(section: Section) -> Iterator[Gap]:
         match["words"] or match["source"] or "?"
         for match in _PICTURE.finditer(body)
         if match["source"] not in OWN_PICTURES
+        and not PASTED.fullmatch(match["source"] or "")
     ]
     if linked:
         yield Gap(

@@ -9,6 +9,7 @@ from bot.domain.actions import ActionItem
 from bot.domain.clusters import Cluster, ExternalStakeholder, Network, Source, Theme
 from bot.domain.matching import Offer
 from bot.domain.meetings import Decision, Meeting
+from bot.domain.pictures import Picture
 from bot.domain.practices import Practice
 from bot.domain.recommendations import Recommendation
 from bot.domain.records import (
@@ -165,6 +166,7 @@ class Snapshot:
     ``practices`` holds all practices that have a number, printable or not; the
     assembly selects and counts. Lists are in stable order (number, position).
     ``decisions`` are those outside of meetings, the others are in theirs.
+    ``pictures`` are those that hand-written texts show.
     """
 
     group_name: str
@@ -185,3 +187,4 @@ class Snapshot:
     schemes: tuple[Scheme, ...] = ()
     decisions: tuple[Decision, ...] = ()
     contributors: tuple[Contributor, ...] = ()
+    pictures: tuple[Picture, ...] = ()

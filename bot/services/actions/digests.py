@@ -7,7 +7,7 @@ from bot.domain.actions import reminders as rules
 from bot.domain.actions.reminders import Digest, Setting
 from bot.domain.consensus import Proposed
 from bot.domain.meetings import Meeting
-from bot.domain.members import Member
+from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import CLUSTER_VOICES, TABLE, Permission, Role
 from bot.domain.polls import Poll, PollState
@@ -18,7 +18,6 @@ from bot.services.actions import common, reminding
 from bot.services.actions.nudging import reader_of
 from bot.services.calls import planning as calls
 from bot.services.polls import planning as polls
-from bot.services.polls.planning import asked_in_private
 from bot.services.recommendations import waiting
 from bot.services.work import Asked, Work, reads, saves
 from storage import action_reminders as rows

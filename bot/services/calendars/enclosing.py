@@ -14,7 +14,7 @@ from bot.services.calendars import keys
 from bot.services.meetings.common import told
 from bot.services.work import Work
 from storage import invitations as rows
-from storage import members, outbox
+from storage import mailboxes, meetings, members, outbox
 from storage.invitations import Guest
 
 # A meeting of a series is announced, and so sent by e-mail, this long before.
@@ -41,7 +41,7 @@ def enclose(work: Work, meeting: Meeting, *, notice: Message) -> None:
         _send_file(work, meeting, notice, key=keys.of_file(meeting, "channel"))
     for user_id in _takers(work, meeting):
         give(work, meeting, user_id=user_id, due=notice.due_at, asked="")
-    for guest in rows.guests(work.session, work.sig.id):
+    for guest in rows.by_mail(work.session, work.sig.id):
         if is_invited(guest, meeting):
             mail(work, meeting, guest, due=notice.due_at)
 
@@ -74,6 +74,7 @@ def mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
     """Send somebody without Slack the meeting by e-mail, once for each change."""
     person_id = guest.member.person.id
     key = keys.of_mail(meeting, person_id)
+    mailboxes.ensure(work.session, work.sig.id, person_id)
     # Nobody who was not invited for a while, or to this one, got it then.
     rows.send_again(work.session, key, due=due)
     work.send(
@@ -84,6 +85,13 @@ def mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
         due=due,
         until=_useful_until(meeting, due),
     )
+
+
+def catch_up(work: Work, guest: Guest) -> None:
+    """Send now what others were sent already; the rest comes with its announcement."""
+    for meeting in meetings.all_meetings(work.session, work.sig.id):
+        if is_told(meeting, now=work.now) and is_invited(guest, meeting):
+            mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
 
 
 def is_invited(guest: Guest, meeting: Meeting) -> bool:
@@ -191,5 +199,5 @@ def _may_see(session: Session, person_id: int, found: Invitation) -> bool:
 
 def _guest(work: Work, message: Message) -> Guest | None:
     wanted = keys.person_of(message.recipient)
-    found = rows.guests(work.session, work.sig.id)
+    found = rows.by_mail(work.session, work.sig.id)
     return next((each for each in found if each.member.person.id == wanted), None)

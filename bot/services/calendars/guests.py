@@ -12,18 +12,16 @@ from bot.domain.invitations import (
     NAME_LIMIT,
     Guests,
     MailGuest,
-    is_told,
     read_address,
 )
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
-from bot.services.calendars.enclosing import announced_at, is_invited, mail
+from bot.services.calendars.enclosing import catch_up
 from bot.services.members import Caller, invitation_form, people, today
 from bot.services.work import Asked, Work, reads, saves
 from storage import externals as external_rows
 from storage import invitations as rows
-from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage.database import Database
 from storage.invitations import Guest
@@ -94,10 +92,7 @@ def _invite(work: Asked, *, terms: Terms, name: str, email: str) -> MailGuest:
         rules.require_sponsor(reader, known.member.place)
     person_id = _store(work, terms, known=known, name=name, email=email)
     guest = _found(work, person_id)
-    # What others were sent already is sent now; the rest comes with its announcement.
-    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        if is_told(meeting, now=work.now) and is_invited(guest, meeting):
-            mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
+    catch_up(work, guest)
     verb = "invited" if known is None else "changed_invitation"
     work.log(verb, "person", person_id)
     return _shown(guest, terms.organisation)

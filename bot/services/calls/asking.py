@@ -15,17 +15,17 @@ from bot.domain.calls import (
     Draft,
     Standing,
 )
+from bot.domain.members import asked_in_private
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
 from bot.services.calls import planning
 from bot.services.calls.planning import standing
 from bot.services.decisions.voting import cluster_of
-from bot.services.polls.planning import asked_in_private
 from bot.services.work import Asked, reads, saves
 from storage import calls as rows
 from storage import clusters as cluster_rows
+from storage import mailboxes, sigs
 from storage import members as member_rows
-from storage import sigs
 
 _TWICE = "You ask this already. /sig ask list shows who has answered."
 
@@ -42,13 +42,17 @@ def draft(work: Asked, *, values: Values) -> Draft:
     call = _read(work, "", values)
     members = member_rows.roster(work.session, work.sig.id)
     voices = asked_in_private(members)
+    active = cluster_rows.active(work.session, work.sig.id)
+    boxes = mailboxes.of_group(work.session, work.sig.id).values()
+    mailed = {each.member.place.cluster_id for each in boxes if each.agreed_at}
     return Draft(
         call=call,
         last_day=call.last_day(work.sig.zone),
         asked={
             each.name: voices[each.id].person.user_id if each.id in voices else None
-            for each in cluster_rows.active(work.session, work.sig.id)
+            for each in active
         },
+        by_mail=[each.name for each in active if each.id in mailed],
     )
 
 

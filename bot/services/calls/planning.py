@@ -12,10 +12,9 @@ from bot.domain.calls import Call, Standing, count
 from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.errors import NotFoundError
-from bot.domain.members import Member
+from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import FILE, Message, MessageKind
 from bot.domain.permissions import Actor, Permission, may
-from bot.services.polls.planning import asked_in_private
 from bot.services.work import Work
 from storage import calls as rows
 from storage import clusters as cluster_rows

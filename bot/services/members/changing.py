@@ -113,13 +113,13 @@ def remove(work: Asked, *, person_id: int) -> Member:
 
     Their practices stay. They come back only when somebody puts them back.
     """
-    return _end(work, person_id)
+    return end_place(work, person_id)
 
 
 def leave(db: Database, clock: Clock, caller: Caller) -> Member:
     """Leave the group. Everybody may, at any time, but the last chair."""
     with db.begin() as session:
-        return _end(Asked.by(caller, session, clock()), caller.person.id)
+        return end_place(Asked.by(caller, session, clock()), caller.person.id)
 
 
 @saves(Permission.MANAGE_MEMBERS)
@@ -185,8 +185,9 @@ def _store(work: Asked, place: Membership) -> None:
     replan(work.session, work.sig, work.now)
 
 
-def _end(work: Asked, person_id: int) -> Member:
-    group, by = people.lock(work.session, work.sig.id), work.caller.person.id
+def end_place(work: Work, person_id: int) -> Member:
+    """Take somebody's place away, unless they are the last chair."""
+    group, by = people.lock(work.session, work.sig.id), work.actor_id or person_id
     found = [m for m in group.members if m.person.id == person_id]
     if not found:
         return _ended(work, person_id)
@@ -199,7 +200,7 @@ def _end(work: Asked, person_id: int) -> Member:
     return member
 
 
-def _ended(work: Asked, person_id: int) -> Member:
+def _ended(work: Work, person_id: int) -> Member:
     """Return somebody who is out already, for a second click."""
     place = rows.place_of(work.session, work.sig.id, person_id)
     if place is None:

@@ -8,7 +8,6 @@ from dataclasses import dataclass
 
 from sqlmodel import Session
 
-from bot.domain import members as roster_rules
 from bot.domain import names
 from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster, Theme
@@ -18,6 +17,7 @@ from bot.domain.errors import (
     NotFoundError,
     SetupNeededError,
 )
+from bot.domain.members import asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.practices import (
@@ -33,6 +33,7 @@ from bot.domain.practices.outside import Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Person, Sig
 from bot.services.callers import Origin
+from bot.services.members import people
 from bot.services.practices.telling import tell
 from bot.services.work import Asked, Work, saves
 from storage import clusters as cluster_rows
@@ -146,16 +147,36 @@ def take_in_for(
         work = Work(session=session, sig=sig, now=clock())
         kept = _take_in(work, person.id, reading)
         for each in kept:
-            if each.is_new:
-                tell(
-                    work,
-                    MessageKind.PRACTICE_IMPORTED,
-                    each.practice.id,
-                    to=person.user_id,
-                    key=f"practice:{each.practice.id}:imported",
-                    due=sig.when_awake(work.now, person.zone),
-                )
+            _tell(work, each, person)
     return kept
+
+
+@saves(Permission.ACCEPT_PRACTICE)
+def collect_for(
+    work: Asked, *, cluster_id: int, nonce: str, content: PracticeContent
+) -> Practice:
+    """Keep a text as a draft of a cluster: of its voice, else of the caller."""
+    group = people.load(work.session, work.sig)
+    if group.cluster(cluster_id) is None:
+        raise NotFoundError("There is no such cluster in this group.")
+    voice = asked_in_private(group.members).get(cluster_id)
+    person = voice.person if voice else work.caller.person
+    kept = _keep(work, person.id, nonce, content, cluster_id=cluster_id)
+    if person.id != work.caller.person.id:
+        _tell(work, kept, person)
+    return kept.practice
+
+
+def _tell(work: Work, kept: Kept, person: Person) -> None:
+    if kept.is_new:
+        tell(
+            work,
+            MessageKind.PRACTICE_IMPORTED,
+            kept.practice.id,
+            to=person.user_id,
+            key=f"practice:{kept.practice.id}:imported",
+            due=work.sig.when_awake(work.now, person.zone),
+        )
 
 
 def imported_for_message(db: Database, message: Message) -> Practice | None:
@@ -188,7 +209,14 @@ def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:
     )
 
 
-def _keep(work: Work, person_id: int, nonce: str, content: PracticeContent) -> Kept:
+def _keep(
+    work: Work,
+    person_id: int,
+    nonce: str,
+    content: PracticeContent,
+    *,
+    cluster_id: int | None = None,
+) -> Kept:
     """Keep a text as a draft of a person's, whoever brings it in."""
     session, sig_id = work.session, work.sig.id
     sig_rows.lock(session, sig_id)  # two deliveries of one click: one is first
@@ -203,7 +231,7 @@ def _keep(work: Work, person_id: int, nonce: str, content: PracticeContent) -> K
     draft = Practice(
         sig_id=sig_id,
         author_id=person_id,
-        cluster_id=place.home_cluster_id if place else None,
+        cluster_id=cluster_id or (place.home_cluster_id if place else None),
         content=content,
     )
     practice = rows.add_draft(session, draft, nonce)
@@ -229,12 +257,10 @@ def _sponsor(session: Session, sig: Sig, typed: str) -> Sponsor:
         what = "fits more than one cluster" if found else "is no cluster of this group"
         raise NotFoundError(f"“{typed}” {what}. There are: {listed or 'none yet'}.")
     (cluster,) = found
-    people = member_rows.roster(session, sig.id)
-    voice = roster_rules.voting(people).get(cluster.id)
-    person = next((each.person for each in people if each.person.id == voice), None)
-    if person is None or person.user_id is None:
+    voice = asked_in_private(member_rows.roster(session, sig.id)).get(cluster.id)
+    if voice is None:
         raise NotFoundError(
             f"Nobody in Slack speaks for {cluster.name} yet. Somebody who does has to "
             "type /practice in the group's channel first."
         )
-    return Sponsor(person=person, cluster=cluster)
+    return Sponsor(person=voice.person, cluster=cluster)

@@ -33,7 +33,7 @@ from bot.services.practices.editing import editable, save_version
 from bot.services.practices.ideas import hand_in
 from bot.services.practices.reading import require_own
 from bot.services.practices.writing import Change, check_entry, record_consent
-from bot.services.work import Asked, Work, saves
+from bot.services.work import Asked, Work, reads, saves
 from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs
@@ -79,7 +79,15 @@ def completed(db: Database, message: Message) -> Question | None:
         sig = sigs.get(session, message.sig_id)
         work = Work(session=session, sig=sig, now=message.due_at)
         is_idea = practice.status is PracticeStatus.IDEA
-        return _about(work, practice) if is_idea else None
+        return about(work, practice) if is_idea else None
+
+
+@reads(Permission.SUBMIT_PRACTICE)
+def next_of(work: Asked, *, practice_id: int) -> Question | None:
+    """Return what the caller is asked next about their idea, while it is one."""
+    practice = rows.by_id(work.session, practice_id)
+    require_own(work.caller, practice)
+    return about(work, practice) if practice.status is PracticeStatus.IDEA else None
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -97,7 +105,7 @@ def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
         edit = replace(kept, content=text, revision=revision)
         versions.keep_edit(work.session, edit)
     practice = save_version(work, practice, content, needed=0)
-    return _about(work, practice)
+    return about(work, practice)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -110,7 +118,7 @@ def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
     if unknown != practice.unknown:
         after = replace(practice, unknown=unknown)
         practice = rows.change_status(work.session, practice, after)
-    return _about(work, practice)
+    return about(work, practice)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -170,7 +178,7 @@ def _own(work: Asked, practice_id: int) -> Practice:
 def _first(work: Work, person_id: int) -> Question | None:
     """Return what is asked first of all that somebody's ideas lack."""
     ideas = rows.ideas_of(work.session, work.sig.id, person_id)
-    known = (_about(work, each) for each in ideas if _is_time(work, each))
+    known = (about(work, each) for each in ideas if _is_time(work, each))
     return next(filter(None, known), None)
 
 
@@ -178,7 +186,8 @@ def _is_time(work: Work, idea: Practice) -> bool:
     return idea.submitted_at is not None and is_time(idea.submitted_at, work.now)
 
 
-def _about(work: Work, practice: Practice) -> Question | None:
+def about(work: Work, practice: Practice) -> Question | None:
+    """Return what is asked next about an idea."""
     missing = check_entry(work, practice.content)
     question = Question(practice=practice, licence=work.sig.licence)
     if not missing:

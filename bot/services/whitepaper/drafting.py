@@ -29,6 +29,13 @@ def material_of(db: Database, sig_id: int) -> Snapshot:
         return rows.snapshot(session, sig_id)
 
 
+def published(db: Database, sig_id: int) -> tuple[Edition, Sequence[Picture]] | None:
+    """Return the newest edition that is published, with its pictures."""
+    with db.read() as session:
+        found = [e for e in editions.all_editions(session, sig_id) if e.is_published]
+        return (found[-1], editions.pictures(session, found[-1].id)) if found else None
+
+
 @reads(Permission.READ_WHITEPAPER)
 def covered(work: Asked) -> Document:
     """Return the paper as it would be assembled today, to see what it covers."""

@@ -33,7 +33,7 @@ from bot.domain.whitepaper.roundtrip import (
 )
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
 from bot.services.callers import Caller, require_permission
-from bot.services.whitepaper import bases
+from bot.services.whitepaper import bases, proposing
 from bot.services.whitepaper.commenting import say
 from bot.services.whitepaper.common import ensure
 from bot.services.work import Asked, Work, reads, saves
@@ -107,6 +107,8 @@ def look_for(
     Raises:
         ImportRejectedError: it is no draft of this group, or its markers are broken.
     """
+    with db.begin() as session:
+        ensure(session, sig)  # a first draft is made before an outline is stored
     # Nobody waits for a large draft to be compared: that is before the writing begins.
     with db.read() as session:
         found = planned(session, sig.id, data, notes)
@@ -359,7 +361,8 @@ def keep_as_comments(
         # A section that was taken out since has no comments any more.
         about = there.get(edit.section) or there.get(_FIRST) or listed[0]
         said = remark(edit, file_name=kept.name)
-        say(work, about, said=said, nonce=nonce(edit, version=found.version))
+        made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
+        proposing.pass_on(work, made, anchor=edit.anchor)
         titles.append(about.section.title)
     left = max(0, len(found.generated) - most)
     return Remarked(titles=tuple(dict.fromkeys(titles)), left=left)

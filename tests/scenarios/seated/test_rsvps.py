@@ -1,17 +1,23 @@
 """Answers to invitations, as the people of a group meet them."""
 
+from datetime import timedelta
+
 import pytest
 from meeting_group import change, guest
 from slack_sdk import WebClient
 from sqlmodel import select
+from ticking import tick
+from who_may.walking import dump
 
 from bot.domain.meetings import MeetingStatus, Rsvp
 from bot.domain.outbox import Message, MessageKind
 from storage import outbox
 from storage.tables import OutboxRow, RsvpRow
 from templates import rsvps
+from templates.forms import read_typed
 from templates.messages import Post, section
 
+from processes import wait_for
 from scenarios_forms import seen
 
 CHANNEL = "CSIG"
@@ -153,3 +159,29 @@ def test_many_answers_change_the_announcement_once(db, sig, card, meeting, conve
         refreshed = session.exec(query).all()
     # Four answers within some seconds, which may lie around one turn of the clock.
     assert 1 <= len(refreshed) <= 2
+
+
+def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
+    chair, member, third = map(slack.person, ("UCHAIR", "UMEMBER", "UTHIRD"))
+    chair.command("/meeting", "remind", channel=CHANNEL)
+    slack.wait_until(lambda: member.direct_messages() and third.direct_messages())
+    member.press(member.direct_messages()[0], "Yes")
+    wait_for(lambda: dump(convenor.deps.db)["rsvp"])
+
+    chair.command("/meeting", "remind the others", channel=CHANNEL)
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I remind 1 silent cluster"))
+    tick(convenor)
+
+    assert len(third.direct_messages()) == 1
+
+
+def test_a_wish_to_move_fills_the_form(slack, meeting):
+    chair, day = slack.person("UCHAIR"), meeting.starts_local.date()
+    chair.command("/meeting", "move to Thursday at 10:00", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+
+    typed = read_typed(chair.view)
+    assert (typed["day"], typed["time"]) == (
+        str(day + timedelta(3 - day.weekday())),
+        "10:00",
+    )

@@ -1,0 +1,55 @@
+"""Who takes messages out: to Slack, as files, and by e-mail."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+from slack_sdk import WebClient
+
+from bot.calendar_files import FileCarrier
+from bot.delivery import Delivery, worker_name
+from bot.deps import Identity
+from bot.domain.clock import Clock
+from bot.mail import LEASE as MAIL_LEASE
+from bot.mail import MailCarrier
+from bot.services.calendars import keys
+from bot.settings import Settings
+from storage.database import Database
+
+
+def make(
+    settings: Settings,
+    db: Database,
+    clock: Clock,
+    client: WebClient,
+    identity: Identity,
+    *,
+    lease: timedelta,
+) -> tuple[Delivery, Delivery]:
+    """Return who delivers to Slack, and who sends e-mails.
+
+    An e-mail may take minutes, for which nothing else shall wait.
+    """
+    mail_from = settings.convenor_mail_from
+    files = FileCarrier(
+        db=db, clock=clock, client=client, identity=identity, mail_from=mail_from
+    )
+    mails = MailCarrier(
+        db=db,
+        clock=clock,
+        server=settings.mail_server,
+        mail_from=mail_from,
+        url=settings.convenor_url,
+    )
+    delivery = Delivery(
+        db=db,
+        clock=clock,
+        client=client,
+        worker=worker_name(),
+        blocked={},
+        lease=lease,
+        carriers={keys.FILE: files, keys.MAIL: mails},
+        by_mail=False,
+    )
+    return delivery, replace(
+        delivery, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True
+    )

@@ -1,0 +1,1 @@
+"""Tables as people keep them: of practices, actions, members or dates."""

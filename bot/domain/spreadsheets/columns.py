@@ -1,0 +1,181 @@
+"""Which column says what: told by its heading, and by what stands below it."""
+
+import re
+from collections.abc import Callable, Mapping, Sequence
+from typing import NamedTuple
+
+from bot.domain import country_names, money, names
+from bot.domain.dates import cells as dates
+from bot.domain.records import Worded
+from bot.domain.spreadsheets.headings import STATES, folded, meanings
+
+
+class Kind(Worded):
+    """What the rows of a table are."""
+
+    PRACTICES = "practices", "practices"
+    ACTIONS = "actions", "action items"
+    MEMBERS = "members", "member clusters"
+    DATES = "dates", "meetings"
+
+
+class Column(NamedTuple):
+    """A heading and the field below it; a guess rests on the cells alone.
+
+    Texts about a practice that fit no field are ``kept`` in its description.
+    """
+
+    heading: str
+    field: str = ""
+    is_guess: bool = False
+    is_kept: bool = False
+
+    @property
+    def key(self) -> str:
+        """What a row calls its cell; nothing where the column stays out."""
+        return f"+{self.heading}" if self.is_kept else self.field
+
+
+class Told(NamedTuple):
+    """What somebody said of a table: its kind, and perhaps the field of each column."""
+
+    kind: Kind
+    fields: Sequence[str] = ()
+
+
+# The fields of each kind, after = the headings that mean them. The first names a row.
+_FIELDS = {
+    Kind.PRACTICES: "title=name,practice summary problem description organisation "
+    "country place cluster themes stage=stage,status start end funding_total "
+    "funding_programme evidence difficulties transfer stakeholders links",
+    Kind.ACTIONS: "title=task,name owner due=due,day status detail",
+    Kind.MEMBERS: "cluster=cluster,member,name country city=place website=links "
+    "person email",
+    Kind.DATES: "title=meeting,name day time duration place link=links",
+}
+FIELDS = {
+    kind: {
+        name: (heads or name).split(",")
+        for name, _, heads in (each.partition("=") for each in listed.split())
+    }
+    for kind, listed in _FIELDS.items()
+}
+KEPT = "+"
+ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
+_DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
+_STATE = re.compile("|".join(STATES.values()).replace(".*", r"\w*"))
+_FEW, _SHORT = 10, 32
+# What cells can look like, the most particular first.
+_LOOKS: Mapping[str, Callable[[str], object]] = {
+    "email": ADDRESS.search,
+    "link": re.compile(r"https?://|www\.|[\w.-]+\.[a-z]{2,3}(/\S*)?$").match,
+    "count": re.compile(r"([A-Z]{1,3}[- ]?)?\d{1,3}[a-z.]?$").match,
+    "date": lambda cell: len(cell) < _SHORT and _DATE.search(cell),
+    "length": re.compile(
+        r"[1-6]([.,]5)? ?(h|st|uur|or|tim|godz)|\d+ ?min", re.IGNORECASE
+    ).match,
+    "time": lambda cell: len(cell) < _SHORT and dates.times(cell),
+    "money": lambda cell: (
+        len(cell) < _SHORT and re.search(r"\d", cell) and money.is_budget(cell)
+    ),
+    "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(folded(cell)),
+    "country": lambda cell: len(cell) < _SHORT and country_names.is_one(cell),
+}
+# What the cells of a field look like, where it is no text.
+_WANTS = {
+    **dict.fromkeys(("start", "end", "due", "day"), "date"),
+    **dict.fromkeys(("links", "link", "website"), "link"),
+    **{each: each for each in ("email", "time", "country")},
+    "funding_total": "money",
+    "duration": "length",
+}
+_BY_CELLS, _FITS, _OWN_LABEL = 0.9, 1.5, 5
+_SAMPLE = 20
+
+
+def look(cell: str) -> str:
+    """Return what a cell looks like; nothing for a text."""
+    return next((name for name, fits in _LOOKS.items() if fits(cell[:300])), "")
+
+
+def matched(
+    heads: Sequence[str],
+    rows: Sequence[Sequence[str]],
+    *,
+    labels: Mapping[str, str],
+    told: Told | None = None,
+) -> tuple[Kind, Sequence[Column]]:
+    """Return what a table is most likely of, and its columns.
+
+    ``labels`` are the questions of the group's own form, with their fields.
+    """
+    if told and len(told.fields) == len(heads):
+        return told.kind, [
+            Column(head, is_kept=True) if field == KEPT else Column(head, field)
+            for head, field in zip(heads, told.fields, strict=True)
+        ]
+    filled = [
+        [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
+    ]
+    looks = [[*map(look, cells)] for cells in filled]
+    # Text wins only where it is most: "ongoing" stands among dates.
+    usual = [
+        max(sorted({"", *e}, reverse=True), key=e.count) if e else "" for e in looks
+    ]
+    found = {
+        each: _assigned(each, heads, usual, labels if each is Kind.PRACTICES else {})
+        for each in ([told.kind] if told else Kind)
+    }
+    best = max(found, key=lambda each: found[each][0])
+    columns, first = found[best][1], next(iter(FIELDS[best]))
+    if first not in {each.field for each in columns}:
+        texts = [at for at, cells in enumerate(filled) if cells and not usual[at]]
+        free = [at for at in texts if not columns[at].field]
+        free = free or [at for at in texts if columns[at].field == "detail"]
+        if free:
+            at = max(free, key=lambda e: min(len(max(filled[e], key=len)), _SHORT // 2))
+            columns[at] = Column(heads[at], first, is_guess=True)
+    for at, each in enumerate(columns if best is Kind.PRACTICES else ()):
+        is_text = not usual[at] and len(max(filled[at], key=len, default="")) > _FEW
+        if is_text and not each.field and "person" not in meanings(each.heading):
+            columns[at] = each._replace(is_kept=True)
+    return best, columns
+
+
+def _assigned(
+    kind: Kind, heads: Sequence[str], looks: Sequence[str], labels: Mapping[str, str]
+) -> tuple[float, list[Column]]:
+    """Give each field its surest column; return also how well all of that fits."""
+    scores = {}
+    for at, head in enumerate(heads):
+        if looks[at] == "date" and "noted" in meanings(head):
+            continue  # when the row was written
+        for field, called in FIELDS[kind].items():
+            said = sorted(meanings(head).get(each, 0) for each in called)
+            scores[at, field] = _score(field, said[-1] + sum(said[:-1]) / 2, looks[at])
+        if own := names.same_as(head, labels.items()):
+            scores[at, own] = scores.get((at, own), 0) or _OWN_LABEL
+    columns, taken = [Column(each) for each in heads], dict[str, float]()
+    for (at, field), score in sorted(scores.items(), key=lambda each: -each[1]):
+        if score and field not in taken and not columns[at].field:
+            columns[at] = Column(heads[at], field, is_guess=score == _BY_CELLS)
+            taken[field] = score
+    is_possible = kind is not Kind.DATES or "day" in taken
+    named = taken.get(next(iter(FIELDS[kind])), 0)
+    return (sum(taken.values()) + named) * is_possible, columns
+
+
+def _score(field: str, by_heading: float, looks: str) -> float:
+    wanted = _WANTS.get(field, "")
+    if looks == "state":
+        return by_heading or _BY_CELLS * (field in {"status", "stage"})
+    if wanted and looks == wanted:
+        # A date may be that of anything, such as the last change.
+        by_cells = 0 if field in {"start", "end"} else _BY_CELLS
+        return by_heading + _FITS if by_heading else by_cells
+    if not looks:
+        return by_heading if not wanted or by_heading > _FITS else 0
+    is_number = looks in {"count", "time"} and wanted in {"length", "time", "money"}
+    is_number |= (looks, wanted) == ("money", "date") and by_heading > _FITS  # 44270
+    may_be_text = looks in {"country", "date"} and not wanted and by_heading > _FITS
+    return by_heading if is_number or may_be_text else 0

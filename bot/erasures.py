@@ -1,0 +1,96 @@
+"""Finishes deletions: the bot's own messages lose the name, the database its remains.
+
+How far it has come is stored, so a restart or a Slack that asks to wait only delays it.
+"""
+
+import logging
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError, SlackClientError
+
+from bot.delivery import refusals
+from bot.delivery.refusals import Meaning
+from bot.deps import Deps
+from bot.domain.privacy import Erasure, Signs
+from storage.privacy import erasing
+from templates.messages import Post
+
+logger = logging.getLogger(__name__)
+_PAGE = 200
+
+
+def finish(deps: Deps, client: WebClient) -> None:
+    """Do what is left of all deletions, as far as Slack lets it."""
+    with deps.db.read() as session:
+        waiting = erasing.unfinished(session)
+    done = [each for each in waiting if _edited(deps, client, each)]
+    if done and deps.db.compact():
+        with deps.db.begin() as session:
+            for each in done:
+                erasing.finish(session, each.id)
+
+
+def _edited(deps: Deps, client: WebClient, erasure: Erasure) -> bool:
+    if deps.identity.bot_user_id is None:
+        return False
+    places = dict(erasure.places)
+    editor = _Editor(client, deps.identity.bot_user_id, erasure.signs, places)
+    try:
+        for channel in erasure.places:
+            editor.read(channel)
+    except (SlackClientError, OSError) as error:
+        logger.info("A deletion goes on later: %s", type(error).__name__)
+    with deps.db.begin() as session:
+        erasing.note(session, erasure.id, places)
+    return not places
+
+
+@dataclass(frozen=True, slots=True)
+class _Editor:
+    client: WebClient
+    bot: str
+    signs: Signs
+    places: dict[str, str]
+
+    def read(self, channel: str) -> None:
+        """Go through a channel from its newest message on, threads too."""
+        try:
+            for page in self.client.conversations_history(
+                channel=channel, latest=self.places[channel] or None, limit=_PAGE
+            ):
+                for message in page["messages"]:
+                    self._thread(channel, message)
+                    self.places[channel] = message["ts"]
+        except SlackApiError as error:
+            _give_up(error)
+        del self.places[channel]
+
+    def _thread(self, channel: str, first: Mapping[str, Any]) -> None:
+        try:
+            self._edit(channel, first)
+            if first.get("reply_count"):
+                for page in self.client.conversations_replies(
+                    channel=channel, ts=first["ts"], limit=_PAGE
+                ):
+                    for message in page["messages"]:
+                        self._edit(channel, message)
+        except SlackApiError as error:
+            _give_up(error)
+
+    def _edit(self, channel: str, message: Mapping[str, Any]) -> None:
+        said = [message.get("text") or "", message.get("blocks")]
+        text, blocks = after = self.signs.taken_out(said)
+        if message.get("user") == self.bot and after != said:
+            content = Post(text=text).content() | {"blocks": blocks}
+            self.client.chat_update(channel=channel, ts=message["ts"], **content)
+
+
+def _give_up(error: SlackApiError) -> None:
+    """Leave what Slack refuses for good; what passes is tried the next time."""
+    refusal = refusals.read(error)
+    if refusal.passes or refusal.meaning is Meaning.OFF:
+        raise error
+    logger.warning("Messages may still name a deleted person: %s", refusal.code)

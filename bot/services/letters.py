@@ -1,0 +1,174 @@
+"""E-mails to those who take part by them: each question once, and once before its end.
+
+They follow from what is open, so no feature has to think of them. Like every message
+they are rows of the outbox, and say what is true when they are sent.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.domain.clock import Clock
+from bot.domain.externals import is_over
+from bot.domain.mailboxes import GRACE, Letter, Mailbox, Matter, Purpose
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.outlook import Outlook
+from bot.domain.permissions import Permission
+from bot.domain.polls import PollState
+from bot.domain.practices.questions import is_time
+from bot.domain.whitepaper import digest
+from bot.services import outlook
+from bot.services.calendars import enclosing, keys
+from bot.services.callers import Caller
+from bot.services.calls import planning as calls
+from bot.services.practices.questions import about
+from bot.services.work import Asked, Work
+from storage import mailboxes, outbox, polls, practices, rsvps, sigs
+from storage.database import Database
+from storage.invitations import Guest
+
+_SOON = timedelta(days=2)
+_DAY = timedelta(days=1)
+_MONDAY, _MORNING = 0, 9
+# What is sent because somebody has just asked for it, and how long its link works.
+_ASKED_FOR = {Purpose.AGREE: GRACE, Purpose.DATA: _DAY, Purpose.SETTINGS: GRACE}
+
+
+def write(work: Work, person_id: int, purpose: Purpose) -> None:
+    """Send what somebody asked for; once a day, however often they ask."""
+    if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+        matter = Matter(purpose=purpose, until=work.now + _DAY)
+        stamp = f"{work.today}:{_mark(box)}"
+        outbox.enqueue(work.session, _message(work, box, matter, stamp))
+
+
+def welcome(work: Work, person_id: int) -> None:
+    """Send somebody who has just agreed the meetings that the others know."""
+    if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+        enclosing.catch_up(work, Guest(member=box.member, email=box.address))
+
+
+def plan_all(db: Database, clock: Clock) -> None:
+    """Plan what has not been asked yet; write only where there is something."""
+    with db.read() as session:
+        known = [sigs.get(session, each) for each in mailboxes.groups(session)]
+        new = [
+            message
+            for sig in known
+            for box in mailboxes.of_group(session, sig.id).values()
+            for message in _wanted(
+                Asked.by(Caller.of(sig, box.member), session, clock()), box
+            )
+            if outbox.by_key(session, message.key) is None
+        ]
+    for message in new:
+        with db.begin() as session:
+            outbox.enqueue(session, message)
+
+
+def mailbox_of(db: Database, message: Message) -> Mailbox | None:
+    """Return where an e-mail goes."""
+    with db.read() as session:
+        found = mailboxes.of_group(session, message.sig_id)
+    return found.get(keys.person_of(message.recipient))
+
+
+def for_message(db: Database, message: Message, *, now: datetime) -> Letter | None:
+    """Return what an e-mail says; None when there is nothing to say any more."""
+    box, purpose = mailbox_of(db, message), Purpose(message.key.split(":")[1])
+    if box is None or (purpose in _ASKED_FOR and not message.key.endswith(_mark(box))):
+        return None
+    with db.read() as session:
+        sig = sigs.get(session, message.sig_id)
+        work = Asked.by(Caller.of(sig, box.member), session, now)
+        letter = Letter(sig=sig, to=box, purpose=purpose, matters=[*_open(work, box)])
+        if purpose in {Purpose.WEEK, Purpose.SETTINGS}:
+            return _summary(work, letter)
+    if purpose in _ASKED_FOR:
+        asked = Matter(purpose=purpose, until=now + _ASKED_FOR[purpose])
+        is_done = purpose is Purpose.AGREE and box.agreed_at
+        return None if is_done else replace(letter, matters=[asked])
+    meant = purpose, message.object_id
+    found = [each for each in letter.matters if (each.purpose, each.about) == meant]
+    return replace(letter, matters=found) if found else None
+
+
+def _wanted(work: Asked, box: Mailbox) -> Iterator[Message]:
+    if not box.agreed_at or is_over(box.member.place, work.today):
+        return
+    is_reminded = box.member.person.is_reminded
+    for matter in _open(work, box):
+        is_soon = is_reminded and matter.until - work.now < _SOON
+        yield _message(work, box, matter, "last" if is_soon else "first")
+    local = work.now.astimezone(work.sig.clock_of(box.member.person.zone))
+    if is_reminded and local.weekday() == _MONDAY and local.hour >= _MORNING:
+        week = Matter(purpose=Purpose.WEEK, until=work.now + _SOON)
+        yield _message(work, box, week, str(local.date()))
+
+
+def _open(work: Asked, box: Mailbox) -> Iterator[Matter]:
+    """Yield the polls, calls and ideas that wait for somebody who has agreed."""
+    session, actor = work.session, work.caller.actor
+    if not box.agreed_at:
+        return
+    if actor.cluster_id and work.may(Permission.ANSWER_POLL):
+        for poll in polls.polls(session, work.sig.id):
+            is_open = poll.at(work.now).state is PollState.OPEN
+            if is_open and not polls.answers_of(session, poll.id, actor.person_id):
+                yield _matter(Purpose.POLL, poll.id, poll.title, poll.deadline_at)
+    for each in calls.running(work, actor):
+        if each.may_answer and each.own is None:
+            asks = "Practices about " if each.call.is_for_practices else ""
+            title = asks + each.call.text
+            yield _matter(Purpose.CALL, each.call.id, title, each.call.closes_at)
+    for idea in practices.ideas_of(session, work.sig.id, actor.person_id):
+        if is_time(idea.submitted_at or work.now, work.now) and about(work, idea):
+            until = work.now + GRACE
+            yield _matter(Purpose.PRACTICE, idea.id, idea.content.title, until)
+
+
+def _summary(work: Asked, letter: Letter) -> Letter | None:
+    """Add meetings and own actions; a week in which nothing waits has no summary."""
+    found, actor = outlook.of(work), work.caller.actor
+    if not work.may(Permission.READ_MEETINGS):
+        found = Outlook()
+    meetings = [each for each in found.meetings if actor.may_attend(each.number)]
+    actions = [
+        each
+        for each in found.actions
+        if actor.person_id in each.people or actor.cluster_id in each.clusters
+    ]
+    unanswered = [
+        _matter(Purpose.MEETING, each.id, each.title, each.starts_at)
+        for each in meetings
+        if each.starts_at - work.now < GRACE
+        and actor.person_id
+        not in {said.person_id for said in rsvps.of_meeting(work.session, each.id)}
+    ]
+    matters = [*unanswered, *letter.matters]
+    if letter.purpose is Purpose.WEEK and not (matters or actions):
+        return None
+    theirs = Outlook(meetings=meetings, actions=actions)
+    return replace(letter, matters=matters, outlook=theirs)
+
+
+def _matter(purpose: Purpose, record_id: int, title: str, until: datetime) -> Matter:
+    return Matter(purpose=purpose, about=record_id, title=title, until=until)
+
+
+def _mark(box: Mailbox) -> str:
+    """Return what changes with the address or the links, and gives neither away."""
+    return digest(box.secret)[:8]
+
+
+def _message(work: Work, box: Mailbox, matter: Matter, stamp: str) -> Message:
+    person_id = box.member.person.id
+    return Message(
+        key=f"letter:{matter.purpose}:{matter.about}:{work.sig.id}:{person_id}:{stamp}",
+        kind=MessageKind.LETTER,
+        sig_id=work.sig.id,
+        object_id=matter.about,
+        recipient=keys.mailbox(person_id),
+        due_at=work.now,
+        not_after=matter.until,
+    )

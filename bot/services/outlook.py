@@ -1,0 +1,79 @@
+"""What lies ahead of a group, and its page in Slack that says so."""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from bot.domain.actions.items import FINISHED
+from bot.domain.clock import Clock
+from bot.domain.outlook import GroupPage, Outlook
+from bot.domain.permissions import Permission
+from bot.domain.whitepaper import EditionState
+from bot.services.actions import common
+from bot.services.meetings.common import COMING
+from bot.services.work import Asked, Work, reads, saves
+from storage import actions, editions, meetings, sigs
+from storage import outlook as rows
+from storage.database import Database
+
+_MEETINGS = 3
+_MAKING = timedelta(minutes=1)
+
+
+def of(work: Work) -> Outlook:
+    """Return what lies ahead."""
+    session, sig_id = work.session, work.sig.id
+    known = meetings.all_meetings(session, sig_id)
+    ahead = [m for m in known if m.status in COMING and m.starts_at > work.now]
+    to_do = [
+        a for a in actions.all_actions(session, sig_id) if a.status not in FINISHED
+    ]
+    to_do.sort(key=lambda each: each.due_on or date.max)
+    newest = reversed(editions.all_editions(session, sig_id))
+    return Outlook(
+        meetings=sorted(ahead, key=lambda each: each.starts_at)[:_MEETINGS],
+        actions=common.shown(session, sig_id, to_do),
+        edition=next(
+            (e for e in newest if e.state is not EditionState.WITHDRAWN), None
+        ),
+    )
+
+
+@reads(Permission.CHANGE_GROUP)
+def own_pages(work: Asked) -> Sequence[tuple[GroupPage, Outlook]]:
+    """Return the page in the group's channel, if there is one, and what it says."""
+    home = work.sig.id, work.sig.channel_id
+    found = rows.pages(work.session)
+    return [
+        (each, of(work)) for each in found if (each.sig_id, each.channel_id) == home
+    ]
+
+
+@saves(Permission.CHANGE_GROUP)
+def begin_page(work: Asked) -> tuple[GroupPage, Outlook] | None:
+    """Return a new page and what it says; None where the group has one."""
+    page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
+    is_new = rows.begin(work.session, page, given_up=work.now - _MAKING)
+    return (page, of(work)) if is_new else None
+
+
+@reads(None)
+def free_channel(work: Asked) -> str | None:
+    """Return the channel whose canvas may take a text; none where that is the page."""
+    has_page = work.sig.id in {each.sig_id for each in rows.pages(work.session)}
+    return None if has_page else work.sig.channel_id
+
+
+def pages(db: Database, clock: Clock) -> Sequence[tuple[GroupPage, Outlook]]:
+    """Return each page with what it should say; none in a channel that was left."""
+    with db.read() as session:
+        return [
+            (page, of(Work(session=session, sig=sig, now=clock())))
+            for page in rows.pages(session)
+            if (sig := sigs.get(session, page.sig_id)).channel_id == page.channel_id
+        ]
+
+
+def note_page(db: Database, page: GroupPage) -> None:
+    """Note what Slack has made of a page."""
+    with db.begin() as session:
+        rows.save(session, page)

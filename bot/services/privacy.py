@@ -1,0 +1,176 @@
+"""One's own data: seen, taken, corrected, deleted; also after one has left."""
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+
+from bot.domain.errors import NotFoundError
+from bot.domain.mailboxes import Purpose
+from bot.domain.members import require_chair_left
+from bot.domain.outbox import REMINDERS, Message
+from bot.domain.permissions import Actor, Permission, Role
+from bot.domain.privacy import (
+    NAME_LIMIT,
+    Choices,
+    Consent,
+    Copy,
+    Preview,
+    Signs,
+    Use,
+    full_names,
+)
+from bot.domain.registers.typed import Typed
+from bot.domain.sigs import Person
+from bot.services import letters
+from bot.services.callers import Caller, Origin, sig_of
+from bot.services.members.changing import end_place
+from bot.services.work import Asked, Work, reads, saves
+from storage import clusters, editions, members, networks, sigs, themes
+from storage.database import Database
+from storage.privacy import consents, erasing, finding, register
+
+_NOTHING = "This group has nothing stored about {}."
+
+
+def uses() -> Mapping[Use, Sequence[str]]:
+    """Return what may be stored about a person, by what it is for."""
+    return register.uses()
+
+
+def subject(db: Database, origin: Origin) -> Caller:
+    """Return whose data it is; who has no place may ask for nothing but that.
+
+    Raises:
+        NotFoundError: nothing is stored about them.
+    """
+    with db.read() as session:
+        sig = sig_of(session, origin)
+        person = members.find_person(session, origin.home_team_id, origin.user_id)
+        if person is None or person not in finding.people(session, sig.id):
+            raise NotFoundError(_NOTHING.format("you"))
+        actor = members.actor(session, sig.id, person.id) or Actor(
+            person_id=person.id, sig_id=sig.id, role=Role.EXTERNAL, expires_on=date.min
+        )
+    return Caller(sig=sig, person=person, actor=actor)
+
+
+def is_unwanted(db: Database, message: Message) -> bool:
+    """Whether it is a reminder to somebody who wants none."""
+    if message.kind not in REMINDERS:
+        return False
+    with db.read() as session:
+        readers = members.in_group(session, message.sig_id, user_id=message.recipient)
+    return any(not each.is_reminded for each in readers)
+
+
+@reads(None, after_access=True)
+def copy(work: Asked) -> Copy:
+    """Return what the group has stored about the caller."""
+    return finding.copy(work.session, work.sig.id, work.caller.person)
+
+
+@saves(None, after_access=True)
+def send_link(work: Asked) -> None:
+    """Send the caller a link to their data: those in other e-mails get passed on."""
+    letters.write(work, work.caller.person.id, Purpose.DATA)
+
+
+@reads(None, after_access=True)
+def choices(work: Asked) -> Choices:
+    """Return the caller's name and what they have agreed to."""
+    person = members.person(work.session, work.caller.person.id)
+    said = consents.given(work.session, work.sig.id, person.id)
+    return Choices(
+        name=person.display_name, said={**said, Consent.REMINDERS: person.is_reminded}
+    )
+
+
+@saves(None, after_access=True)
+def choose(work: Asked, *, name: str, said: Mapping[Consent, bool]) -> None:
+    """Correct the caller's name, and change what they say otherwise than before."""
+    person, form = (
+        members.person(work.session, work.caller.person.id),
+        Typed({"name": name}),
+    )
+    is_needed = said.get(Consent.NAME) or not person.user_id
+    missing = "Please write your name, or your role." if is_needed else ""
+    name = form.line("name", NAME_LIMIT, missing=missing) or ""
+    form.require()
+    is_reminded = said.get(Consent.REMINDERS, person.is_reminded)
+    members.save_person(
+        work.session, replace(person, display_name=name, is_reminded=is_reminded)
+    )
+    theirs = work.session, work.sig.id, person.id
+    for consent, was in consents.given(*theirs).items():
+        if said.get(consent, was) == was:
+            continue
+        if consent is Consent.PRINT:
+            consents.withdraw(*theirs, work.today if was else None)
+        elif consent is Consent.NAME:
+            consents.name_printed(*theirs, is_printed=not was)
+        else:
+            consents.name_shown(*theirs, is_shown=not was)
+        work.log(
+            f"{'withdrew' if was else 'gave'}_consent_{consent}", "person", person.id
+        )
+
+
+@reads(Permission.MANAGE_MEMBERS)
+def people(work: Asked) -> Sequence[Person]:
+    """Return everybody of whom the group holds something."""
+    return finding.people(work.session, work.sig.id)
+
+
+@reads(None, after_access=True)
+def preview(work: Asked, *, person_id: int, names: Collection[str] = ()) -> Preview:
+    """Return what deleting somebody does; ``names`` are what else they are called."""
+    session, sig_id, person = work.session, work.sig.id, _erasable(work, person_id)
+    signs = _signs(work, person, names)
+    goes, stays = finding.counted(session, sig_id, person)
+    return Preview(
+        goes=goes,
+        stays=stays,
+        names=signs.names,
+        published=[
+            each.version
+            for each in editions.all_editions(session, sig_id)
+            if each.is_published and signs.taken_out(each.markdown) != each.markdown
+        ],
+        is_elsewhere=finding.is_elsewhere(session, sig_id, person_id),
+    )
+
+
+@saves(None, after_access=True)
+def erase(work: Asked, *, person_id: int, names: Collection[str] = ()) -> None:
+    """Delete the caller, or somebody who asked those who lead the group."""
+    sigs.lock(work.session, work.sig.id)
+    forget(work, _erasable(work, person_id), names)
+
+
+def forget(work: Work, person: Person, names: Collection[str] = ()) -> None:
+    """Take somebody out of the group, and out of all that it has stored."""
+    signs = _signs(work, person, names)
+    if members.place(work.session, work.sig.id, person.id):
+        end_place(work, person.id)
+    work.log("erased", "person", person.id)
+    erasing.erase(work.session, work.sig.id, person, signs)
+
+
+def _erasable(work: Asked, person_id: int) -> Person:
+    if person_id != work.caller.person.id:
+        work.require(Permission.MANAGE_MEMBERS)
+    known = {each.id: each for each in finding.people(work.session, work.sig.id)}
+    if person_id not in known:
+        raise NotFoundError(_NOTHING.format("this person"))
+    require_chair_left(members.roster(work.session, work.sig.id), person_id)
+    return known[person_id]
+
+
+def _signs(work: Work, person: Person, names: Collection[str]) -> Signs:
+    group = work.session, work.sig.id
+    common = [work.sig.name, *(each.label for each in themes.themes(*group))]
+    common += [each.name for each in clusters.clusters(*group)]
+    common += [each.name for each in networks.networks(*group)]
+    found = full_names((person.display_name, *names), common=common)
+    found += filter(None, [finding.address(*group, person.id)])
+    return Signs(account=person.user_id or "", names=found)

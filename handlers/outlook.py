@@ -1,0 +1,24 @@
+"""`/sig page`: the group's page in its channel."""
+
+from dataclasses import replace
+
+from bot import group_pages
+from bot.deps import Deps
+from bot.services import outlook
+from handlers.asking import Ask, Asking
+from handlers.listeners import Listeners
+from templates import outlook as views
+
+
+def register(listeners: Listeners, deps: Deps) -> None:
+    """Bind the listeners of this feature."""
+    Asking(listeners, deps).word("/sig", "page", then=_make)
+
+
+def _make(ask: Ask, _: str) -> None:
+    db, client = ask.deps.db, ask.args.client
+    # Writing the one that there is finds out whether somebody has deleted it.
+    for page, found in ask.read(outlook.own_pages):
+        group_pages.write(db, client, replace(page, fingerprint=""), found)
+    new = ask.save(outlook.begin_page)
+    ask.tell(views.made(group_pages.write(db, client, *new) if new else ""))

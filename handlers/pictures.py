@@ -1,0 +1,58 @@
+"""`/practice picture P-7` and `/whitepaper logo`."""
+
+from slack_bolt import Args
+
+from bot import slack_files
+from bot.deps import Deps
+from bot.domain.errors import InvalidInputError
+from bot.domain.pictures import ALT_LIMIT, require_size
+from bot.domain.references import Kind, parse
+from bot.domain.registers.typed import Typed
+from bot.services import pictures
+from handlers.asking import Ask, Asking
+from handlers.errors import guarded
+from handlers.listeners import Listeners
+from templates import pictures as views
+from templates import uploads
+from templates.documents.photos import made_small
+
+
+def register(listeners: Listeners, deps: Deps) -> None:
+    """Bind the listeners of this feature."""
+    on = Asking(listeners, deps)
+    on.word(
+        "/practice",
+        "picture",
+        then=lambda ask, name: _open(ask, parse(name, Kind.PRACTICE)),
+    )
+    on.word("/whitepaper", "logo", then=lambda ask, _: _open(ask, 0))
+    on.form(views.FORM, take=_take)
+    on.action(views.REMOVE, then=_remove)
+
+
+def _open(ask: Ask, number: int) -> None:
+    ask.open(views.form(ask.new(number), ask.read(pictures.present, number=number)))
+
+
+def _take(ask: Ask) -> None:
+    number, typed = ask.about.record_id, Typed(ask.typed)
+    ask.read(pictures.present, number=number)
+    alt = typed.line(views.ALT, ALT_LIMIT, missing="Please say what it shows.") or ""
+    typed.require()
+    added = uploads.read(ask.view, views.FILE)
+    if added is None:
+        raise InvalidInputError({views.FILE: "Please add the picture."})
+    require_size(added.size)
+
+    def keep(args: Args) -> None:
+        file = slack_files.fetch(args.client, added.id, require=require_size)
+        ask.save(pictures.keep, number=number, alt=alt, content=made_small(file.data))
+        ask.tell(views.kept(number))
+
+    told = guarded(keep, failed=lambda _, why: ask.tell(views.not_kept(why, alt)))
+    ask.deps.slow.submit(told, ask.args)
+
+
+def _remove(ask: Ask) -> None:
+    ask.save(pictures.remove, number=int(ask.value))
+    ask.change(views.form(ask.about, None))

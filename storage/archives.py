@@ -1,0 +1,189 @@
+"""All rows as one ZIP file that opens anywhere: a line of JSON for each row.
+
+It is read and written by what the database says of its own tables, so an archive of any
+schema goes into either kind of database, and is brought up to date there.
+"""
+
+import base64
+import csv
+import io
+import json
+import secrets
+import zlib
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from datetime import UTC, date, datetime, time
+from itertools import islice
+from pathlib import Path
+from typing import IO, Any, NamedTuple
+from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.errors import ConvenorError
+from bot.domain.exchange.tables import cell
+from storage import migrate
+from storage.privacy import register
+from storage.tables import metadata
+from storage.tables.personal import Holds
+
+_ABOUT = "about.json"
+_AT_ONCE = 500
+_DAMAGED = (BadZipFile, zlib.error, KeyError, TypeError, ValueError)
+
+
+class About(NamedTuple):
+    """What an archive says of itself; an export has no time, to stay the same."""
+
+    schema: str
+    rows: Mapping[str, int]
+    made_at: str = ""
+
+
+def write(
+    session: Session, file: IO[bytes], *, sig_id: int | None = None, made_at: str = ""
+) -> None:
+    """Write the whole database, or one group without secrets and as CSV too."""
+    connection, counts = session.connection(), {}
+    of_groups = {each.name for each in (register.PERSON, *register.tables())}
+    with ZipFile(file, "w") as archive:
+        for table in sorted(_tables(connection), key=lambda each: each.name):
+            if sig_id is None or table.name in of_groups:
+                rows = _rows(connection, table, sig_id)
+                counts[table.name] = _write_json(archive, table.name, rows)
+                if sig_id is not None and counts[table.name]:
+                    _write_csv(archive, table.name, _rows(connection, table, sig_id))
+        with _part(archive, _ABOUT) as part:
+            said = About(migrate.revision_of(connection) or "", counts, made_at)
+            json.dump(said._asdict(), part, indent=2)
+
+
+def about(path: Path) -> About:
+    """Return what an archive holds, or raise ``ConvenorError``."""
+    with _opened(path) as archive:
+        return About(**json.loads(archive.read(_ABOUT)))
+
+
+def load(url: str, path: Path) -> None:
+    """Put an archive in the place of all that a database holds; all or nothing."""
+    said = about(path)
+
+    def fill(connection: sa.Connection) -> None:
+        with _opened(path) as archive:
+            for table in _tables(connection):
+                if said.rows.get(table.name):
+                    with archive.open(f"{table.name}.jsonl") as lines:
+                        _fill(connection, table, map(json.loads, lines))
+
+    migrate.replace(url, said.schema, fill)
+
+
+@contextmanager
+def _opened(path: Path) -> Iterator[ZipFile]:
+    try:
+        with ZipFile(path) as archive:
+            yield archive
+    except OSError as error:
+        raise ConvenorError(f"{path} cannot be read: {error.strerror}.") from None
+    except _DAMAGED:
+        said = (
+            f"{path} is no archive of Convenor, or it is damaged. Nothing was changed."
+        )
+        raise ConvenorError(said) from None
+
+
+def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
+    """Return our tables as they are there; the index of the search is made anew."""
+    found, ours = sa.MetaData(), metadata.tables.keys() - {"practice_search"}
+    found.reflect(connection, only=lambda name, _: name in ours)
+    return found.sorted_tables
+
+
+def _rows(
+    connection: sa.Connection, table: sa.Table, sig_id: int | None
+) -> Iterator[dict[str, Any]]:
+    names, by_bytes = set(table.c.keys()), connection.dialect.name == "postgresql"
+    where: register.Condition = sa.true()
+    if sig_id is not None:
+        names -= {each.name for each in register.holding(table, Holds.SECRET)}
+        where = register.of_group(table, sig_id)
+    order = (
+        each.collate("C") if by_bytes and isinstance(each.type, sa.String) else each
+        for each in table.primary_key
+    )
+    query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
+    query = query.order_by(*order).execution_options(yield_per=_AT_ONCE)
+    for row in connection.execute(query).mappings():
+        yield {name: _written(value) for name, value in row.items()}
+
+
+def _written(value: Any) -> Any:
+    if isinstance(value, datetime) and value.tzinfo:
+        value = value.astimezone(UTC).replace(tzinfo=None)  # as SQLite has it
+    if isinstance(value, date | time):
+        return value.isoformat()
+    return base64.b64encode(value).decode() if isinstance(value, bytes) else value
+
+
+def _read(column: register.Column, row: Mapping[str, Any]) -> Any:
+    if column.name not in row and Holds.SECRET in register.notes(column):
+        return secrets.token_hex()
+    value, kind = row[column.name], column.type
+    if value is None:
+        return None
+    if isinstance(kind, sa.DateTime):
+        return datetime.fromisoformat(value).replace(
+            tzinfo=UTC if kind.timezone else None
+        )
+    if isinstance(kind, sa.Date | sa.Time):
+        return kind.python_type.fromisoformat(value)
+    return base64.b64decode(value) if isinstance(kind, sa.LargeBinary) else value
+
+
+def _fill(
+    connection: sa.Connection, table: sa.Table, rows: Iterator[Mapping[str, Any]]
+) -> None:
+    for column in table.c:
+        if isinstance(column.type, sa.JSON):
+            column.type = sa.JSON(none_as_null=bool(column.nullable))
+    # A row may name a later one of its own table, so those links come last.
+    own = [key.parent.name for key in table.foreign_keys if key.column.table is table]
+    links = []
+    while some := list(islice(rows, _AT_ONCE)):
+        links += [(e["id"], {name: e[name]}) for e in some for name in own if e[name]]
+        values = [
+            {e.name: _read(e, row) for e in table.c if e.name not in own}
+            for row in some
+        ]
+        connection.execute(sa.insert(table), values)
+    for row_id, link in links:
+        connection.execute(sa.update(table).filter_by(id=row_id).values(link))
+    if connection.dialect.name == "postgresql" and "id" in table.c:
+        counter = sa.func.pg_get_serial_sequence(table.name, "id")
+        connection.execute(sa.select(sa.func.setval(counter, sa.func.max(table.c.id))))
+
+
+def _part(archive: ZipFile, name: str, encoding: str = "utf-8") -> IO[str]:
+    entry = ZipInfo(name)
+    entry.compress_type = ZIP_DEFLATED
+    opened = archive.open(entry, "w", force_zip64=True)
+    return io.TextIOWrapper(opened, encoding=encoding, newline="")
+
+
+def _write_json(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> int:
+    count = 0
+    with _part(archive, f"{name}.jsonl") as part:
+        for row in rows:
+            part.write(json.dumps(row, ensure_ascii=False) + "\n")
+            count += 1
+    return count
+
+
+def _write_csv(archive: ZipFile, name: str, rows: Iterator[dict[str, Any]]) -> None:
+    with _part(archive, f"{name}.csv", "utf-8-sig") as part:
+        table = csv.writer(part)
+        for place, row in enumerate(rows):
+            row.pop("content" if name.endswith("picture") else "", None)
+            table.writerows([row.keys()] if not place else [])
+            table.writerow(map(cell, row.values()))

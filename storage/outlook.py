@@ -1,0 +1,40 @@
+"""The canvases that are kept true."""
+
+from collections.abc import Sequence
+from datetime import datetime
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.outlook import GroupPage
+from storage.mapping import record_of, values_of
+from storage.statements import insert_new
+from storage.tables import GroupPageRow
+
+
+def pages(session: Session) -> Sequence[GroupPage]:
+    """Return the pages that are made."""
+    query = select(GroupPageRow).where(GroupPageRow.canvas_id != "")
+    return [record_of(GroupPage, row) for row in session.exec(query)]
+
+
+def begin(session: Session, page: GroupPage, *, given_up: datetime) -> bool:
+    """Note that a page is being made; False where there is one, or one is on its way.
+
+    One in another channel does not count, nor one begun before ``given_up``.
+    """
+    row = GroupPageRow
+    is_unmade = (col(row.canvas_id) == "") & (col(row.created_at) < given_up)
+    is_over = is_unmade | (col(row.channel_id) != page.channel_id)
+    session.exec(sa.delete(row).filter_by(sig_id=page.sig_id).where(is_over))
+    return insert_new(session, row, **values_of(page, row) | {"sig_id": page.sig_id})
+
+
+def save(session: Session, page: GroupPage) -> None:
+    """Store what a page says now; without a canvas the group has none."""
+    theirs = {"sig_id": page.sig_id, "channel_id": page.channel_id}
+    if page.canvas_id:
+        values = values_of(page, GroupPageRow)
+        session.exec(sa.update(GroupPageRow).filter_by(**theirs).values(values))
+    else:
+        session.exec(sa.delete(GroupPageRow).filter_by(**theirs))

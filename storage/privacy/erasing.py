@@ -1,0 +1,152 @@
+"""Deleting a person from a group, or a whole group."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.privacy import Erasure, Signs
+from bot.domain.sigs import Person, PersonState
+from bot.domain.whitepaper import EditionState, digest
+from storage import members
+from storage.practices.indexing import reindex
+from storage.privacy import consents, finding, register
+from storage.privacy.finding import OUTBOX
+from storage.privacy.register import PERSON, Condition
+from storage.tables import (
+    ClusterRow,
+    ErasureRow,
+    FormerMemberRow,
+    InboundRow,
+    MembershipRow,
+    OrganisationRow,
+    SigRow,
+)
+from storage.tables.personal import Holds
+
+# The texts that a column ``sha256`` beside them stands for.
+_SUMMED = {"body", "markdown"}
+
+
+def erase(session: Session, sig_id: int, person: Person, signs: Signs) -> None:
+    """Delete somebody who has no place in the group any more; note what is left."""
+    run = session.connection().execute
+    pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
+    consents.name_printed(session, sig_id, person.id, is_printed=False)
+    _change(
+        session, finding.TEXTS, finding.texts_of(sig_id, person.id), submitter_role=""
+    )
+    _drop_organisation(session, sig_id, person.id)
+    places = _places(session, sig_id, person)
+    run(sa.delete(OUTBOX).where(finding.sent_to(sig_id, person)))
+    for link in register.links():
+        table, theirs = link.column.table, link.of(sig_id, person.id)
+        run(sa.delete(table).where(theirs, link.goes))
+        instead = pseudonym if Holds.PROOF in register.notes(link.column) else None
+        _change(session, table, theirs, **{link.column.name: instead})
+    for table in register.tables():
+        _take_out(session, table, sig_id, signs, f"X{pseudonym}")
+    _drop_if_nowhere(session, sig_id, person)
+    session.expire_all()
+    reindex(session, sig_id)
+    session.add(ErasureRow(account=signs.account, names=[*signs.names], places=places))
+
+
+def of_group(session: Session, sig_id: int) -> Mapping[str, int]:
+    """Return how many rows a group has in each table."""
+    return {
+        table.name: finding.count(session, table, register.of_group(table, sig_id))
+        for table in (PERSON, *register.tables())
+    }
+
+
+def erase_group(session: Session, sig_id: int) -> None:
+    """Delete a group, and the people whom no other group knows."""
+    run = session.connection().execute
+    known = run(sa.select(PERSON.c.id).where(register.of_group(PERSON, sig_id)))
+    people = [members.person(session, each) for each in known.scalars().all()]
+    for table in reversed(register.tables()):
+        run(sa.delete(table).where(register.of_group(table, sig_id)))
+    for person in people:
+        _drop_if_nowhere(session, sig_id, person)
+    session.add(ErasureRow())
+
+
+def unfinished(session: Session) -> Sequence[Erasure]:
+    """Return what is left to do after deletions."""
+    return [
+        Erasure(id=e.id, signs=Signs(account=e.account, names=e.names), places=e.places)
+        for e in session.exec(select(ErasureRow).order_by(col(ErasureRow.id)))
+    ]
+
+
+def note(session: Session, erasure_id: int, places: Mapping[str, str]) -> None:
+    """Note which channels are left; after the last, who it was is forgotten too."""
+    values: dict[str, Any] = {} if places else {"account": "", "names": []}
+    statement = sa.update(ErasureRow).filter_by(id=erasure_id)
+    session.exec(statement.values(places=dict(places), **values))
+
+
+def finish(session: Session, erasure_id: int) -> None:
+    """Forget a deletion of which nothing is left."""
+    session.exec(sa.delete(ErasureRow).filter_by(id=erasure_id))
+
+
+def _change(session: Session, table: sa.Table, where: Condition, /, **new: Any) -> None:
+    """Change rows, and not their time: that of a vote says whose word was the last."""
+    statement = (
+        sa.update(table).where(where).values(updated_at=table.c.updated_at, **new)
+    )
+    session.connection().execute(statement)
+
+
+def _take_out(
+    session: Session, table: sa.Table, sig_id: int, signs: Signs, pseudonym: str
+) -> None:
+    """Take somebody out of all texts of a table; keys stay unique by the pseudonym."""
+    said, made = (register.holding(table, each) for each in (Holds.SAID, Holds.MADE))
+    account, key = Signs(account=signs.account), table.primary_key.columns
+    query = sa.select(*{*key, *said, *made}).where(register.of_group(table, sig_id))
+    if table.name == "edition":  # what was published cannot be called back
+        query = query.where(table.c.state != EditionState.PUBLISHED)
+    for row in session.connection().execute(query).mappings().all():
+        after = {e.name: signs.taken_out(row[e]) for e in said}
+        after |= {e.name: account.taken_out(row[e], pseudonym) for e in made}
+        if new := {name: each for name, each in after.items() if each != row[name]}:
+            for name in _SUMMED & new.keys() if "sha256" in table.c else ():
+                new["sha256"] = digest(new[name])
+            _change(session, table, sa.and_(*(e == row[e] for e in key)), **new)
+
+
+def _places(session: Session, sig_id: int, person: Person) -> dict[str, str]:
+    """Return where the bot has written for others to read."""
+    query = sa.select(OUTBOX.c.channel_id).where(
+        OUTBOX.c.sig_id == sig_id,
+        ~OUTBOX.c.recipient.contains(":"),
+        OUTBOX.c.recipient != (person.user_id or ""),
+    )
+    found = session.connection().execute(query.distinct()).scalars()
+    home = session.get_one(SigRow, sig_id).channel_id
+    return dict.fromkeys(filter(None, (home, *found)), "")
+
+
+def _drop_organisation(session: Session, sig_id: int, person_id: int) -> None:
+    """Delete the row that only says where an external came from."""
+    former = session.get(FormerMemberRow, (sig_id, person_id), populate_existing=True)
+    if former and (found := former.place.get("organisation_id")):
+        users = (ClusterRow, MembershipRow)
+        unused = (~select(e).filter_by(organisation_id=found).exists() for e in users)
+        session.exec(sa.delete(OrganisationRow).filter_by(id=found).where(*unused))
+
+
+def _drop_if_nowhere(session: Session, sig_id: int, person: Person) -> None:
+    run = session.connection().execute
+    if not finding.is_elsewhere(session, sig_id, person.id):
+        run(sa.delete(PERSON).where(PERSON.c.id == person.id))
+        if person.user_id:
+            run(
+                sa.delete(InboundRow).where(
+                    col(InboundRow.key).contains(person.user_id)
+                )
+            )

@@ -1,0 +1,139 @@
+"""What a group has stored about somebody."""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import cache, partial
+from typing import Any
+
+import sqlalchemy as sa
+from sqlmodel import Session, col, select
+
+from bot.domain.privacy import Copy
+from bot.domain.sigs import Person, PersonState
+from storage.mapping import record_of
+from storage.privacy import register
+from storage.privacy.register import PERSON, Condition, kept
+from storage.tables import MembershipRow, PersonRow, PracticeRow, metadata
+from storage.tables.personal import Holds
+
+OUTBOX, TEXTS = metadata.tables["outbox"], metadata.tables["practice_revision"]
+_OF_THE_ROW = {"id", "sig_id", "version", "position", "updated_at"}
+_NAMING = ("title", "name", "label", "starts_local", "number", "text")
+
+
+def people(session: Session, sig_id: int) -> Sequence[Person]:
+    """Return everybody of whom the group holds something, also those who left."""
+    query = select(PersonRow).where(
+        register.of_group(PERSON, sig_id), PersonRow.state != PersonState.ERASED
+    )
+    rows = session.exec(query.order_by(col(PersonRow.id)))
+    return [record_of(Person, row) for row in rows]
+
+
+def address(session: Session, sig_id: int, person_id: int) -> str:
+    """Return somebody's e-mail address, if the group has it."""
+    place = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
+    return place.email if place else ""
+
+
+def sent_to(sig_id: int, person: Person) -> Condition:
+    """Return which messages, files and e-mails go to somebody, also among others."""
+    listed = "," + sa.func.replace(OUTBOX.c.recipient, ":", ",", type_=sa.String) + ","
+    is_theirs = OUTBOX.c.recipient == f"mail:{person.id}"
+    if person.user_id:
+        is_theirs |= listed.contains(f",{person.user_id},", autoescape=True)
+    return is_theirs & (OUTBOX.c.sig_id == sig_id)
+
+
+def texts_of(sig_id: int, person_id: int) -> Condition:
+    """Return which texts are those of somebody's practices."""
+    theirs = select(PracticeRow.id).filter_by(sig_id=sig_id, author_id=person_id)
+    return TEXTS.c.practice_id.in_(theirs)
+
+
+def count(session: Session, table: sa.Table, *where: Any) -> int:
+    """Return how many such rows there are."""
+    query = sa.select(sa.func.count()).select_from(table).where(*where)
+    return session.connection().execute(query).scalar_one()
+
+
+def counted(
+    session: Session, sig_id: int, person: Person
+) -> tuple[Mapping[str, int], Mapping[str, int]]:
+    """Return how much goes with somebody, and how much stays without them."""
+    goes, stays = Counter({kept(PERSON).what: 1}), Counter[str]()
+    goes[kept(OUTBOX).what] = count(session, OUTBOX, sent_to(sig_id, person))
+    for table in register.tables():
+        if links := [each for each in register.links() if each.column.table is table]:
+            named = sa.or_(*(each.of(sig_id, person.id) for each in links))
+            going = sa.or_(*(each.of(sig_id, person.id) & each.goes for each in links))
+            gone = count(session, table, going)
+            goes[kept(table).what] += gone
+            stays[kept(table).what] += count(session, table, named) - gone
+    return +goes, +stays
+
+
+def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
+    """Whether another group holds something of this person."""
+    return any(
+        count(session, column.table, column == person_id, ~link.of(sig_id, person_id))
+        for link in register.links()
+        for column in [link.column]
+    )
+
+
+def copy(session: Session, sig_id: int, person: Person) -> Copy:
+    """Return all that is somebody's; of others' rows only that they name them."""
+    names = cache(partial(_names, session, sig_id))
+    found = defaultdict[str, list[Mapping[str, Any]]](list)
+
+    def add(columns: Sequence[Any], where: Condition, **more: str) -> None:
+        rows = session.connection().execute(sa.select(*columns).where(where))
+        what = kept(columns[0].table).what
+        found[what] += (dict(_plain(columns, row, names), **more) for row in rows)
+
+    add(_whole(PERSON), PERSON.c.id == person.id)
+    for link in register.links():
+        table, where = link.column.table, link.of(sig_id, person.id)
+        if link.is_theirs:
+            add(_whole(table), where)
+        else:
+            few = [e for e in table.c if e.name in {"number", "title", "created_at"}]
+            role = link.column.name.removesuffix("_id").removesuffix("_person")
+            add(few, where, named_as=role.replace("_", " "))
+    add(_whole(TEXTS), texts_of(sig_id, person.id))
+    add([OUTBOX.c.kind, OUTBOX.c.due_at, OUTBOX.c.state], sent_to(sig_id, person))
+    return {what: rows for what, rows in found.items() if rows}
+
+
+def _whole(table: sa.Table) -> Sequence[register.Column]:
+    hidden = {*register.holding(table, Holds.SECRET)}
+    hidden |= {each.column for each in register.links()}
+    return [e for e in table.c if e not in hidden and e.name not in _OF_THE_ROW]
+
+
+def _plain(
+    columns: Sequence[register.Column],
+    row: Sequence[Any],
+    names: Callable[[sa.Table], Mapping[int, Any]],
+) -> Iterator[tuple[str, Any]]:
+    """Yield what a row says, with other records by their names."""
+    for column, value in zip(columns, row, strict=True):
+        if value in (None, "", [], {}):
+            continue
+        if key := next(iter(column.foreign_keys), None):
+            yield column.name.removesuffix("_id"), names(key.column.table).get(value)
+        else:
+            yield column.name, value
+
+
+def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
+    source: sa.FromClause = table
+    named = table
+    if table.name == "cluster":
+        named = metadata.tables["organisation"]
+        source = table.join(named)
+    columns = [named.c[each] for each in _NAMING if each in named.c][:2]
+    query = sa.select(table.c.id, *columns).select_from(source)
+    rows = session.connection().execute(query.where(register.of_group(table, sig_id)))
+    return {key: ", ".join(str(e) for e in said if e) or key for key, *said in rows}

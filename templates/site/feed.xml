@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="utf-8"?>
+<feed xmlns="http://www.w3.org/2005/Atom">
+<id>{{ urn("") }}</id>
+<title>Practices of {{ paper.group_name }}</title>
+<author><name>{{ paper.group_name }}</name></author>
+<link href="index.html"/>
+{% set today = paper.as_of ~ "T00:00:00Z" %}
+<updated>{{ today }}</updated>
+{% for box in paper.register | reverse %}
+<entry>
+<id>{{ urn(box.ref) }}</id>
+<title>{{ box.content.title }}</title>
+<link href="p-{{ box.number }}.html"/>
+<updated>{{ box.accepted_at.isoformat() if box.accepted_at else today }}</updated>
+<summary>{{ box.content.summary }}</summary>
+</entry>
+{% endfor %}
+</feed>

@@ -1,0 +1,78 @@
+"""Time and memory of the publications, and the time to delete somebody."""
+
+import multiprocessing
+import resource
+import time
+from concurrent.futures import ProcessPoolExecutor
+from dataclasses import replace
+
+from factories_paper import AS_OF, corpus_snapshot
+from who_may.building import build
+from who_may.scene import Scene, clock
+
+from bot.domain.outbox import MessageKind
+from bot.domain.whitepaper.editions import Format
+from bot.domain.whitepaper.publications import Publication
+from bot.services import privacy
+from bot.services.whitepaper.commenting import say
+from bot.services.work import Asked
+from storage import migrate, sections
+from storage.database import open_database
+from templates import documents
+from templates.documents import publications
+
+SIZES = (20, 200, 1000)
+
+
+def printing(_folder, _rounds):
+    """Make each publication as PDF, each in a new process."""
+    print(
+        f"{'as PDF: s, MB of bot + typesetter':<36}"
+        + "".join(f"{e:>20}" for e in SIZES)
+    )
+    anew = multiprocessing.get_context("spawn")
+    with ProcessPoolExecutor(1, anew, max_tasks_per_child=1) as pool:
+        for kind in (Publication.POSITION, Publication.BOOKLET, Publication.REPORT):
+            cells = pool.map(_printed, [kind] * len(SIZES), SIZES)
+            print(f"{kind.word:<36}" + "".join(f"{each:>20}" for each in cells))
+
+
+def _printed(kind, size):
+    sample = corpus_snapshot()
+    many = (
+        replace(sample.practices[n % 20], id=n + 1, number=n + 1) for n in range(size)
+    )
+    began = time.perf_counter()
+    draft = documents.draft(replace(sample, practices=tuple(many)), as_of=AS_OF)
+    publications.files(draft, kind, [], forms=[Format.PDF])
+    both = (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
+    memory = " + ".join(str(resource.getrusage(e).ru_maxrss // 1024) for e in both)
+    return f"{time.perf_counter() - began:.1f}, {memory}"
+
+
+def erasing(folder, _rounds):
+    """Delete somebody with 10,000 traces: comments, mentions, log lines, messages."""
+    url = f"sqlite:///{folder}/erasing.db"
+    migrate.upgrade(url)
+    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    with scene.database.begin() as session:
+        own, other = (
+            Asked.by(scene.callers[e], session, clock()) for e in ("author", "chair")
+        )
+        about = sections.listed(session, scene.sig.id)[1]
+        for number in range(2500):
+            say(own, about, said=("A comment.", ""), nonce=f"own{number}")
+            say(other, about, said=("Ask <@UAUTHOR>.", ""), nonce=f"other{number}")
+            own.send(MessageKind.ACTION_DIGEST, 1, to="UAUTHOR", key=f"bench{number}")
+    who = {"person_id": own.actor_id}
+    for what, work in {
+        "copy": lambda: scene.do(privacy.copy, "author"),
+        "preview": lambda: scene.do(privacy.preview, "author", **who),
+        "delete": lambda: scene.do(privacy.erase, "author", **who),
+        "write the file anew": scene.database.compact,
+    }.items():
+        began = time.perf_counter()
+        work()
+        took = (time.perf_counter() - began) * 1000
+        print(f"{'a person with 10,000 traces, ms: ' + what:<62}{took:>18.0f}")
+    scene.database.close()

@@ -1,0 +1,72 @@
+"""The bot's own web pages, served and visited over HTTP."""
+
+import html
+import re
+import socket
+import threading
+from contextlib import contextmanager
+from typing import NamedTuple
+from urllib.error import HTTPError
+from urllib.parse import urlencode
+from urllib.request import urlopen
+
+import uvicorn
+
+from bot import web
+
+
+class Seen(NamedTuple):
+    status: int
+    source: str
+    headers: dict
+
+    @property
+    def text(self):
+        return html.unescape(self.source)
+
+    @property
+    def hidden(self):
+        return dict(re.findall(r'type="hidden" name="(\w+)" value="(.*?)"', self.text))
+
+
+def listening():
+    return socket.create_server(("127.0.0.1", 0))
+
+
+@contextmanager
+def served(convenor, on):
+    """Serve the pages of a bot that somebody else starts and stops."""
+    app = web.create(
+        convenor,
+        slack_over_http=False,
+        has_calendars=True,
+        on_started=tuple,
+        on_stopped=bool,
+    )
+    config = uvicorn.Config(
+        app, lifespan="off", ws="none", log_config=None, access_log=False
+    )
+    server = uvicorn.Server(config)
+    thread = threading.Thread(target=server.run, args=([on],))
+    thread.start()
+    try:
+        yield
+    finally:
+        server.should_exit = True
+        thread.join()
+
+
+def visit(address, /, **form):
+    """Open a page, or send its form."""
+    try:
+        answer = urlopen(address, urlencode(form).encode() or None)  # noqa: S310 - ours
+    except HTTPError as error:
+        answer = error
+    with answer:
+        return Seen(answer.status, answer.read().decode(), answer.headers)
+
+
+def links_in(mail):
+    """Return the links of an e-mail by what they are for."""
+    words = mail.get_body(("plain",)).get_content()
+    return {m[1]: m[0] for m in re.finditer(r"http\S+/answer/([a-z]+)-\S+", words)}

@@ -1,0 +1,293 @@
+"""A group that has used everything: somebody is deleted, it is moved, it ends."""
+
+import logging
+import shutil
+import zipfile
+from dataclasses import replace
+from datetime import timedelta
+from pathlib import Path
+
+import pytest
+import sqlalchemy as sa
+from clocks import Clock
+from who_may.building import build
+from who_may.scene import TODAY, Scene, clock
+from who_may.walking import dump
+
+from bot.domain.errors import ConvenorError
+from bot.domain.permissions import Role
+from bot.domain.privacy import Consent, Keeping, Period, Signs, full_names
+from bot.domain.sigs import Membership, Sig
+from bot.services import backups, exchange, mailboxes, pictures, privacy, retention
+from bot.services.upkeep import Upkeep
+from bot.services.whitepaper import drafting
+from storage import archives, members, sigs
+from storage.database import open_database
+from storage.privacy import erasing, register
+from storage.tables import metadata
+from storage.tables.personal import Holds
+from templates import documents
+from templates.text import markdown_inline, mrkdwn
+
+import postgres
+
+NAME, ADDRESS = "Harbour Quartermaster", "quay@example.org"
+YEAR = Keeping(days=dict.fromkeys(Period, 365))
+
+
+@pytest.fixture(scope="module")
+def built(migrated_sqlite, tmp_path_factory):
+    """The group, with its SQLite file and a backup of it."""
+    folder = tmp_path_factory.mktemp("everything")
+    url = f"sqlite:///{shutil.copy(migrated_sqlite, folder / 'group.db')}"
+    scene = build(Scene(open_database(url, clock=clock)), "Group")
+    scene.do(mailboxes.ask_for, "author", address=ADDRESS)
+    scene.do(pictures.keep, "chair", number=0, alt="Logo", content=bytes(range(256)))
+    backups.write(scene.database, clock, folder / "backup.zip")
+    scene.database.close()
+    return scene, folder
+
+
+@pytest.fixture
+def url(request, built, tmp_path):
+    if getattr(request, "param", "sqlite") == "sqlite":
+        yield f"sqlite:///{shutil.copy(built[1] / 'group.db', tmp_path)}"
+        return
+    with postgres.new_database(request.getfixturevalue("postgresql_server")) as made:
+        archives.load(made, built[1] / "backup.zip")
+        yield made
+
+
+@pytest.fixture
+def scene(built, url):
+    opened = open_database(url, clock=clock)
+    yield replace(built[0], database=opened)
+    opened.close()
+
+
+on_both = pytest.mark.parametrize("url", ["sqlite", "postgresql"], indirect=True)
+
+
+def paper(scene):
+    return documents.draft(scene.do(drafting.material, "chair")[0], as_of=TODAY)
+
+
+def raw_bytes(database):
+    """Return the files in which the database has its tables and indexes."""
+    if database.is_sqlite:
+        file = Path(sa.make_url(database.url).database)
+        return b"".join(map(Path.read_bytes, file.parent.glob(f"{file.name}*")))
+    with database.begin() as session:
+        run = session.connection().exec_driver_sql
+        run("CHECKPOINT")
+        files = (
+            "SELECT pg_read_binary_file(pg_relation_filepath(oid)) FROM pg_class "
+            "WHERE oid >= 16384 AND relfilenode > 0"
+        )
+        return b"".join(run(files).scalars())
+
+
+def finish(database):
+    with database.begin() as session:
+        for each in erasing.unfinished(session):
+            erasing.note(session, each.id, {})
+    assert database.compact()
+
+
+@pytest.mark.parametrize("table", metadata.sorted_tables, ids=str)
+def test_every_column_says_what_it_may_hold(table):
+    assert register.kept(table).use
+    plain = (
+        sa.Enum | sa.Integer | sa.Float | sa.Boolean | sa.Date | sa.DateTime | sa.Time
+    )
+    for column in table.columns:
+        if not isinstance(getattr(column.type, "impl", column.type), plain):
+            assert {*Holds} & {
+                e for e in register.notes(column) if isinstance(e, Holds)
+            }, column
+    if any(each.column.table is table for each in register.links()):
+        assert register.kept(table).what
+
+
+@on_both
+def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog):
+    caplog.set_level(logging.DEBUG)
+    database, who, months = scene.database, scene.callers["author"], Clock()
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    with database.begin() as session:  # others write about them, wherever one can
+        session.connection().exec_driver_sql("UPDATE edition SET state = 'draft'")
+        for table in register.tables():
+            for column in register.holding(table, Holds.SAID):
+                if column.name in {"text", "body", "description", "detail", "comment"}:
+                    said = column + f" Ask {NAME}, <@UAUTHOR>, {ADDRESS}."
+                    session.connection().execute(
+                        sa.update(table).values({column: said})
+                    )
+    before = paper(scene)
+    scene.do(drafting.keep, "chair", edition=before.edition)
+    for _ in range(3):
+        months.later(days=30)
+        Upkeep(database, months).run()
+    traces = (b"uauthor", b"quartermaster", ADDRESS.encode())
+    assert f"**Submitted by:** {NAME}" in before.markdown
+    assert all(each in raw_bytes(database).lower() for each in traces)
+
+    shown = scene.do(privacy.preview, "author", person_id=who.person.id)
+    privacy.erase(database, months, who, person_id=who.person.id)
+    finish(database)
+
+    files = exchange.export(database, None, tmp_path / "export")
+    after = paper(scene)
+    left = b"".join([raw_bytes(database), *map(Path.read_bytes, files)])
+    left += f"{dump(database)}{after.markdown}{caplog.text}".encode()
+    assert [each for each in traces if each in left.lower()] == []
+    assert shown.names == [NAME, ADDRESS]
+    assert {"answers to polls", "comments"} <= shown.goes.keys()
+    assert after.counts.practices == before.counts.practices
+
+
+def test_the_group_works_on_whoever_is_deleted(scene, tmp_path, second_database):
+    chair = scene.callers["chair"].person
+    for each in scene.do(privacy.people, "chair"):
+        if each != chair:
+            scene.do(privacy.erase, "chair", person_id=each.id)
+
+    Upkeep(scene.database, clock).run()
+    file, *_ = exchange.export(scene.database, None, tmp_path / "export")
+    assert scene.do(privacy.people, "chair") == [chair]
+    assert exchange.import_file(second_database, clock, file).is_new_group
+    assert paper(scene).counts.practices > 20
+
+
+def test_a_published_edition_keeps_the_name_as_the_preview_says(scene):
+    who = {"person_id": scene.callers["author"].person.id}
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    edition = scene.do(drafting.keep, "chair", edition=paper(scene).edition)
+    with scene.database.begin() as session:
+        session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
+
+    assert edition.version in scene.do(privacy.preview, "author", **who).published
+    scene.do(privacy.erase, "author", **who)
+
+    assert scene.do(drafting.listed, "chair")[0].markdown == edition.markdown
+    assert NAME not in paper(scene).markdown
+
+
+@pytest.mark.parametrize("consent", [Consent.PRINT, Consent.NAME])
+def test_a_consent_is_taken_back_and_given_in_the_same_way(scene, consent):
+    scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
+    for is_given in (False, True):
+        scene.do(privacy.choose, "author", name=NAME, said={consent: is_given})
+
+        assert scene.do(privacy.choices, "author").said[consent] is is_given
+        assert (NAME in paper(scene).markdown) is is_given
+
+
+@on_both
+def test_a_copy_has_no_secret_and_nothing_of_others(scene):
+    own, chairs = (str(scene.do(privacy.copy, each)) for each in ("author", "chair"))
+    secret = scene.do(mailboxes.shown, "author").own.secret
+
+    assert ADDRESS in own
+    assert secret not in own + repr(scene.do(mailboxes.shown, "author"))
+    assert "@" not in chairs
+    assert "UAUTHOR" not in chairs
+
+
+@on_both
+def test_another_group_keeps_its_own_when_a_person_or_a_group_goes(scene):
+    person = scene.callers["author"].person
+    with scene.database.begin() as session:
+        other = sigs.add(session, Sig(name="Other"))
+        place = Membership(sig_id=other.id, person_id=person.id, role=Role.MEMBER)
+        members.set_membership(session, place)
+    assert scene.do(privacy.preview, "chair", person_id=person.id).is_elsewhere
+
+    scene.do(privacy.erase, "chair", person_id=person.id)
+    retention.erase_group(scene.database, scene.sig)
+
+    left = {name: len(rows) for name, rows in dump(scene.database).items() if rows}
+    assert left.keys() <= {
+        "sig",
+        "sig_counter",
+        "person",
+        "membership",
+        "inbound",
+        "erasure",
+    }
+    assert (left["sig"], left["person"], left["membership"]) == (1, 1, 1)
+    assert b"prescription" not in raw_bytes(scene.database)
+
+
+@on_both
+def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
+    later, before = Clock(clock() + timedelta(500)), paper(scene).counts.practices
+    with scene.database.begin() as session:
+        session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
+    assert not any(retention.sweep(scene.database, clock, YEAR)[scene.sig].values())
+    for_ever = Keeping(days=dict.fromkeys(Period, 0))
+    assert retention.sweep(scene.database, later, for_ever) == {scene.sig: {}}
+
+    counted = retention.over(scene.database, later, YEAR)
+    assert all(counted[scene.sig].values())
+    assert retention.sweep(scene.database, later, YEAR) == counted
+
+    assert not any(retention.sweep(scene.database, later, YEAR)[scene.sig].values())
+    rows = dump(scene.database)
+    assert [e.recipient for e in rows["outbox"] if e.kind == "retention"] == [
+        "USECRETARIAT"
+    ]
+    assert "UGONE" not in str(rows["person"])
+    assert paper(scene).counts.practices == before
+
+
+@on_both
+def test_everything_is_exported_and_imported_without_loss(scene, tmp_path):
+    first, second, empty = tmp_path / "1.zip", tmp_path / "2.zip", tmp_path / "empty.db"
+    backups.write(scene.database, clock, first, sig_id=scene.sig.id)
+    archives.load(f"sqlite:///{empty}", first)
+    moved = replace(scene, database=open_database(f"sqlite:///{empty}"))
+    backups.write(moved.database, clock, second, sig_id=scene.sig.id)
+
+    assert first.read_bytes() == second.read_bytes()
+    assert paper(moved).markdown == paper(scene).markdown
+    there, here = (
+        {n: len(e) for n, e in dump(s.database).items()} for s in (moved, scene)
+    )
+    moved.database.close()
+    assert there == here | {"inbound": 0}
+    with zipfile.ZipFile(first) as archive:
+        assert {"poll.csv", "practice_review.csv"} < {*archive.namelist()}
+        assert b"secret" not in archive.read("mailbox.jsonl")
+
+
+@on_both
+def test_a_damaged_backup_changes_nothing(scene, url, built, tmp_path):
+    before, damaged = dump(scene.database), tmp_path / "damaged.zip"
+    with (
+        zipfile.ZipFile(built[1] / "backup.zip") as old,
+        zipfile.ZipFile(damaged, "w") as new,
+    ):
+        for name in old.namelist():
+            new.writestr(name, b"{" if name == "poll.jsonl" else old.read(name))
+
+    with pytest.raises(ConvenorError, match="damaged"):
+        backups.restore(url, clock, damaged)
+
+    assert dump(scene.database) == before
+
+
+@pytest.mark.parametrize("written", [str, str.upper, markdown_inline, mrkdwn])
+@pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
+def test_a_name_is_found_however_it_was_written(name, written):
+    assert Signs(names=[name]).taken_out(f"_{written(name)}_, too") == "_[…]_, too"
+
+
+def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():
+    names = ["Chair", "Hospital pharmacist", "Digital Health", NAME]
+
+    assert full_names(names, common=["Digital health records"]) == [NAME]
+    assert Signs(account="U1").taken_out(["U12", {"a": "<@U1|x>"}]) == [
+        "U12",
+        {"a": "[…]"},
+    ]
