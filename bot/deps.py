@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from bot.domain.clock import Clock
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.privacy import Keeping
+from bot.meter import Meter
 from storage.database import Database
 from templates.documents.custom import NONE, Custom
 
@@ -44,6 +45,7 @@ class Deps:
     has_mail: bool = False
     custom: Custom = NONE
     keeping: Keeping = field(default_factory=Keeping)
+    meter: Meter = field(default_factory=Meter)
 
     @property
     def has_links(self) -> bool:

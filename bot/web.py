@@ -16,6 +16,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
 from starlette.routing import Route
 
+from bot import meter
 from bot.deps import Deps
 from bot.domain.errors import NotSavedError
 from bot.web_guard import Guard
@@ -99,6 +100,7 @@ def create(
         return to_starlette_response(response)
 
     routes = [Route("/healthz", alive), Route("/readyz", ready)]
+    routes.append(Route("/metrics", partial(_figures, service)))
     if slack_over_http:
         routes.append(Route("/slack/events", events, methods=["POST"]))
     if has_calendars:
@@ -108,6 +110,11 @@ def create(
         routes.append(Route("/answer/{token}", page, methods=["GET", "POST"]))
     guard = Middleware(Guard, clock=service.deps.clock)
     return Starlette(routes=routes, lifespan=lifespan, middleware=[guard])
+
+
+def _figures(service: Service, _: Request) -> Response:
+    report = service.deps.meter.report(is_ready=not service.problems())
+    return Response(report, media_type=meter.CONTENT_TYPE)
 
 
 async def _page(service: Service, request: Request) -> Response:

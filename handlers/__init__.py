@@ -110,7 +110,7 @@ def register(app: App, deps: Deps) -> Listeners:
     deliveries can cost an app its subscriptions.
     """
     errors.register(app)
-    listeners = Listeners(app, rights=callers.rights(deps))
+    listeners = Listeners(app, rights=callers.rights(deps), meter=deps.meter)
     for feature in FEATURES:
         feature.register(listeners, deps)
     app.event(ANYTHING)(_ignore)

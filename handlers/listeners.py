@@ -12,6 +12,7 @@ from slack_bolt import App, Args, BoltResponse
 from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Permission
 from bot.domain.text import decode_slack
+from bot.meter import Meter
 from bot.services.callers import Caller
 from bot.slack_files import SharedFile
 from handlers.callers import NewcomerError
@@ -96,6 +97,7 @@ class Listeners:
 
     app: App
     rights: Rights
+    meter: Meter = field(default_factory=Meter)
     commands: dict[str, Command] = field(default_factory=dict)
     actions: dict[str, Work] = field(default_factory=dict)
     shortcuts: dict[str, Work] = field(default_factory=dict)
@@ -108,23 +110,23 @@ class Listeners:
 
     def __post_init__(self) -> None:
         """Take from Bolt whatever is bound under a name."""
-        app, command = self.app, self._welcoming(_each(self.commands))
+        app, command = self.app, self._welcoming(self._timed(_each(self.commands)))
         app.command(ANYTHING, _one_of(self.commands))(
             ack=_acknowledge, lazy=[guarded(command)]
         )
-        press = guarded(readable(self._welcoming(_each(self.actions))))
+        press = guarded(readable(self._welcoming(self._timed(_each(self.actions)))))
         app.action(ANYTHING, _one_of(self.actions))(
             ack=_acknowledge, lazy=[self._on_screen(press)]
         )
-        shortcut = guarded(self._welcoming(_each(self.shortcuts)))
+        shortcut = guarded(self._welcoming(self._timed(_each(self.shortcuts))))
         app.shortcut(ANYTHING, _one_of(self.shortcuts))(
             ack=_acknowledge, lazy=[shortcut]
         )
         app.view(ANYTHING, _one_of(self.views))(
-            ack=_with_args(_each(self.views)), lazy=[_each(self.followed)]
+            ack=_with_args(self._timed(_each(self.views))), lazy=[_each(self.followed)]
         )
         app.options(ANYTHING, _one_of(self.menus))(
-            ack=_with_args(_each(self.menus)), lazy=[]
+            ack=_with_args(self._timed(_each(self.menus))), lazy=[]
         )
 
     def newcomers(self, *, then: Welcome) -> None:
@@ -188,7 +190,7 @@ class Listeners:
 
     def event(self, name: str, *, then: Work) -> None:
         """Bind an event; Slack may deliver it again, so ``then`` must not mind."""
-        self.app.event(name)(ack=_acknowledge, lazy=[_logged(then)])
+        self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
 
     def file(
         self, command: str, *, then: Work, is_it: Callable[[bytes], bool] | None = None
@@ -209,6 +211,13 @@ class Listeners:
 
     def _command(self, name: str) -> Command:
         return self.commands.setdefault(name, Command(name, self.rights))
+
+    def _timed(self, work: Work, name: str = "") -> Work:
+        def run(args: Args) -> None:
+            with self.meter.request(name or _name(args.body)):
+                work(args)
+
+        return run
 
     def _on_screen(self, work: Work) -> Work:
         """After a press on Home, or a form from there, show on Home what came of it."""

@@ -78,6 +78,19 @@ def test_it_waits_for_a_slack_that_is_not_there_yet_and_ends_cleanly(
             assert time.monotonic() - began < max(10, started_in)
 
 
+def test_requests_are_counted_without_who_and_what(slack, environment, tmp_path):
+    counted = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
+    member, figures = slack.person("UCHAIR"), address(environment, "/metrics")
+    with process(["-m", "bot", "run"], environment, tmp_path):
+        slack.wait_for_bot()
+        member.command("/practice", "help", channel=CHANNEL)
+        member.command("/practice", "show P-404", channel=CHANNEL)
+
+        for line in (counted % "done", counted % "refused", "convenor_ready 1.0"):
+            wait_for(lambda line=line: line in get(figures)[1])
+        assert not [each for each in ("UCHAIR", "P-404") if each in get(figures)[1]]
+
+
 def test_what_runs_when_it_is_stopped_is_finished_and_its_loudest_log_tells_no_text(
     slack, environment, tmp_path
 ):

@@ -1,0 +1,56 @@
+"""What whoever runs the server sees of the work: a line a request, and figures."""
+
+import logging
+import time
+import uuid
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import prometheus_client as prometheus
+
+from bot.domain.errors import ConvenorError, NotSavedError
+
+logger = logging.getLogger(__name__)
+
+CONTENT_TYPE = prometheus.CONTENT_TYPE_LATEST
+# Slack waits three seconds for the answer to a form.
+_SECONDS = (0.05, 0.25, 1, 3, 10)
+
+
+class Meter:
+    """Counts for one process. It is told names of ours, never what people wrote."""
+
+    def __init__(self) -> None:
+        self._registry = registry = prometheus.CollectorRegistry()
+        prometheus.ProcessCollector(registry=registry)
+        self._requests = prometheus.Histogram(
+            "convenor_request_seconds",
+            "Work on requests from Slack.",
+            ["feature", "outcome"],
+            buckets=_SECONDS,
+            registry=registry,
+        )
+        self._ready = prometheus.Gauge(
+            "convenor_ready", "1 when /readyz says so.", registry=registry
+        )
+
+    @contextmanager
+    def request(self, feature: str) -> Iterator[None]:
+        """Time the work on one request, and note how it ended."""
+        began, outcome = time.perf_counter(), "failed"
+        try:
+            yield
+            outcome = "done"
+        except ConvenorError as error:
+            outcome = "failed" if isinstance(error, NotSavedError) else "refused"
+            raise
+        finally:
+            seconds = time.perf_counter() - began
+            line = "request=%s feature=%s ms=%.0f outcome=%s"
+            logger.info(line, uuid.uuid4().hex[:8], feature, seconds * 1000, outcome)
+            self._requests.labels(feature, outcome).observe(seconds)
+
+    def report(self, *, is_ready: bool) -> bytes:
+        """Return all figures, as Prometheus reads them."""
+        self._ready.set(is_ready)
+        return prometheus.generate_latest(self._registry)
