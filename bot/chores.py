@@ -1,5 +1,6 @@
 """What is done now and then, may take long, and must keep no message waiting."""
 
+import threading
 from collections.abc import Iterator
 from datetime import date
 from functools import partial
@@ -19,16 +20,28 @@ class Chores(Upkeep):
     def __init__(self, deps: Deps, client: WebClient, folder: Path | None) -> None:
         super().__init__(*deps.given)
         self._deps, self._client, self._folder = deps, client, folder
-        self._swept_on: date | None = None
+        self._begun_on: dict[str, date] = {}
+        self._turn = threading.Lock()
 
     def works(self) -> Iterator[Work]:
         """Yield each thing to do alone."""
-        yield partial(group_pages.refresh, self.db, self.clock, self._client)
-        yield partial(erasures.finish, self._deps, self._client)
-        keeping, today = self._deps.keeping, self.clock().date()
-        if today != self._swept_on:
-            self._swept_on = today
-            yield partial(
-                backups.nightly, self.db, self.clock, self._folder, days=keeping.backups
-            )
-            yield partial(retention.sweep, self.db, self.clock, keeping)
+        given, keeping = self._deps.given, self._deps.keeping
+        back_up = partial(backups.nightly, *given, self._folder, days=keeping.backups)
+        for work in (
+            partial(group_pages.refresh, *given, self._client),
+            partial(erasures.finish, self._deps, self._client),
+            partial(self._daily, "backup", back_up),
+            partial(self._daily, "sweep", partial(retention.sweep, *given, keeping)),
+        ):
+            yield partial(self._in_turn, work)
+
+    def _in_turn(self, work: Work) -> None:
+        """Let ``run`` wait for what the thread has begun."""
+        with self._turn:
+            work()
+
+    def _daily(self, name: str, work: Work) -> None:
+        today = self.clock().date()
+        if self._begun_on.get(name) != today:
+            self._begun_on[name] = today
+            work()
