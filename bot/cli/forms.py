@@ -9,7 +9,7 @@ import typer
 from bot import workbooks
 from bot.cli import spreadsheets
 from bot.cli.files import brought
-from bot.cli.opening import opened
+from bot.cli.opening import DatabaseUrl, Group, Yes, opened
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.practices import outside
@@ -25,19 +25,12 @@ from storage.database import Database
 from templates.practices import forms_outside
 from templates.practices import imports as views
 
-_DatabaseUrl = Annotated[
-    str | None, typer.Option("--database-url", help="As DATABASE_URL in .env.")
-]
 _NAMELESS = "our group"
 _NO_GROUP = "There is no group here yet. Run: convenor import FILE.json"
 _PAPER = b"<!-- sig:begin "
 Encoding = Annotated[
     str | None,
     typer.Option(help="For a form whose letters can be read in two ways: cp1250 ..."),
-]
-_SigId = Annotated[
-    int | None,
-    typer.Option("--sig", help="Number of the group, where there are several."),
 ]
 
 
@@ -54,8 +47,8 @@ def form_command(
     as_csv: Annotated[
         bool, typer.Option("--csv", help="For a spreadsheet; else as text.")
     ] = False,
-    database_url: _DatabaseUrl = None,
-    sig: _SigId = None,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Print the empty form: `convenor practice form > form.md`."""
     data = form(load_database_url(database_url), as_csv=as_csv, sig_id=sig)
@@ -89,10 +82,10 @@ def import_command(
     sponsor: Annotated[
         str, typer.Option(help="The cluster whose voice answers for it.")
     ],
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
     encoding: Encoding = None,
-    database_url: _DatabaseUrl = None,
-    sig: _SigId = None,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
 ) -> None:
     """Take a form in as a draft of whoever speaks for a cluster in Slack.
 
@@ -130,10 +123,11 @@ def import_form(
         ConvenorError: the file cannot be read, or is no form.
     """
     with opened(database_url) as database:
-        if kind or workbooks.is_table(_form_in(file)[1]):
+        name, data = brought(file) if kind else _form_in(file)
+        if kind or workbooks.is_table(data):
             spreadsheets.take_in(
-                database_url,
-                brought(file)[1],
+                database,
+                data,
                 sponsor=sponsor,
                 yes=yes,
                 sig_id=sig_id,
@@ -144,7 +138,7 @@ def import_form(
         chosen = sigs.only(database, sig_id)
         themes, _ = practices.form_for(database, chosen.id)
         asked = forms_outside.questions(themes)
-        reading = outside.read(*_form_in(file), asked, page=encoding)
+        reading = outside.read(name, data, asked, page=encoding)
         typer.echo(views.plain_text(file.name, reading))
         if not reading.is_fine:
             typer.echo("Nothing was imported.", err=True)

@@ -10,7 +10,7 @@ import typer
 
 from bot import redrafting
 from bot.cli.files import read_up_to, write_all
-from bot.cli.opening import DatabaseUrl, Group, group_in
+from bot.cli.opening import DatabaseUrl, Group, Yes, group_in
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.pictures import ALT_LIMIT, Picture, name_of
@@ -157,7 +157,7 @@ _CHANGED = "The paper was changed meanwhile. Look again, and run it once more."
 def import_draft(
     file: Annotated[Path, typer.Argument(help="A draft that was edited (.md, .docx).")],
     *,
-    yes: Annotated[bool, typer.Option("--yes", help="Do not ask.")] = False,
+    yes: Yes = False,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
