@@ -214,7 +214,8 @@ def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
         for key, item in value.items():
             if key in _URLS and not _is_url(item):
                 yield schema.at(f"{pointer}/{key}", "invalid url")
-            yield from _bad_urls(item, f"{pointer}/{key}")
+            if not isinstance(item, str):
+                yield from _bad_urls(item, f"{pointer}/{key}")
 
 
 def _is_url(value: Any) -> bool:

@@ -85,26 +85,26 @@ def completed(blocks: list[Json], new_id: Callable[[], str]) -> list[Json]:
     Slack gives every block and interactive element an id, adds `emoji` to plain
     text and `verbatim` to mrkdwn, so what comes back is not what was sent.
     """
-    kept = copy.deepcopy(blocks)
+    kept: list[Json] = _with_defaults(blocks)
     for block in kept:
         block.setdefault("block_id", new_id())
-        _fill_defaults(block)
     for _block, element in elements(kept):
         element.setdefault("action_id", new_id())
     return kept
 
 
-def _fill_defaults(value: Any) -> None:
+def _with_defaults(value: Any) -> Any:
+    """Return a copy in which every text has its flag."""
     if isinstance(value, list):
-        for item in value:
-            _fill_defaults(item)
-    elif isinstance(value, dict):
-        if value.get("type") == "plain_text" and "text" in value:
-            value.setdefault("emoji", True)
-        elif value.get("type") == "mrkdwn" and "text" in value:
-            value.setdefault("verbatim", False)
-        for item in value.values():
-            _fill_defaults(item)
+        return [_with_defaults(item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    kept = {key: _with_defaults(item) for key, item in value.items()}
+    if kept.get("type") == "plain_text" and "text" in kept:
+        kept.setdefault("emoji", True)
+    elif kept.get("type") == "mrkdwn" and "text" in kept:
+        kept.setdefault("verbatim", False)
+    return kept
 
 
 def initial_value(element: Json) -> Json:
@@ -169,11 +169,29 @@ _OTHERWISE = "failed to match all allowed schemas"
 _LISTS = {"attachments": "MessageAttachment"}
 
 
+def _halved(rule: Json) -> Json:
+    """Let a rule with a case for each `type` find its case by halving.
+
+    The validator raises and catches an exception for every case that does not apply.
+    """
+    cases = rule.get("allOf", [])
+    half = len(cases) // 2
+    if not half or "if" not in cases[0]:
+        return rule
+    types = [case["if"]["properties"]["type"]["const"] for case in cases[:half]]
+    choice = {
+        "if": {"properties": {"type": {"enum": types}}, "required": ["type"]},
+        "then": _halved({"allOf": cases[:half]}),
+        "else": _halved({"allOf": cases[half:]}),
+    }
+    return rule | {"allOf": [choice]}
+
+
 @cache
 def _validator() -> Callable[[Any], Any]:
     # Compiling takes about 0.3 s, so it happens once a process and not at import.
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
-    schema = json.loads(text)
+    schema = json.loads(text, object_hook=_halved)
     named: dict[str, Any] = {
         key: {"$ref": f"#/definitions/{name}"} for key, name in _DOCUMENT.items()
     }

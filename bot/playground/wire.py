@@ -97,6 +97,7 @@ class Wire:
             lifespan="off",
             http="h11",
             ws="websockets-sansio",
+            proxy_headers=False,
             server_header=False,
             date_header=False,
         )

@@ -205,11 +205,12 @@ def _is_reachable(site: Site, user_id: str) -> bool:
     user = site.workspace.users.get(user_id)
     if user is None or user.deleted or user.is_stranger or user.is_bot:
         return False
+    space = site.workspace
+    if user.team_id == space.team_id or f"D{user_id[1:]}" in space.channels:
+        return True
     # People of other workspaces only where the bot shares a channel with them.
-    both = {user_id, site.workspace.bot.id}
-    return user.team_id == site.workspace.team_id or any(
-        both <= set(channel.members) for channel in site.workspace.channels.values()
-    )
+    both = {user_id, space.bot.id}
+    return any(both <= set(channel.members) for channel in space.channels.values())
 
 
 def _thread(channel: Channel, args: Args) -> str | None:

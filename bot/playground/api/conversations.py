@@ -5,6 +5,7 @@ Pages follow https://docs.slack.dev/apis/web-api/pagination.
 
 import base64
 import binascii
+from collections import Counter
 from collections.abc import Sequence
 from typing import TypeVar
 
@@ -142,14 +143,14 @@ def _moment(args: Args, name: str, default: str) -> float:
 def _messages(channel: Channel, found: list[Message], args: Args) -> Json:
     shown, more = page(found, args)
     whole = args.flag("include_all_metadata")
-    bodies = [_with_replies(channel, message, whole=whole) for message in shown]
+    counts = Counter(m.thread_ts for m in channel.messages.values())
+    bodies = [_with_replies(m, counts[m.ts], whole=whole) for m in shown]
     has_more = bool(more["response_metadata"]["next_cursor"])
     return {"messages": bodies, "has_more": has_more} | (more if has_more else {})
 
 
-def _with_replies(channel: Channel, message: Message, *, whole: bool) -> Json:
+def _with_replies(message: Message, count: int, *, whole: bool) -> Json:
     body = message.to_json(full_metadata=whole)
-    count = sum(m.thread_ts == message.ts for m in channel.messages.values())
     if count and message.thread_ts in (None, message.ts):
         body |= {"thread_ts": message.ts, "reply_count": count}
     return body
