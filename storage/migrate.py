@@ -8,10 +8,6 @@ from functools import cache
 from pathlib import Path
 
 import sqlalchemy as sa
-from alembic import command
-from alembic.config import Config
-from alembic.runtime.migration import MigrationContext
-from alembic.util import CommandError
 from sqlmodel import Session
 
 from bot.domain.clock import system_clock
@@ -22,6 +18,7 @@ from storage.tables import metadata
 from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
+_VERSION = sa.table("alembic_version", sa.column("version_num", sa.String))
 # Any fixed number: two processes that start at once take turns.
 _LOCK = 7_270_831
 # Another process may be migrating, which takes longer than any other change.
@@ -54,7 +51,9 @@ def is_current(database_url: str) -> bool:
 
 def revision_of(connection: sa.Connection) -> str | None:
     """Return the schema that a database has; None while it is empty."""
-    return MigrationContext.configure(connection).get_current_revision()
+    if not sa.inspect(connection).has_table(_VERSION.name):
+        return None
+    return connection.scalar(sa.select(_VERSION.c.version_num))
 
 
 def present(database_url: str) -> str | None:
@@ -72,17 +71,13 @@ def replace(
     database_url: str, revision: str, fill: Callable[[sa.Connection], None]
 ) -> None:
     """Begin anew with a schema, ``fill`` it, bring it up to date; all or nothing."""
-
-    def anew(config: Config, _: str) -> None:
-        connection = config.attributes["connection"]
+    with _changing(database_url) as connection:
         rest = " CASCADE" if connection.dialect.name == "postgresql" else ""
-        for name in (*metadata.tables, WORDS, "alembic_version"):
+        for name in (*metadata.tables, WORDS, _VERSION.name):
             connection.exec_driver_sql(f'DROP TABLE IF EXISTS "{name}"{rest}')
-        command.upgrade(config, revision)
+        _migrate(connection, revision)
         fill(connection)
-        command.upgrade(config, "head")
-
-    _run(database_url, anew, revision, then=_index_practices)
+        _migrate(connection, "head")
 
 
 def upgrade(database_url: str, revision: str = "head") -> None:
@@ -93,8 +88,8 @@ def upgrade(database_url: str, revision: str = "head") -> None:
             a newer version.
         NotSavedError: the database does not answer, or its data do not fit.
     """
-    then = _index_practices if revision == "head" else None
-    _run(database_url, command.upgrade, revision, then=then)
+    with _changing(database_url) as connection:
+        _migrate(connection, revision)
 
 
 def downgrade(database_url: str, revision: str) -> None:
@@ -104,40 +99,35 @@ def downgrade(database_url: str, revision: str) -> None:
         UnavailableError: the address or the revision is not understood.
         NotSavedError: the database does not answer, or its data do not fit.
     """
-    _run(database_url, command.downgrade, revision)
+    with _changing(database_url) as connection:
+        _migrate(connection, revision, is_back=True)
 
 
-def _run(
-    database_url: str,
-    step: Callable[[Config, str], None],
-    revision: str,
-    *,
-    then: Callable[[sa.Connection], None] | None = None,
-) -> None:
+@contextmanager
+def _changing(database_url: str) -> Iterator[sa.Connection]:
+    """Open the one transaction of a change, which leaves no row without its owner."""
     with _connection(database_url) as connection:
-        _take_turn(connection)
-        config = _config()
-        config.attributes["connection"] = connection
-        try:
-            step(config, revision)
-        except CommandError as error:
-            raise UnavailableError(_NEWER) from error
+        # SQLite's BEGIN IMMEDIATE has locked the file already.
+        if connection.dialect.name == "postgresql":
+            connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
+        yield connection
         _check_references(connection)
-        if then:
-            then(connection)
 
 
-def _index_practices(connection: sa.Connection) -> None:
-    """Let practices be found that were stored before there was a search."""
-    with Session(connection) as session:
-        index_missing(session)
+def _migrate(connection: sa.Connection, to: str, *, is_back: bool = False) -> None:
+    from alembic import command, config, util  # noqa: PLC0415 - most starts need none
 
-
-def _config() -> Config:
-    config = Config()
-    config.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))
-    config.set_main_option("path_separator", "os")
-    return config
+    settings = config.Config(attributes={"connection": connection})
+    settings.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))
+    settings.set_main_option("path_separator", "os")
+    try:
+        (command.downgrade if is_back else command.upgrade)(settings, to)
+    except util.CommandError as error:
+        raise UnavailableError(_NEWER) from error
+    if to == "head":
+        # Practices may have been stored before there was a search.
+        with Session(connection) as session:
+            index_missing(session)
 
 
 @contextmanager
@@ -182,12 +172,6 @@ def _make_private(file: Path) -> None:
 
 def _without_foreign_keys(connection: sqlite3.Connection, _: object) -> None:
     connection.execute("PRAGMA foreign_keys = OFF")
-
-
-def _take_turn(connection: sa.Connection) -> None:
-    # SQLite's BEGIN IMMEDIATE has locked the file already.
-    if connection.dialect.name == "postgresql":
-        connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
 
 
 def _check_references(connection: sa.Connection) -> None:
