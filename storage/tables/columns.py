@@ -1,6 +1,6 @@
 """What all tables share: names of constraints, times, enumerations, JSON."""
 
-from datetime import datetime
+from datetime import date, datetime
 from enum import StrEnum
 from typing import Any, ClassVar
 
@@ -10,8 +10,18 @@ from sqlalchemy.engine.default import DefaultExecutionContext
 from sqlalchemy.orm import registry
 from sqlmodel import Field, SQLModel
 
-from bot.domain.records import Choice, Count, Line, Words, declared
-from storage.tables.personal import Kept, Said
+from bot.domain.records import (
+    Address,
+    Choice,
+    Code,
+    Count,
+    Country,
+    Day,
+    Line,
+    Words,
+    declared,
+)
+from storage.tables.personal import Kept, Made, Said
 
 # Named constraints can be altered by a migration on both databases.
 _NAMES = {
@@ -22,6 +32,12 @@ _NAMES = {
     "pk": "pk_%(table_name)s",
 }
 Json = dict[str, Any]
+_HOLDS: dict[type, Any] = {
+    **dict.fromkeys((Line, Words, Address), Said[str]),
+    **dict.fromkeys((Code, Country), Made[str]),
+    Count: int,
+    Day: date,
+}
 
 
 def _now(context: DefaultExecutionContext) -> datetime:
@@ -85,17 +101,17 @@ def mention(column: str, **options: Any) -> Any:
 
 
 def columns_of(record: type[Any]) -> Any:
-    """Return a base with a column for each text, number and choice of a record.
+    """Return a base with a column for each plain field of a record, and each choice.
 
     A text counts as said by people. The table itself names what is otherwise.
     """
     made: dict[str, Any] = {}
     for each in declared(record):
         name, may_lack = each.attribute, each.default is None
+        default = ... if each.is_needed else each.default
         if isinstance(each.kind, Choice):
             stored = enum_type(each.kind.of, name)
-            made[name] = Any, Field(each.default, sa_type=stored, nullable=may_lack)
-        elif isinstance(each.kind, Line | Words | Count):
-            kind = int if isinstance(each.kind, Count) else Said[str]
-            made[name] = kind, Field(each.default, nullable=may_lack)
+            made[name] = Any, Field(default, sa_type=stored, nullable=may_lack)
+        elif holds := _HOLDS.get(type(each.kind)):
+            made[name] = holds, Field(default, nullable=may_lack)
     return create_model(f"{record.__name__}Columns", __base__=SQLModel, **made)

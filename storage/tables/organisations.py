@@ -8,10 +8,12 @@ from sqlmodel import Field
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import OfferKind, OfferState
 from bot.domain.privacy import Use
+from bot.domain.schemes import Scheme
 from bot.domain.successions import SuccessionKind
 from storage.tables.columns import (
     Json,
     Table,
+    columns_of,
     enum_type,
     json_field,
     mention,
@@ -105,7 +107,7 @@ class NetworkRow(Table, table=True):
     extra: Said[Json | None] = json_field()
 
 
-class SchemeRow(Table, table=True):
+class SchemeRow(Table, columns_of(Scheme), table=True):  # type: ignore[misc]  # the record has the types
     """A funding scheme that members can apply to."""
 
     __tablename__ = "scheme"
@@ -114,13 +116,6 @@ class SchemeRow(Table, table=True):
 
     id: int = primary_key()
     sig_id: int = parent("sig.id")
-    slug: Made[str]
-    name: Said[str]
-    country: Made[str | None] = None
-    eligible: Said[str | None] = None
-    starts_on: date | None = None
-    ends_on: date | None = None
-    website: Said[str | None] = None
     version: int = 1
     position: int
     extra: Said[Json | None] = json_field()

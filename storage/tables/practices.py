@@ -99,9 +99,7 @@ class PracticeRevisionRow(Table, columns_of(PracticeContent), table=True):  # ty
     id: int = primary_key()
     practice_id: int = parent("practice.id")
     revision: int
-    language: Made[str | None] = None
     country: Made[str | None] = None
-    nuts: Made[str | None] = None
     nuts_version: Made[str | None] = None
     start: Made[str | None] = None
     end: Made[str | None] = None
