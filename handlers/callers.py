@@ -18,7 +18,7 @@ from bot.domain.errors import (
 from bot.domain.permissions import Permission, may
 from bot.services import members
 from bot.services.members import Account, Caller, Origin, Profile
-from handlers.errors import channel_of, group_of
+from handlers.errors import channel_of, group_of, user_of
 
 logger = logging.getLogger(__name__)
 _UNKNOWN = (
@@ -144,7 +144,7 @@ def origin_of(args: Args) -> Origin:
     user = body.get("user") or {}
     return Origin(
         team_id=args.context["authorize_result"].team_id,
-        user_id=str(body.get("user_id") or user.get("id")),
+        user_id=str(user_of(body)),
         channel_id=channel_of(body),
         user_team_id=user.get("team_id"),
         sig_id=group_of(body),

@@ -10,6 +10,7 @@ from typing import Any
 from slack_bolt import App, Args, BoltResponse
 from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.models.views import View
+from slack_sdk.web import SlackResponse
 
 from bot.domain.errors import (
     ConvenorError,
@@ -109,7 +110,7 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     On Home, where there is no channel, a sentence is shown on top and all else in a
     modal (see ``Listeners``).
     """
-    user = args.body.get("user_id") or (args.body.get("user") or {}).get("id")
+    user = user_of(args.body)
     if _is_told_on_screen(args, post, instead=instead):
         return
     if user and is_from_home(args.body):
@@ -130,8 +131,7 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
 
 def tell_directly(args: Args, post: messages.Post) -> None:
     """Answer in a direct message, whose buttons know their group."""
-    user = args.body.get("user_id") or (args.body.get("user") or {}).get("id")
-    _post(args, post, channel=str(user))
+    _post(args, post, channel=str(user_of(args.body)))
 
 
 def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None:
@@ -143,6 +143,12 @@ def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None
         )
     except SlackApiError as error:
         logger.warning("An answer was not shown: %s", error.response.get("error"))
+
+
+def user_of(body: Mapping[str, Any]) -> str | None:
+    """Return the Slack id of who typed or pressed."""
+    user: str | None = body.get("user_id") or (body.get("user") or {}).get("id")
+    return user
 
 
 def is_on_home(body: Mapping[str, Any]) -> bool:
@@ -179,14 +185,22 @@ def open_view(args: Args, view: View) -> None:
         return
     is_above = (args.body.get("view") or {}).get("type") == "modal"
     show = args.client.views_push if is_above else args.client.views_open
+    _triggered(args, show, in_place(args.body, view))
+
+
+def _triggered(
+    args: Args, show: Callable[..., SlackResponse], view: AnyView
+) -> SlackResponse | None:
+    """Show a modal and return Slack's answer; None if the trigger is used up."""
     try:
-        show(trigger_id=args.body["trigger_id"], view=in_place(args.body, view))
+        return show(trigger_id=args.body["trigger_id"], view=view)
     except SlackApiError as error:
         code = error.response.get("error")
         if code == "expired_trigger_id":
             raise UnavailableError("Slack was slow. Please try that again.") from None
         if code != "exchanged_trigger_id":
             raise
+        return None
 
 
 def wait_in_view(args: Args, view: View) -> bool:
@@ -198,16 +212,10 @@ def wait_in_view(args: Args, view: View) -> bool:
     Raises:
         UnavailableError: Slack's three seconds were over already.
     """
-    try:
-        answer = args.client.views_open(trigger_id=args.body["trigger_id"], view=view)
-    except SlackApiError as error:
-        if error.response.get("error") == "expired_trigger_id":
-            raise UnavailableError("Slack was slow. Please try that again.") from None
-        if error.response.get("error") != "exchanged_trigger_id":
-            raise
-        return False
-    args.body["waiting_view"] = str(answer["view"]["id"])
-    return True
+    answer = _triggered(args, args.client.views_open, view)
+    if answer is not None:
+        args.body["waiting_view"] = str(answer["view"]["id"])
+    return answer is not None
 
 
 def _replace_waiting(args: Args, view: View) -> None:
@@ -282,7 +290,7 @@ def _is_told_in(
     args: Args, channel: str | None, post: messages.Post, *, thread: str | None = None
 ) -> bool:
     """Say it to the person alone in a channel; in a direct message there is no such."""
-    user = args.body.get("user_id") or (args.body.get("user") or {}).get("id")
+    user = user_of(args.body)
     if not channel or not user or channel.startswith("D"):
         return False
     try:

@@ -204,27 +204,20 @@ def cancel(session: Session, key: str, *, reason: str) -> bool:
 
 def miss_what_waits_too_long(session: Session, now: datetime) -> int:
     """End what became useless while its group had no channel; return how many."""
-    statement = (
-        sa.update(OutboxRow)
-        .where(
-            col(OutboxRow.state) == MessageState.PENDING,
-            col(OutboxRow.not_after) < now,
-            _waits_for_channel(),
-        )
-        .values(state=MessageState.MISSED, reason="the group had no channel")
-        .execution_options(synchronize_session=False)
-    )
+    ended = {"state": MessageState.MISSED, "reason": "the group had no channel"}
+    statement = sa.update(OutboxRow).where(_is_missed(now)).values(ended)
     return int(session.connection().execute(statement).rowcount)
 
 
 def is_anything_missed(session: Session, now: datetime) -> bool:
     """Whether something became useless while its group had no channel."""
-    query = select(OutboxRow.id).where(
-        col(OutboxRow.state) == MessageState.PENDING,
-        col(OutboxRow.not_after) < now,
-        _waits_for_channel(),
-    )
+    query = select(OutboxRow.id).where(_is_missed(now))
     return session.exec(query.limit(1)).first() is not None
+
+
+def _is_missed(now: datetime) -> sa.ColumnElement[bool]:
+    is_waiting = col(OutboxRow.state) == MessageState.PENDING
+    return is_waiting & (col(OutboxRow.not_after) < now) & _waits_for_channel()
 
 
 def readdress(session: Session, team_id: str, *, old: str, new: str) -> None:
