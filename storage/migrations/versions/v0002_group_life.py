@@ -1,90 +1,55 @@
-"""The life of the group: set-up, people, registers, successions, matching.
-
-Revision ID: 0002
-Revises: 0001
-"""
+"""The life of the group: set-up, people, registers, successions, matching."""
 
 import sqlalchemy as sa
 from alembic import op
 
 from storage.migrations import growing
-from storage.migrations.first_release.columns import choice, columns, reference, unique
+from storage.migrations.growing import MOMENT
 
 revision = "0002"
 down_revision = "0001"
-branch_labels = None
-depends_on = None
-
-_COLUMNS = (
-    "configured_channel_id",
-    "chairs_channel_id",
-    "state",
-    "is_shared",
-    "holiday_countries",
-    "quiet_from",
-    "quiet_until",
-)
-_KEYS = "uq_membership_sig_id_key"
-_WORDS = ("acronym", "city", "website", "legal_form", "nuts_version")
-_COUNTS = ("members_research", "members_care", "members_public", "established")
-_PROFILE = (
-    "members_as_of",
-    "membership_criteria",
-    "strategy_period",
-    "strategy_url",
-    "excellence_label",
-)
-_RELATION = ("acronym", "website", "scope", "next_step")
 
 
 def upgrade() -> None:
-    # Set-up: what a chair decides, the texts of the objectives, the bot's greeting.
-    growing.add_once(
-        "sig",
-        [
-            *growing.empty(sa.String(), "configured_channel_id", "chairs_channel_id"),
-            *growing.choice("sig", "state", "active archived", default="active"),
-            growing.filled("is_shared", sa.Boolean(), "false"),
-            growing.filled("holiday_countries", sa.JSON(), "'[]'"),
-            growing.filled("quiet_from", sa.Time(), "'20:00:00'"),
-            growing.filled("quiet_until", sa.Time(), "'07:00:00'"),
-        ],
-    )
+    _set_up()
+    _people()
+    _registers()
+    _matching()
+
+
+def _set_up() -> None:
+    """What a chair decides, the texts of the objectives, the bot's greeting."""
+    with growing.more("sig", once=True) as table:
+        table.empty(sa.String(), "configured_channel_id", "chairs_channel_id")
+        table.choice("state", "active archived", default="active")
+        table.filled(sa.Boolean(), "is_shared", default="false")
+        table.filled(sa.JSON(), "holiday_countries", default="'[]'")
+        table.filled(sa.Time(), "quiet_from", default="'20:00:00'")
+        table.filled(sa.Time(), "quiet_until", default="'07:00:00'")
     # Until now only the operator's settings gave a group its channel.
     op.execute("UPDATE sig SET configured_channel_id = channel_id")
     with op.batch_alter_table("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=True)
-    op.create_table(
-        "sig_objectives",
-        *columns(sa.Integer(), "id"),
-        reference("sig_objectives", "sig_id", "sig", "CASCADE"),
-        *columns(sa.Integer(), "revision"),
-        *columns(sa.String(), "text"),
-        *columns(sa.Date(), "set_on"),
-        reference("sig_objectives", "author_id", "person", "SET NULL", nullable=True),
-        reference(
-            "sig_objectives", "decision_id", "decision", "SET NULL", nullable=True
-        ),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_sig_objectives"),
-        unique("sig_objectives", "sig_id", "revision"),
-    )
-    # People: the notice they saw, limits of externals, who was there, proposals.
-    growing.add_once(
-        "person",
-        [
-            *growing.empty(sa.String(), "notice_version"),
-            *growing.empty(sa.DateTime(timezone=True), "notice_seen_at"),
-        ],
-    )
-    growing.add_once(
-        "membership",
-        [
-            *growing.empty(sa.JSON(), "meetings"),
-            growing.reference("membership", "invited_by", "person"),
-            *growing.empty(sa.String(), "key"),
-        ],
-    )
+    with growing.new("sig_objectives") as table:
+        table.part_of("sig")
+        table.needed(sa.Integer(), "revision")
+        table.needed(sa.String(), "text")
+        table.needed(sa.Date(), "set_on")
+        table.mentions("person", "author_id")
+        table.mentions("decision")
+        table.unique("sig_id", "revision")
+
+
+def _people() -> None:
+    """The notice they saw, limits of externals, who was there, proposals."""
+    with growing.more("person") as table:
+        table.empty(sa.String(), "notice_version")
+        table.empty(MOMENT, "notice_seen_at")
+    with growing.more("membership") as table:
+        table.empty(sa.JSON(), "meetings")
+        table.mentions("person", "invited_by")
+        table.empty(sa.String(), "key")
+        table.unique("sig_id", "key")
     # Give each place the key of its person, unless another in the group has it.
     op.execute(
         "UPDATE membership SET key = "
@@ -95,177 +60,128 @@ def upgrade() -> None:
         "WHERE other.sig_id = membership.sig_id "
         "AND other.person_id < membership.person_id AND theirs.key = mine.key)"
     )
-    with op.batch_alter_table("membership") as batch:
-        batch.create_unique_constraint(op.f(_KEYS), ["sig_id", "key"])
-    op.create_table(
-        "cluster_proposal",
-        *columns(sa.Integer(), "id"),
-        reference("cluster_proposal", "sig_id", "sig", "CASCADE"),
-        reference("cluster_proposal", "person_id", "person", "CASCADE"),
-        *columns(sa.String(), "name", "country"),
-        *columns(sa.String(), "website", nullable=True),
-        *choice("cluster_proposal", "state", "open accepted declined"),
-        reference(
-            "cluster_proposal", "cluster_id", "cluster", "SET NULL", nullable=True
-        ),
-        reference(
-            "cluster_proposal", "decided_by", "person", "SET NULL", nullable=True
-        ),
-        *columns(sa.Integer(), "version"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_cluster_proposal"),
-        unique("cluster_proposal", "sig_id", "person_id"),
-    )
-    op.create_table(
-        "former_member",
-        reference("former_member", "sig_id", "sig", "CASCADE"),
-        reference("former_member", "person_id", "person", "CASCADE"),
-        *columns(sa.DateTime(timezone=True), "ended_at"),
-        reference("former_member", "ended_by", "person", "SET NULL", nullable=True),
-        *columns(sa.JSON(), "place"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("sig_id", "person_id", name="pk_former_member"),
-    )
-    op.create_index("ix_former_member_person_id", "former_member", ["person_id"])
-    # Registers: profiles of clusters, relations with networks, words about themes.
-    growing.add_once(
-        "organisation",
-        [
-            *growing.empty(sa.String(), *_WORDS),
-            *growing.choice(
-                "organisation", "status", "active merged dissolved", default="active"
-            ),
-        ],
-    )
-    growing.add_once(
-        "cluster",
-        [
-            *growing.empty(sa.Integer(), *_COUNTS),
-            *growing.empty(sa.String(), *_PROFILE),
-            *growing.empty(sa.Float(), "staff_fte"),
-            growing.filled("hubs", sa.JSON(), "'[]'"),
-        ],
-    )
-    growing.add_once(
-        "network",
-        [
-            *growing.empty(sa.String(), *_RELATION),
-            growing.reference("network", "liaison_person_id", "person"),
-            *growing.empty(sa.Date(), "last_contact_on", "ended_on"),
-            growing.filled("version", sa.Integer(), "1"),
-        ],
-    )
-    growing.add_once(
-        "theme",
-        [
-            growing.filled("description", sa.String(), "''"),
-            growing.reference("theme", "merged_into_id", "theme"),
-            *growing.empty(sa.JSON(), "moved"),
-            growing.filled("version", sa.Integer(), "1"),
-        ],
-    )
+    with growing.new("cluster_proposal") as table:
+        table.part_of("sig")
+        table.part_of("person")
+        table.needed(sa.String(), "name", "country")
+        table.empty(sa.String(), "website")
+        table.choice("state", "open accepted declined")
+        table.mentions("cluster")
+        table.mentions("person", "decided_by")
+        table.needed(sa.Integer(), "version")
+        table.unique("sig_id", "person_id")
+    with growing.new("former_member", "sig_id", "person_id") as table:
+        table.part_of("sig")
+        table.part_of("person")
+        table.needed(MOMENT, "ended_at")
+        table.mentions("person", "ended_by")
+        table.needed(sa.JSON(), "place")
+        table.index("person_id")
+
+
+def _registers() -> None:
+    """Profiles of clusters, relations with networks, words about themes."""
+    with growing.more("organisation", once=True) as table:
+        table.empty(sa.String(), "acronym", "city", "website", "legal_form")
+        table.empty(sa.String(), "nuts_version")
+        table.choice("status", "active merged dissolved", default="active")
+    with growing.more("cluster", once=True) as table:
+        table.empty(sa.Integer(), "members_research", "members_care", "members_public")
+        table.empty(sa.Integer(), "established")
+        table.empty(sa.String(), "members_as_of", "membership_criteria")
+        table.empty(sa.String(), "strategy_period", "strategy_url", "excellence_label")
+        table.empty(sa.Float(), "staff_fte")
+        table.filled(sa.JSON(), "hubs", default="'[]'")
+    with growing.more("network", once=True) as table:
+        table.empty(sa.String(), "acronym", "website", "scope", "next_step")
+        table.mentions("person", "liaison_person_id")
+        table.empty(sa.Date(), "last_contact_on", "ended_on")
+        table.filled(sa.Integer(), "version", default="1")
+    with growing.more("theme", once=True) as table:
+        table.filled(sa.String(), "description", default="''")
+        table.mentions("theme", "merged_into_id")
+        table.empty(sa.JSON(), "moved")
+        table.filled(sa.Integer(), "version", default="1")
     # What becomes of clusters: mergers, splits, renamings, replacements.
-    op.create_table(
-        "succession",
-        *columns(sa.Integer(), "id"),
-        reference("succession", "sig_id", "sig", "CASCADE"),
-        *choice("succession", "kind", "merger split rename replacement"),
-        *columns(sa.Date(), "effective_on"),
-        *columns(sa.String(), "note", "nonce"),
-        reference("succession", "made_by", "person", "SET NULL", nullable=True),
-        *columns(sa.DateTime(timezone=True), "made_at"),
-        *columns(sa.DateTime(timezone=True), "undone_at", nullable=True),
-        *columns(sa.JSON(), "moved", "extra", nullable=True),
-        *columns(sa.Integer(), "version"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_succession"),
-        unique("succession", "sig_id", "nonce"),
-    )
-    ends = ("predecessor_id", "successor_id")
-    op.create_table(
-        "succession_part",
-        *columns(sa.Integer(), "id"),
-        reference("succession_part", "succession_id", "succession", "CASCADE"),
-        *(
-            reference("succession_part", end, "cluster", "SET NULL", nullable=True)
-            for end in ends
-        ),
-        *columns(sa.String(), "predecessor_name", "successor_name"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_succession_part"),
-        unique("succession_part", "succession_id", *ends),
-    )
-    for end in ends:
-        op.create_index(op.f(f"ix_succession_part_{end}"), "succession_part", [end])
-    # Needs and offers, and the introductions that follow.
-    op.create_table(
-        "offer",
-        *columns(sa.Integer(), "id"),
-        reference("offer", "sig_id", "sig", "CASCADE"),
-        *columns(sa.String(), "nonce"),
-        *choice("offer", "kind", "need offer"),
-        reference("offer", "cluster_id", "cluster", "CASCADE"),
-        reference("offer", "person_id", "person", "SET NULL", nullable=True),
-        reference("offer", "theme_id", "theme", "SET NULL", nullable=True),
-        reference("offer", "practice_id", "practice", "SET NULL", nullable=True),
-        *columns(sa.String(), "text"),
-        *columns(sa.Date(), "until", "stated_on"),
-        *columns(sa.Boolean(), "may_print"),
-        *choice("offer", "state", "open closed"),
-        *columns(sa.Integer(), "version"),
-        *columns(sa.JSON(), "extra", nullable=True),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_offer"),
-        unique("offer", "sig_id", "nonce"),
-    )
-    for column in ("sig_id", "cluster_id", "person_id"):
-        op.create_index(op.f(f"ix_offer_{column}"), "offer", [column])
-    op.create_table(
-        "introduction",
-        *columns(sa.Integer(), "id"),
-        reference("introduction", "sig_id", "sig", "CASCADE"),
-        reference("introduction", "need_id", "offer", "CASCADE"),
-        reference("introduction", "offer_id", "offer", "CASCADE"),
-        *(
-            reference("introduction", name, "person", "SET NULL", nullable=True)
-            for name in ("need_person_id", "offer_person_id")
-        ),
-        *columns(sa.Boolean(), "need_answer", "offer_answer", nullable=True),
-        reference("introduction", "proposed_by", "person", "SET NULL", nullable=True),
-        *columns(sa.DateTime(timezone=True), "introduced_at", nullable=True),
-        *columns(sa.Integer(), "version"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_introduction"),
-        unique("introduction", "need_id", "offer_id"),
-    )
-    for column in ("sig_id", "offer_id"):
-        op.create_index(op.f(f"ix_introduction_{column}"), "introduction", [column])
+    with growing.new("succession") as table:
+        table.part_of("sig")
+        table.choice("kind", "merger split rename replacement")
+        table.needed(sa.Date(), "effective_on")
+        table.needed(sa.String(), "note", "nonce")
+        table.mentions("person", "made_by")
+        table.needed(MOMENT, "made_at")
+        table.empty(MOMENT, "undone_at")
+        table.empty(sa.JSON(), "moved", "extra")
+        table.needed(sa.Integer(), "version")
+        table.unique("sig_id", "nonce")
+    with growing.new("succession_part") as table:
+        table.part_of("succession")
+        table.mentions("cluster", "predecessor_id", "successor_id")
+        table.needed(sa.String(), "predecessor_name", "successor_name")
+        table.unique("succession_id", "predecessor_id", "successor_id")
+        table.index("predecessor_id")
+        table.index("successor_id")
+
+
+def _matching() -> None:
+    """Needs and offers, and the introductions that follow."""
+    with growing.new("offer") as table:
+        table.part_of("sig")
+        table.needed(sa.String(), "nonce")
+        table.choice("kind", "need offer")
+        table.part_of("cluster")
+        table.mentions("person")
+        table.mentions("theme")
+        table.mentions("practice")
+        table.needed(sa.String(), "text")
+        table.needed(sa.Date(), "until", "stated_on")
+        table.needed(sa.Boolean(), "may_print")
+        table.choice("state", "open closed")
+        table.needed(sa.Integer(), "version")
+        table.empty(sa.JSON(), "extra")
+        table.unique("sig_id", "nonce")
+        table.index("sig_id")
+        table.index("cluster_id")
+        table.index("person_id")
+    with growing.new("introduction") as table:
+        table.part_of("sig")
+        table.part_of("offer", "need_id", "offer_id")
+        table.mentions("person", "need_person_id", "offer_person_id")
+        table.empty(sa.Boolean(), "need_answer", "offer_answer")
+        table.mentions("person", "proposed_by")
+        table.empty(MOMENT, "introduced_at")
+        table.needed(sa.Integer(), "version")
+        table.unique("need_id", "offer_id")
+        table.index("sig_id")
+        table.index("offer_id")
 
 
 def downgrade() -> None:
-    op.drop_table("introduction")
-    op.drop_table("offer")
-    op.drop_table("succession_part")
-    op.drop_table("succession")
+    growing.drop_tables("introduction", "offer", "succession_part", "succession")
     growing.drop("theme", "description", "merged_into_id", "moved", "version")
     growing.drop(
         "network",
-        *_RELATION,
-        "liaison_person_id",
-        "last_contact_on",
-        "ended_on",
-        "version",
+        *("acronym", "website", "scope", "next_step", "liaison_person_id"),
+        *("last_contact_on", "ended_on", "version"),
     )
-    growing.drop("cluster", *_COUNTS, *_PROFILE, "staff_fte", "hubs")
-    growing.drop("organisation", *_WORDS, "status", checks=["ck_organisation_status"])
-    op.drop_table("former_member")
-    op.drop_table("cluster_proposal")
-    with op.batch_alter_table("membership") as batch:
-        batch.drop_constraint(op.f(_KEYS), type_="unique")
+    growing.drop(
+        "cluster",
+        *("members_research", "members_care", "members_public", "established"),
+        *("members_as_of", "membership_criteria", "strategy_period", "strategy_url"),
+        *("excellence_label", "staff_fte", "hubs"),
+    )
+    growing.drop(
+        "organisation",
+        *("acronym", "city", "website", "legal_form", "nuts_version", "status"),
+    )
+    growing.drop_tables("former_member", "cluster_proposal", "sig_objectives")
     growing.drop("membership", "meetings", "invited_by", "key")
     growing.drop("person", "notice_version", "notice_seen_at")
-    op.drop_table("sig_objectives")
     op.execute("DELETE FROM outbox WHERE sig_id IS NULL")
     with op.batch_alter_table("outbox") as batch:
         batch.alter_column("sig_id", existing_type=sa.Integer(), nullable=False)
-    growing.drop("sig", *_COLUMNS, checks=["ck_sig_state"])
+    growing.drop(
+        "sig",
+        *("configured_channel_id", "chairs_channel_id", "state", "is_shared"),
+        *("holiday_countries", "quiet_from", "quiet_until"),
+    )

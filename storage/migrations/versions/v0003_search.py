@@ -1,19 +1,13 @@
-"""Practices found by words.
-
-Revision ID: 0003
-Revises: 0002
-"""
+"""Practices found by words."""
 
 import sqlalchemy as sa
 from alembic import op
 from sqlalchemy.dialects.postgresql import TSVECTOR
 
-from storage.migrations.first_release.columns import choice, columns, reference, unique
+from storage.migrations import growing
 
 revision = "0003"
 down_revision = "0002"
-branch_labels = None
-depends_on = None
 
 
 def upgrade() -> None:
@@ -21,17 +15,12 @@ def upgrade() -> None:
     # stays empty here: ``storage.migrate`` fills it after the last migration, with the
     # texts and the folding of that version.
     vector = sa.Text().with_variant(TSVECTOR(), "postgresql")
-    op.create_table(
-        "practice_search",
-        *columns(sa.Integer(), "id"),
-        reference("practice_search", "practice_id", "practice", "CASCADE"),
-        *columns(sa.Integer(), "revision"),
-        *choice("practice_search", "visibility", "sig_only public"),
-        *columns(vector, "words", nullable=True),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("id", name="pk_practice_search"),
-        unique("practice_search", "practice_id", "revision"),
-    )
+    with growing.new("practice_search") as table:
+        table.part_of("practice")
+        table.needed(sa.Integer(), "revision")
+        table.choice("visibility", "sig_only public")
+        table.empty(vector, "words")
+        table.unique("practice_id", "revision")
     if op.get_bind().dialect.name == "sqlite":
         op.execute(
             "CREATE VIRTUAL TABLE practice_words USING fts5(title, summary, facts, "

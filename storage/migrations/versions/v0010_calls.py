@@ -1,60 +1,37 @@
-"""Calls to all clusters.
-
-Revision ID: 0010
-Revises: 0009
-"""
+"""Calls to all clusters."""
 
 import sqlalchemy as sa
-from alembic import op
 
-from storage.migrations.first_release.columns import columns, reference, unique
+from storage.migrations import growing
+from storage.migrations.growing import MOMENT
 
 revision = "0010"
 down_revision = "0009"
-branch_labels = None
-depends_on = None
-
-_TIMES = ("created_at", "updated_at")
 
 
 def upgrade() -> None:
-    op.create_table(
-        "call",
-        *columns(sa.Integer(), "id"),
-        reference("call", "sig_id", "sig", "CASCADE"),
-        *columns(sa.String(), "nonce", "text"),
-        *columns(sa.DateTime(timezone=True), "opened_at", "closes_at"),
-        *columns(sa.Boolean(), "is_for_practices", "is_withdrawn"),
-        reference("call", "author_id", "person", "SET NULL", nullable=True),
-        *columns(sa.Integer(), "version"),
-        *columns(sa.JSON(), "extra", nullable=True),
-        *columns(sa.DateTime(timezone=True), *_TIMES),
-        sa.PrimaryKeyConstraint("id", name="pk_call"),
-        unique("call", "sig_id", "nonce"),
-    )
-    op.create_table(
-        "call_answer",
-        reference("call_answer", "call_id", "call", "CASCADE"),
-        reference("call_answer", "cluster_id", "cluster", "CASCADE"),
-        reference("call_answer", "person_id", "person", "SET NULL", nullable=True),
-        *columns(sa.String(), "text"),
-        *columns(sa.Boolean(), "is_named"),
-        *columns(sa.DateTime(timezone=True), "said_at", *_TIMES),
-        sa.PrimaryKeyConstraint("call_id", "cluster_id", name="pk_call_answer"),
-    )
-    op.create_index(op.f("ix_call_answer_cluster_id"), "call_answer", ["cluster_id"])
-    op.create_table(
-        "call_practice",
-        reference("call_practice", "call_id", "call", "CASCADE"),
-        reference("call_practice", "practice_id", "practice", "CASCADE"),
-        *columns(sa.DateTime(timezone=True), *_TIMES),
-        sa.PrimaryKeyConstraint("call_id", "practice_id", name="pk_call_practice"),
-    )
-    op.create_index(
-        op.f("ix_call_practice_practice_id"), "call_practice", ["practice_id"]
-    )
+    with growing.new("call") as table:
+        table.part_of("sig")
+        table.needed(sa.String(), "nonce", "text")
+        table.needed(MOMENT, "opened_at", "closes_at")
+        table.needed(sa.Boolean(), "is_for_practices", "is_withdrawn")
+        table.mentions("person", "author_id")
+        table.needed(sa.Integer(), "version")
+        table.empty(sa.JSON(), "extra")
+        table.unique("sig_id", "nonce")
+    with growing.new("call_answer", "call_id", "cluster_id") as table:
+        table.part_of("call")
+        table.part_of("cluster")
+        table.mentions("person")
+        table.needed(sa.String(), "text")
+        table.needed(sa.Boolean(), "is_named")
+        table.needed(MOMENT, "said_at")
+        table.index("cluster_id")
+    with growing.new("call_practice", "call_id", "practice_id") as table:
+        table.part_of("call")
+        table.part_of("practice")
+        table.index("practice_id")
 
 
 def downgrade() -> None:
-    for table in ("call_practice", "call_answer", "call"):
-        op.drop_table(table)
+    growing.drop_tables("call_practice", "call_answer", "call")

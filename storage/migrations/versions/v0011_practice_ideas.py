@@ -1,15 +1,11 @@
-"""Practices that are ideas.
-
-Revision ID: 0011
-Revises: 0010
-"""
+"""Practices that are ideas."""
 
 from alembic import op
 
+from storage.migrations import growing
+
 revision = "0011"
 down_revision = "0010"
-branch_labels = None
-depends_on = None
 
 _BEFORE = (
     "draft submitted under_review changes_requested accepted published rejected "
@@ -29,7 +25,6 @@ def downgrade() -> None:
 
 
 def _allow(states: str) -> None:
-    allowed = ", ".join(f"'{state}'" for state in states.split())
     with op.batch_alter_table("practice") as batch:
         batch.drop_constraint(op.f(_CHECK), type_="check")
-        batch.create_check_constraint(op.f(_CHECK), f"status IN ({allowed})")
+        batch.create_check_constraint(op.f(_CHECK), growing.one_of("status", states))

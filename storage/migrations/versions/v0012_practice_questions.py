@@ -1,8 +1,4 @@
-"""What the author of a practice does not know.
-
-Revision ID: 0012
-Revises: 0011
-"""
+"""What the author of a practice does not know."""
 
 import sqlalchemy as sa
 
@@ -10,12 +6,11 @@ from storage.migrations import growing
 
 revision = "0012"
 down_revision = "0011"
-branch_labels = None
-depends_on = None
 
 
 def upgrade() -> None:
-    growing.add_once("practice", [growing.filled("unknown", sa.JSON(), "'[]'")])
+    with growing.more("practice", once=True) as table:
+        table.filled(sa.JSON(), "unknown", default="'[]'")
 
 
 def downgrade() -> None:

@@ -1,8 +1,4 @@
-"""What an edited Word file says beside its text.
-
-Revision ID: 0013
-Revises: 0012
-"""
+"""What an edited Word file says beside its text."""
 
 import sqlalchemy as sa
 
@@ -10,12 +6,11 @@ from storage.migrations import growing
 
 revision = "0013"
 down_revision = "0012"
-branch_labels = None
-depends_on = None
 
 
 def upgrade() -> None:
-    growing.add_once("paper_import", [growing.filled("notes", sa.JSON(), "'[]'")])
+    with growing.more("paper_import", once=True) as table:
+        table.filled(sa.JSON(), "notes", default="'[]'")
 
 
 def downgrade() -> None:

@@ -1,32 +1,20 @@
-"""What people typed into forms that they have not sent.
-
-Revision ID: 0014
-Revises: 0013
-"""
+"""What people typed into forms that they have not sent."""
 
 import sqlalchemy as sa
-from alembic import op
 
-from storage.migrations.first_release.columns import columns, reference
+from storage.migrations import growing
 
 revision = "0014"
 down_revision = "0013"
-branch_labels = None
-depends_on = None
-_TABLE = "unsent_form"
 
 
 def upgrade() -> None:
-    op.create_table(
-        _TABLE,
-        reference(_TABLE, "person_id", "person", "CASCADE"),
-        reference(_TABLE, "sig_id", "sig", "CASCADE"),
-        *columns(sa.String(), "form", "view"),
-        *columns(sa.JSON(), "typed"),
-        *columns(sa.DateTime(timezone=True), "created_at", "updated_at"),
-        sa.PrimaryKeyConstraint("person_id", "sig_id", "form", name=f"pk_{_TABLE}"),
-    )
+    with growing.new("unsent_form", "person_id", "sig_id", "form") as table:
+        table.part_of("person")
+        table.part_of("sig")
+        table.needed(sa.String(), "form", "view")
+        table.needed(sa.JSON(), "typed")
 
 
 def downgrade() -> None:
-    op.drop_table(_TABLE)
+    growing.drop_tables("unsent_form")

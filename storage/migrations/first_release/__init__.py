@@ -1,1 +1,0 @@
-"""The tables of the first release, frozen: later changes are later migrations."""
