@@ -47,4 +47,4 @@ def _take(ask: Ask) -> Post | View:
         return views.card(found, saved=True)
     found = _markable(ask, str(about.record_id))
     about = replace(about, nonce=found.stored.digest)
-    return views.form(about, found, typed=edited.typed, is_stale=True)
+    return views.form(about, found, typed=edited.typed)

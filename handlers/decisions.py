@@ -4,13 +4,14 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
+from bot.domain.decisions import Choice
 from bot.domain.references import Kind, is_reference, parse
 from bot.services import decisions
 from bot.services.actions import showing
 from handlers.asking import Ask, Asking
 from templates import pages
 from templates.actions.cards import with_actions
-from templates.decisions import cards, forms
+from templates.decisions import cards
 from templates.forms import About
 from templates.holding import cards as thread
 from templates.messages import Post
@@ -35,9 +36,9 @@ def register(on: Asking) -> None:
     on.action(cards.SUPERSEDE, then=lambda ask: _open(ask, supersedes=ask.value))
     on.action(*_VOTES, then=_vote)
     on.action(*pages.turns(cards.FEATURE), then=_turn)
-    on.form(forms.NEW, take=_take_new, whole=lambda ask: _new(ask, ask.about))
-    on.form(forms.VOTES, take=_take_votes)
-    on.form(forms.REWORD, take=_take_wording)
+    on.form(cards.NEW_FORM, take=_take_new, whole=lambda ask: _new(ask, ask.about))
+    on.form(cards.VOTES_FORM, take=_take_votes)
+    on.form(cards.WORDING_FORM, take=_take_wording)
 
 
 def _by_text(ask: Ask, typed: str) -> None:
@@ -57,7 +58,7 @@ def _turn(ask: Ask) -> None:
 
 
 def _show(ask: Ask, name: str) -> None:
-    ask.tell(_card(ask, parse(name, Kind.DECISION)) if name else cards.which())
+    ask.tell(_card(ask, parse(name, Kind.DECISION)) if name else cards.WHICH)
 
 
 def _card(ask: Ask, number: int) -> Post:
@@ -69,7 +70,7 @@ def _card(ask: Ask, number: int) -> Post:
 def _supersede(ask: Ask, names: str) -> None:
     old, _, new = names.partition(" ")
     if not old:
-        ask.tell(cards.which())
+        ask.tell(cards.WHICH)
     elif not new.strip():
         _open(ask, supersedes=old)
     else:
@@ -84,37 +85,28 @@ def _open(ask: Ask, *, text: str = "", supersedes: str = "") -> None:
 
 def _new(ask: Ask, about: About, *, text: str = "", supersedes: str = "") -> View:
     choices = ask.read(decisions.form, supersedes=supersedes)
-    return forms.new(
-        about,
-        kinds=choices.kinds,
-        meeting=choices.meeting,
-        text=text,
-        old=choices.old,
-    )
+    return cards.new_form(about, choices, text=text)
 
 
 def _take_new(ask: Ask) -> Post:
-    nonce, proposal = ask.about.nonce, forms.read_new(ask.typed)
+    nonce, proposal = ask.about.nonce, cards.read_new(ask.typed)
     return cards.recorded(ask.save(decisions.record, nonce=nonce, proposal=proposal))
 
 
 def _vote(ask: Ask) -> None:
-    choice = _VOTES[ask.pressed]
-    voted = ask.save(decisions.vote, number=int(ask.value), choice=choice)
-    said = cards.voted(
-        voted.standing, cluster=voted.cluster, choice=voted.choice, before=voted.before
-    )
-    ask.tell(said)
+    number, choice = int(ask.value), _VOTES[ask.pressed]
+    ask.tell(cards.voted(ask.save(decisions.vote, number=number, choice=choice)))
 
 
 def _enter(ask: Ask) -> None:
     number = int(ask.value)
-    entry = ask.read(decisions.to_enter, number=number)
-    ask.open(forms.votes(ask.new(number), entry.recorded, entry.clusters))
+    found, clusters = ask.read(decisions.to_enter, number=number)
+    ask.open(cards.votes_form(ask.new(number), found, clusters))
 
 
 def _take_votes(ask: Ask) -> Post:
-    number, typed = ask.about.record_id, forms.read_votes(ask.typed)
+    number = ask.about.record_id
+    typed = {each: ask.typed.get(each.value) or () for each in Choice}
     return cards.card(ask.save(decisions.enter, number=number, typed=typed))
 
 
@@ -124,27 +116,14 @@ def _end(ask: Ask) -> None:
 
 
 def _reword(ask: Ask) -> None:
-    number = int(ask.value)
-    found = ask.read(decisions.to_reword, number=number)
-    ask.open(forms.wording(ask.new(number, found.decision.version), found))
+    found = ask.read(decisions.to_reword, number=int(ask.value)).decision
+    ask.open(cards.wording_form(ask.new(found.number, found.version), found))
 
 
 def _take_wording(ask: Ask) -> Post | View:
-    about, typed = ask.about, ask.typed
-    text, dissent = str(typed.get("text") or ""), str(typed.get("dissent") or "")
-    edited = ask.save(
-        decisions.reword,
-        number=about.record_id,
-        version=about.version,
-        text=text,
-        dissent=dissent,
-    )
+    number, version = ask.about.record_id, ask.about.version
+    edited = ask.save(decisions.reword, number=number, version=version, typed=ask.typed)
     if edited.typed is None:
-        return _card(ask, about.record_id)
-    return forms.wording(
-        replace(about, version=edited.stored.decision.version),
-        edited.stored,
-        text=text,
-        dissent=dissent,
-        newer=edited.stored,
-    )
+        return _card(ask, number)
+    now, mine = edited.stored.decision, edited.typed.decision
+    return cards.wording_form(replace(ask.about, version=now.version), now, mine)

@@ -2,10 +2,9 @@
 
 from slack_sdk.models.views import View
 
-from bot.domain.minutes import Note
 from bot.services import holding
 from handlers.asking import Ask, Asking
-from templates.holding import cards, forms
+from templates.holding import cards
 from templates.messages import Post
 
 COMMAND = "/meeting"
@@ -19,8 +18,8 @@ def register(on: Asking) -> None:
     on.action(cards.NOTE, then=_open_note)
     on.action(cards.NOTE_CHANGE, then=_open_change)
     on.action(cards.END, then=lambda ask: _end(ask, ask.value))
-    on.form(forms.NEW, take=_take_note)
-    on.form(forms.CHANGE, take=_take_change)
+    on.form(cards.NEW_FORM, take=_take_note)
+    on.form(cards.CHANGE_FORM, take=_take_change)
 
 
 def _start(ask: Ask, name: str) -> None:
@@ -41,15 +40,14 @@ def _note(ask: Ask, text: str) -> None:
 
 def _open_note(ask: Ask) -> None:
     meeting = ask.read(holding.note_form)
-    ask.open(forms.note(ask.new(meeting.number, version=0), meeting))
+    ask.open(cards.note_form(ask.new(meeting.number, version=0), meeting))
 
 
 def _take_note(ask: Ask) -> Post:
-    typed = forms.read(ask.typed)
     noted = ask.save(
         holding.note,
-        text=typed.text,
-        agenda_item_id=typed.item_id,
+        text=str(ask.typed.get("text") or ""),
+        agenda_item_id=cards.read_point(ask.typed),
         number=ask.about.record_id,
         source=f"form:{ask.about.nonce}",
     )
@@ -58,21 +56,20 @@ def _take_note(ask: Ask) -> Post:
 
 def _open_change(ask: Ask) -> None:
     found = ask.read(holding.note_to_change, note_id=int(ask.value))
-    about = ask.new(found.note.id, found.note.version)
-    ask.open(forms.note(about, found.meeting, found.note))
+    ask.open(cards.note_form(ask.new().of(found.note), found.meeting, found.note))
 
 
 def _take_change(ask: Ask) -> Post | View:
-    typed, about = forms.read(ask.typed), ask.about
+    about = ask.about
     edited = ask.save(
         holding.change_note,
         note_id=about.record_id,
         version=about.version,
-        text=typed.text,
-        agenda_item_id=typed.item_id,
+        text=str(ask.typed.get("text") or ""),
+        agenda_item_id=cards.read_point(ask.typed),
     )
     if edited.typed is None:
-        return cards.changed()
+        return cards.CHANGED
     found = ask.read(holding.note_to_change, note_id=about.record_id)
-    now: Note = edited.stored
-    return forms.note(about.of(now), found.meeting, edited.typed, newer=now)
+    now = edited.stored
+    return cards.note_form(about.of(now), found.meeting, now, edited.typed)

@@ -6,16 +6,16 @@ from bot import slack_canvases, slack_files
 from bot.domain.encodings import text_of
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import Record, fits_form, split
+from bot.domain.minutes import Record, Version, fits_form, spaced
 from bot.domain.permissions import Permission
 from bot.services import holding, minutes, outlook
 from bot.slack_canvases import Made
 from handlers.asking import Ask, Asking
 from handlers.listeners import Rights
+from templates import uploads
 from templates.holding.cards import MINUTES
 from templates.messages import Post
-from templates.minutes import cards, document, forms
-from templates.minutes.forms import Base
+from templates.minutes import cards, document
 
 COMMAND = "/meeting"
 _SAVE_AS = "Please save it as plain text in UTF-8."
@@ -25,9 +25,11 @@ def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     rights = on.listeners.rights
     on.word(COMMAND, "minutes", then=lambda ask, name: _show(ask, rights, name))
-    on.action(MINUTES, then=lambda ask: _show(ask, rights, str(_pressed(ask)[0])))
+    on.action(MINUTES, then=lambda ask: _show(ask, rights, str(ask.numbers[0])))
     on.action(cards.EDIT, then=_edit)
-    on.action(cards.UPLOAD, then=_upload)
+    on.action(
+        cards.UPLOAD, then=lambda ask: ask.open(cards.file_form(_to_edit(ask)[0]))
+    )
     on.action(cards.CIRCULATE, then=_circulate)
     on.action(cards.APPROVE, then=_approve)
     on.action(cards.RIGHT, then=_agree)
@@ -37,10 +39,10 @@ def register(on: Asking) -> None:
     on.action(cards.RESTORE, then=_restore)
     on.action(cards.FILES, then=lambda ask: _send_files(ask, _read(ask)))
     on.action(cards.CANVAS, then=_make_canvas)
-    on.form(forms.EDIT, take=_take_text)
-    on.form(forms.CORRECT, take=_take_correction)
+    on.form(cards.TEXT_FORM, take=_take_text)
+    on.form(cards.CORRECTION_FORM, take=_take_correction)
     on.listeners.view(
-        forms.UPLOAD,
+        cards.FILE_FORM,
         take=lambda args: _take_file(Ask(args, on.deps)),
         then=lambda args: _take_in(Ask(args, on.deps)),
     )
@@ -60,32 +62,27 @@ def _show(ask: Ask, rights: Rights, name: str) -> None:
 
 def _read(ask: Ask) -> Record:
     """Return what is known of the meeting whose button was pressed."""
-    return ask.read(holding.material, text=str(_pressed(ask)[0]))
+    return ask.read(holding.material, text=str(ask.numbers[0]))
 
 
-def _to_edit(ask: Ask) -> tuple[Base, Record]:
-    record = ask.read(minutes.to_edit, number=_pressed(ask)[0])
-    revision = record.newest.revision if record.newest else 0
-    number = record.meeting.number
-    return Base(number, revision, record.takes_in), record
+def _to_edit(ask: Ask) -> tuple[cards.Base, str]:
+    """Return what a form or the channel gets: the text, and what it begins with."""
+    record = ask.read(minutes.to_edit, number=ask.numbers[0])
+    base = cards.Base(record.meeting.number, record.revision, record.takes_in)
+    return base, document.text_of(record)
 
 
 def _edit(ask: Ask) -> None:
-    base, record = _to_edit(ask)
-    text = document.text_of(record)
+    base, text = _to_edit(ask)
     if fits_form(text):
-        ask.open(forms.edit(base, record, split(text)))
+        ask.open(cards.text_form(base, text))
     else:
-        ask.open(forms.too_long(base, record))
+        ask.open(cards.file_form(base, cards.TOO_LONG))
 
 
-def _upload(ask: Ask) -> None:
-    ask.open(forms.upload(*_to_edit(ask)))
-
-
-def _take_text(ask: Ask) -> Post | View:
-    base = forms.read_base(ask.view)
-    body, reason = forms.read_text(ask.view)
+def _write(ask: Ask, body: str, reason: str) -> Post | Version:
+    """Save the text of a form and say so; else return what somebody saved before."""
+    base = cards.read_base(ask.view)
     edited = ask.save(
         minutes.edit,
         number=base.number,
@@ -94,25 +91,25 @@ def _take_text(ask: Ask) -> Post | View:
         takes_in=base.takes_in,
         reason=reason,
     )
-    if edited.typed is None:
-        return _saved(ask, base.number)
-    record = ask.read(minutes.to_edit, number=base.number)
-    later = base._replace(revision=edited.stored.revision)
-    parts = split(edited.typed.body)
-    return forms.edit(later, record, parts, reason=reason, newer=edited.stored)
+    if edited.typed is not None:
+        return edited.stored
+    return cards.saved(ask.read(holding.material, text=str(base.number)))
 
 
-def _saved(ask: Ask, number: int) -> Post:
-    return cards.saved(ask.read(holding.material, text=str(number)))
+def _take_text(ask: Ask) -> Post | View:
+    body, reason = cards.read_text(ask.typed), str(ask.typed.get("reason") or "")
+    came = _write(ask, body, reason)
+    if isinstance(came, Post):
+        return came
+    later = cards.read_base(ask.view)._replace(revision=came.revision)
+    return cards.text_form(later, spaced(body), reason=reason, newer=came)
 
 
 def _take_file(ask: Ask) -> None:
-    base = forms.read_base(ask.view)
-    ask.read(minutes.to_edit, number=base.number)
-    file_id, reason = forms.read_file(ask.view)
-    if not file_id:
-        raise InvalidInputError({forms.FILE: "Please add the file."})
-    ask.args.context["file"] = (file_id, base, reason)
+    ask.read(minutes.to_edit, number=cards.read_base(ask.view).number)
+    if (file := uploads.read(ask.view, cards.FILE)) is None:
+        raise InvalidInputError({cards.FILE: "Please add the file."})
+    ask.args.context["file"] = file.id
     ask.args.ack()
 
 
@@ -120,29 +117,20 @@ def _take_in(ask: Ask) -> None:
     """Fetch the file, which may take longer than a form may wait."""
     if ask.args.context.get("file") is None:
         return  # the form was sent back
-    file_id, base, reason = ask.args.context["file"]
-    file = slack_files.fetch(ask.args.client, file_id)
-    edited = ask.save(
-        minutes.edit,
-        number=base.number,
-        revision=base.revision,
-        body=text_of(file.data, _SAVE_AS),
-        takes_in=base.takes_in,
-        reason=reason or f"From {file.name}",
-    )
-    is_taken = edited.typed is None
-    ask.tell(_saved(ask, base.number) if is_taken else cards.not_taken(edited.stored))
+    file = slack_files.fetch(ask.args.client, ask.args.context["file"])
+    reason = str(ask.typed.get("reason") or f"From {file.name}")
+    came = _write(ask, text_of(file.data, _SAVE_AS), reason)
+    ask.tell(came if isinstance(came, Post) else cards.not_taken(came))
 
 
 def _circulate(ask: Ask) -> None:
-    number, revision = _pressed(ask)
-    record = ask.read(minutes.to_edit, number=number)
+    (number, revision), (base, body) = _pressed(ask), _to_edit(ask)
     sent = ask.save(
         minutes.circulate,
         number=number,
         revision=revision,
-        body=document.text_of(record),
-        takes_in=record.takes_in,
+        body=body,
+        takes_in=base.takes_in,
     )
     ask.tell(cards.sent(sent))
 
@@ -153,26 +141,25 @@ def _approve(ask: Ask) -> None:
 
 
 def _agree(ask: Ask) -> None:
-    said = ask.save(minutes.agree, number=_pressed(ask)[0])
-    ask.tell(cards.thanks(said.answer, is_new=said.is_new))
+    ask.tell(cards.thanks(ask.save(minutes.agree, number=ask.numbers[0])))
 
 
 def _correct(ask: Ask) -> None:
-    number, _ = _pressed(ask)
-    record = ask.read(minutes.to_correct, number=number)
-    ask.open(forms.correct(ask.new(number), record))
+    meeting = ask.read(minutes.to_correct, number=ask.numbers[0])
+    ask.open(cards.correction_form(ask.new(meeting.number), meeting))
 
 
 def _take_correction(ask: Ask) -> Post:
     about, text = ask.about, str(ask.typed.get("text") or "")
     number, nonce = about.record_id, about.nonce
-    said = ask.save(minutes.propose, number=number, nonce=nonce, text=text)
-    return cards.thanks(said.answer, is_new=said.is_new)
+    return cards.thanks(
+        ask.save(minutes.propose, number=number, nonce=nonce, text=text)
+    )
 
 
 def _settle(ask: Ask) -> None:
-    ask.save(minutes.settle, answer_id=_pressed(ask)[0])
-    ask.tell(cards.settled())
+    ask.save(minutes.settle, answer_id=ask.numbers[0])
+    ask.tell(cards.SETTLED)
 
 
 def _restore(ask: Ask) -> None:
@@ -188,7 +175,7 @@ def _send_files(ask: Ask, record: Record) -> None:
         making=cards.making(record),
         delivered=lambda upload: cards.delivered(record, upload),
         not_made=cards.not_made,
-        nowhere=cards.no_direct_message(),
+        nowhere=cards.NOWHERE,
     )
 
 
@@ -205,10 +192,10 @@ def _make_canvas(ask: Ask) -> None:
     if made is not Made.NOWHERE:
         ask.tell(cards.canvas_made(record, is_shared=made is Made.IN_CHANNEL))
         return
-    ask.tell(cards.no_canvas())
+    ask.tell(cards.NO_CANVAS)
     _send_files(ask, record)
 
 
-def _pressed(ask: Ask) -> tuple[int, int]:
+def _pressed(ask: Ask) -> tuple[int, ...]:
     """Return the number and the version that a button carries."""
-    return cards.read_value(ask.value)
+    return (*ask.numbers, 0)[:2]

@@ -1,12 +1,17 @@
 """`/whitepaper recommend`: propose, ask the clusters, decide."""
 
-from functools import partial
-
 from slack_sdk.models.views import View
 
 from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations.rounds import Answer, Proposed, Ruling, Stance, Standing
-from bot.domain.references import Kind, is_reference
+from bot.domain.recommendations.rounds import (
+    Answer,
+    Outcome,
+    Proposed,
+    Ruling,
+    Stance,
+    Standing,
+)
+from bot.domain.references import Kind, is_reference, parse
 from bot.services.recommendations import proposing, rounds, ruling
 from handlers.asking import Ask, Asking
 from handlers.errors import AnyView
@@ -16,11 +21,14 @@ from templates.messages import Post
 from templates.recommendations import cards, forms
 
 COMMAND = "/whitepaper"
-_RULINGS = {
-    cards.ADOPT: RecommendationStatus.ADOPTED,
-    cards.REJECT: RecommendationStatus.REJECTED,
-    cards.MERGE: RecommendationStatus.MERGED,
-    cards.SUPERSEDE: RecommendationStatus.SUPERSEDED,
+# The form that each of these buttons opens.
+_FORMS = {
+    cards.ASK: forms.ROUND,
+    cards.SAY[Stance.OBJECT]: forms.OBJECTION,
+    cards.ADOPT: forms.RULING[RecommendationStatus.ADOPTED],
+    cards.REJECT: forms.RULING[RecommendationStatus.REJECTED],
+    cards.MERGE: forms.RULING[RecommendationStatus.MERGED],
+    cards.SUPERSEDE: forms.RULING[RecommendationStatus.SUPERSEDED],
 }
 _STANCES = {cards.SAY[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)}
 
@@ -31,26 +39,23 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
     on.action(*pages.turns(cards.FEATURE), then=_turn)
     on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
-    on.action(cards.OPEN, then=_open)
+    on.action(cards.OPEN, then=lambda ask: ask.tell(cards.card(_pressed(ask)[1])))
     on.action(cards.EDIT, then=_edit)
-    on.action(cards.ASK, then=_ask)
     on.action(cards.END, then=_end)
     on.action(cards.REOPEN, then=_reopen)
     on.action(*_STANCES, then=_say)
-    on.action(cards.SAY[Stance.OBJECT], then=_object)
-    on.action(*_RULINGS, then=_rule)
+    on.action(*_FORMS, then=_open_step)
     on.form(forms.WORDS, take=_take_words, whole=_whole_words)
     on.form(forms.ROUND, take=_take_round)
     on.form(forms.OBJECTION, take=_take_objection)
-    for status, name in forms.RULING.items():
-        on.form(name, take=partial(_take_ruling, status))
+    on.form(*forms.RULED, take=_take_ruling)
 
 
 def _by_text(ask: Ask, text: str) -> None:
     if is_reference(text, Kind.RECOMMENDATION):
         _show(ask, text)
         return
-    themes = ask.read(proposing.form).themes
+    themes, _ = ask.read(proposing.form)
     ask.open(forms.words_form(ask.new(), themes, None, sig_id=ask.who.sig.id))
 
 
@@ -67,23 +72,16 @@ def _show(ask: Ask, name: str) -> None:
     ask.tell(cards.card(ask.read(proposing.shown, text=name)))
 
 
-def _open(ask: Ask) -> None:
-    _, found = _pressed(ask)
-    ask.tell(cards.card(found))
-
-
 def _edit(ask: Ask) -> None:
-    number, sig_id = cards.read_number(ask.value)
-    found = ask.of(sig_id).read(proposing.form, number=number)
-    if (proposed := found.proposed) is not None:
-        about = _about(ask, proposed)
-        ask.open(forms.words_form(about, found.themes, proposed, sig_id=sig_id))
+    number, sig_id, _ = cards.read_button(ask.value)
+    themes, found = ask.of(sig_id).read(proposing.form, number=number)
+    if found is not None:
+        ask.open(forms.words_form(_about(ask, found), themes, found, sig_id=sig_id))
 
 
 def _whole_words(ask: Ask) -> View:
-    number, sig_id = ask.about.record_id or None, ask.who.sig.id
-    found = ask.read(proposing.form, number=number)
-    view = forms.words_form(ask.about, found.themes, found.proposed, sig_id=sig_id)
+    themes, found = ask.read(proposing.form, number=ask.about.record_id or None)
+    view = forms.words_form(ask.about, themes, found, sig_id=ask.who.sig.id)
     return growing.remembering(view, ask.view)
 
 
@@ -104,9 +102,16 @@ def _take_words(ask: Ask) -> Post | AnyView:
     return forms.words_again(ask.view, found)
 
 
-def _ask(ask: Ask) -> None:
-    _, found = _pressed(ask)
-    ask.open(forms.round_form(_about(ask, found.proposed), found.proposed))
+def _open_step(ask: Ask) -> None:
+    now = _pressed(ask)[1].proposed
+    ask.open(forms.step_form(_FORMS[ask.pressed], _about(ask, now), now))
+
+
+def _again(ask: Ask, found: Outcome) -> View:
+    """Return the form that was sent, about the recommendation as it reads by now."""
+    now = found.standing.proposed
+    about = _about(ask, now)
+    return forms.step_form(ask.form, about, now, typed=ask.typed, outdated=found)
 
 
 def _take_round(ask: Ask) -> Post | View:
@@ -117,52 +122,44 @@ def _take_round(ask: Ask) -> Post | View:
         typed=ask.typed,
         seen=forms.read_seen(ask.view),
     )
-    if found.is_done:
-        return cards.card(found.standing)
-    now, day = found.standing.proposed, str(ask.typed["closes_on"])
-    return forms.round_form(_about(ask, now), now, day=day, outdated=found)
+    return cards.card(found.standing) if found.is_done else _again(ask, found)
 
 
 def _say(ask: Ask) -> None:
-    number, sig_id = cards.read_number(ask.value)
-    answer = Answer(stance=_STANCES[ask.pressed], seen=cards.read_seen(ask.value))
+    number, sig_id, seen = cards.read_button(ask.value)
+    answer = Answer(stance=_STANCES[ask.pressed], seen=seen)
     said = ask.of(sig_id).read(rounds.say, number=number, answer=answer)
     ask.tell(cards.answered(said))
 
 
-def _object(ask: Ask) -> None:
-    _, found = _pressed(ask)
-    ask.open(forms.objection_form(_about(ask, found.proposed), found.proposed))
-
-
 def _take_objection(ask: Ask) -> Post | View:
-    answer = forms.read_objection(ask.view)
+    answer = Answer(
+        stance=Stance.OBJECT,
+        reason=str(ask.typed.get("reason") or ""),
+        is_printed=bool(ask.typed.get(forms.PRINT)),
+        seen=forms.read_seen(ask.view),
+    )
     found = ask.read(rounds.say, number=ask.about.record_id, answer=answer)
-    if found.is_done:
-        return cards.answered(found)
-    now = found.standing.proposed
-    return forms.objection_form(_about(ask, now), now, given=answer, outdated=found)
+    return cards.answered(found) if found.is_done else _again(ask, found)
 
 
 def _end(ask: Ask) -> None:
-    number, sig_id = cards.read_number(ask.value)
+    number, sig_id, _ = cards.read_button(ask.value)
     ended = ask.of(sig_id).save(rounds.end, number=number)
     ask.tell(cards.card(ended), instead=ask.is_private)
 
 
-def _rule(ask: Ask) -> None:
-    _, found = _pressed(ask)
-    about, status = _about(ask, found.proposed), _RULINGS[ask.pressed]
-    ask.open(forms.ruling_form(about, found.proposed, status))
-
-
-def _take_ruling(status: RecommendationStatus, ask: Ask) -> Post | View:
-    wanted = forms.read_ruling(ask.view, status)
+def _take_ruling(ask: Ask) -> Post | View:
+    other = str(ask.typed.get("other") or "").strip()
+    wanted = Ruling(
+        status=forms.RULED[ask.form],
+        version=ask.about.version,
+        reason=str(ask.typed.get("reason") or ""),
+        other=parse(other, Kind.RECOMMENDATION) if other else None,
+        seen=forms.read_seen(ask.view),
+    )
     found = ask.save(ruling.rule, number=ask.about.record_id, ruling=wanted)
-    if found.is_done:
-        return cards.card(found.standing)
-    about, now = _about(ask, found.standing.proposed), found.standing.proposed
-    return forms.ruling_form(about, now, status, given=wanted, outdated=found)
+    return cards.card(found.standing) if found.is_done else _again(ask, found)
 
 
 def _reopen(ask: Ask) -> None:
@@ -176,7 +173,7 @@ def _reopen(ask: Ask) -> None:
 
 def _pressed(ask: Ask) -> tuple[Ask, Standing]:
     """Return the recommendation of a button, and the request about its group."""
-    number, sig_id = cards.read_number(ask.value)
+    number, sig_id, _ = cards.read_button(ask.value)
     of_group = ask.of(sig_id)
     return of_group, of_group.read(proposing.shown, text=number)
 

@@ -1,22 +1,30 @@
 """Points of agendas: added, changed, put in order."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 from typing import Any
 
-from sqlmodel import Session, select
+from sqlmodel import Session
 
-from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
+from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import AgendaItem, Meeting
 from storage.directory import Directory, directory
-from storage.mapping import record_of, values_of
+from storage.mapping import values_of
 from storage.meetings import practice_ids
 from storage.networks import network_ids
+from storage.queries import Query, through
+from storage.statements import advance, insert_row
 from storage.tables import AgendaItemRow, MeetingRow
 
-_GONE = "This point is not there any more. Look at the agenda again: /meeting agenda."
-STALE = (
+GONE = "This point is not there any more. Look at the agenda again: /meeting agenda."
+_STALE = (
     "The agenda was changed by somebody else in the meantime. Look at it again with "
     "/meeting agenda, then go on from there."
+)
+_MEETINGS = Query(
+    lambda row: int(row.number),
+    AgendaItemRow,
+    **through(AgendaItemRow.meeting_id, MeetingRow.number, MeetingRow.sig_id),
 )
 
 
@@ -34,48 +42,35 @@ def add(
         InvalidInputError: it names somebody or something the group does not know.
     """
     values = _values(session, sig_id, item, who or directory(session, sig_id))
-    row = AgendaItemRow(meeting_id=meeting.id, **values)
-    session.add(row)
-    session.flush()
-    return _with(item, row)
+    item_id = insert_row(session, AgendaItemRow, meeting_id=meeting.id, **values)
+    return replace(item, id=item_id, version=1)
 
 
-def change(
-    session: Session, sig_id: int, item: AgendaItem, *, who: Directory | None = None
-) -> AgendaItem:
-    """Store what was changed about a point, but for its place.
-
-    ``item.version`` is the version it was read at.
+def change(session: Session, sig_id: int, item: AgendaItem) -> None:
+    """Store what was changed about a point of the group, but for its place.
 
     Raises:
-        NotFoundError: the group has no such point.
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: somebody saved it since it was read, at ``item.version``.
         InvalidInputError: it names somebody or something the group does not know.
     """
-    row = _current(session, sig_id, item)
-    values = _values(session, sig_id, item, who or directory(session, sig_id))
+    values = _values(session, sig_id, item, directory(session, sig_id))
     for name in ("position", "proposed_by", "carried_from_id"):
         del values[name]
-    row.sqlmodel_update(values | {"version": item.version + 1})
-    session.flush()
-    return _with(item, row)
+    advance(session, AgendaItemRow, item, stale=_STALE, **values)
 
 
 def reorder(
-    session: Session, sig_id: int, before: Iterable[AgendaItem], after: Iterable[Any]
+    session: Session, before: Iterable[AgendaItem], after: Iterable[AgendaItem]
 ) -> None:
     """Store the new places of points, of those that have another one now.
 
     Raises:
-        NotFoundError: the group has no such point.
         StaleVersionError: somebody saved one of them since it was read.
     """
     places = {each.id: each.position for each in before}
     for item in after:
         if places.get(item.id) != item.position:
-            row = _current(session, sig_id, item)
-            row.position, row.version = item.position, item.version + 1
-    session.flush()
+            advance(session, AgendaItemRow, item, stale=_STALE, position=item.position)
 
 
 def number_of(session: Session, sig_id: int, item_id: int) -> int:
@@ -84,31 +79,7 @@ def number_of(session: Session, sig_id: int, item_id: int) -> int:
     Raises:
         NotFoundError: the group has no such point.
     """
-    query = (
-        select(MeetingRow.number)
-        .join(AgendaItemRow)
-        .where(AgendaItemRow.id == item_id, MeetingRow.sig_id == sig_id)
-    )
-    number = session.exec(query).first()
-    if number is None:
-        raise NotFoundError(_GONE)
-    return number
-
-
-def _current(session: Session, sig_id: int, item: AgendaItem) -> AgendaItemRow:
-    query = (
-        select(AgendaItemRow)
-        .join(MeetingRow)
-        .where(AgendaItemRow.id == item.id, MeetingRow.sig_id == sig_id)
-        .with_for_update(of=AgendaItemRow)
-        .execution_options(populate_existing=True)
-    )
-    row = session.exec(query).first()
-    if row is None:
-        raise NotFoundError(_GONE)
-    if row.version != item.version:
-        raise StaleVersionError(STALE)
-    return row
+    return _MEETINGS.one(session, GONE, id=item_id, sig_id=sig_id)
 
 
 def _values(
@@ -127,8 +98,3 @@ def _values(
         "practice_id": practices[item.practice] if item.practice else None,
         "network_id": next(iter(networks), None),
     }
-
-
-def _with(item: AgendaItem, row: AgendaItemRow) -> AgendaItem:
-    links = ("presenter", "practice", "network")
-    return record_of(AgendaItem, row, **{name: getattr(item, name) for name in links})

@@ -15,10 +15,7 @@ from storage.meetings.parts import decision_values
 from storage.queries import Query, column, only
 from storage.sigs import next_number
 from storage.statements import advance, insert_row, lock_rows, put, revise_rows
-from storage.tables import (
-    BallotRow,
-    DecisionRow,
-)
+from storage.tables import BallotRow, DecisionRow
 
 _NONE = "There is no decision D-{}. See /decision list."
 _BALLOTS = Query(
@@ -60,9 +57,9 @@ def lock(session: Session, sig_id: int, number: int) -> Recorded:
     return find(session, sig_id, number)
 
 
-def by_id(session: Session, decision_id: int) -> Recorded | None:
-    """Return a decision, for messages that know only its id."""
-    return next(iter(_load(session, id=decision_id)), None)
+def by_id(session: Session, sig_id: int, decision_id: int) -> Recorded:
+    """Return a decision for messages that know only its id, or raise as ``find``."""
+    return only(_load(session, sig_id=sig_id, id=decision_id), "The decision is gone.")
 
 
 def by_source(session: Session, sig_id: int, source: str) -> Recorded | None:
@@ -118,21 +115,11 @@ def cast(
     person_id: int,
 ) -> bool:
     """Store a cluster's word in the place of its earlier one; False: it is the same."""
-    row = session.get(BallotRow, (decision_id, cluster_id), populate_existing=True)
-    if row is not None and row.choice == choice.value:
-        return False
     key = {"decision_id": decision_id, "cluster_id": cluster_id}
+    if choice in column(session, BallotRow.choice, **key):
+        return False
     put(session, BallotRow, key, {"choice": choice.value, "person_id": person_id})
     return True
-
-
-def superseding(session: Session, sig_id: int) -> dict[int, int]:
-    """Return which decision, by number, took the place of which."""
-    return {
-        each.decision.number: each.decision.supersedes
-        for each in all_decisions(session, sig_id)
-        if each.decision.supersedes is not None
-    }
 
 
 def _load(session: Session, **where: Any) -> tuple[Recorded, ...]:

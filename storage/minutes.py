@@ -1,15 +1,14 @@
 """Minutes of meetings, and the notes they are made of."""
 
-from dataclasses import asdict
-from datetime import date
+from dataclasses import replace
 
 from sqlmodel import Session
 
 from bot.domain.errors import StaleVersionError
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import Answer, Approval, Note, TakesIn, Version, digest
+from bot.domain.minutes import Answer, Approval, Note, TakesIn, Version
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column, only
+from storage.queries import Query, column
 from storage.statements import (
     advance,
     insert_new,
@@ -27,14 +26,32 @@ from storage.tables import (
 )
 
 _STALE = "Somebody else changed this note. Open it again."
-_NOTES = Query(Note, MeetingNoteRow, "position")
-_ANSWERS = Query(Answer, MinutesAnswerRow)
+_NO_NOTE = "There is no such note in this group."
+_NOTES = Query(
+    Note,
+    MeetingNoteRow,
+    "position",
+    meeting=(MeetingNoteRow.meeting_id, MeetingRow.number),
+    sig_id=(MeetingNoteRow.meeting_id, MeetingRow.sig_id),
+)
+_ANSWERS = Query(
+    Answer,
+    MinutesAnswerRow,
+    meeting=(MinutesAnswerRow.meeting_id, MeetingRow.number),
+    sig_id=(MinutesAnswerRow.meeting_id, MeetingRow.sig_id),
+)
 _APPROVALS = Query(
     Approval,
     MinutesApprovalRow,
     meeting=(MinutesApprovalRow.approved_in_id, MeetingRow.number),
 )
-_NO_NOTE = "There is no such note in this group."
+_VERSIONS = Query(
+    lambda row: record_of(
+        Version, row, takes_in=TakesIn(**row.takes_in), made_at=row.created_at
+    ),
+    MinutesRow,
+    "revision",
+)
 
 
 def add(session: Session, note: Note, *, source: str) -> Note:
@@ -57,14 +74,13 @@ def of_meeting(session: Session, meeting_id: int) -> tuple[Note, ...]:
     return _NOTES.all(session, meeting_id=meeting_id)
 
 
-def get(session: Session, sig_id: int, note_id: int) -> tuple[Note, int]:
-    """Return a note of a group, and the number of its meeting.
+def get(session: Session, sig_id: int, note_id: int) -> Note:
+    """Return a note of a group.
 
     Raises:
         NotFoundError: the group has no such note.
     """
-    note = _NOTES.one(session, _NO_NOTE, id=note_id)
-    return note, _number(session, sig_id, note.meeting_id, _NO_NOTE)
+    return _NOTES.one(session, _NO_NOTE, sig_id=sig_id, id=note_id)
 
 
 def save(session: Session, note: Note) -> Note:
@@ -88,29 +104,12 @@ def versions(session: Session, meeting_id: int) -> tuple[Version, ...]:
     return _VERSIONS.all(session, meeting_id=meeting_id)
 
 
-def add_version(
-    session: Session,
-    meeting_id: int,
-    *,
-    body: str,
-    takes_in: TakesIn,
-    author_id: int | None,
-    reason: str,
-) -> Version:
+def add_version(session: Session, meeting_id: int, version: Version) -> Version:
     """Store a new text after the others."""
-    known = versions(session, meeting_id)
-    row = MinutesRow(
-        meeting_id=meeting_id,
-        revision=known[-1].revision + 1 if known else 1,
-        body=body,
-        sha256=digest(body),
-        author_id=author_id,
-        reason=reason,
-        takes_in=asdict(takes_in),
-    )
-    session.add(row)
-    session.flush()
-    return _version(row)
+    taken = column(session, MinutesRow.revision, meeting_id=meeting_id)
+    new = replace(version, revision=max(taken, default=0) + 1)
+    insert_record(session, MinutesRow, new, meeting_id=meeting_id)
+    return new
 
 
 def set_status(session: Session, meeting_id: int, status: MinutesStatus) -> None:
@@ -124,26 +123,22 @@ def answers(session: Session, meeting_id: int) -> tuple[Answer, ...]:
     return _ANSWERS.all(session, meeting_id=meeting_id)
 
 
-def add_answer(session: Session, answer: Answer, *, source: str) -> bool:
-    """Store what somebody says; False: the same was stored before."""
+def add_answer(session: Session, answer: Answer, *, source: str) -> int | None:
+    """Store what somebody says and return its id; None: the same was stored before."""
     values = values_of(answer, MinutesAnswerRow)
-    return insert_new(session, MinutesAnswerRow, source=source, **values)
+    if not insert_new(session, MinutesAnswerRow, source=source, **values):
+        return None
+    return column(session, MinutesAnswerRow.id, source=source)[0]
 
 
-def answer(session: Session, sig_id: int, answer_id: int) -> tuple[Answer, int]:
-    """Return what somebody said, and the number of the meeting.
+def answer(session: Session, sig_id: int, answer_id: int) -> Answer:
+    """Return what somebody said.
 
     Raises:
         NotFoundError: there is no such in the group.
     """
     missing = "There is no such correction in this group."
-    found = _ANSWERS.one(session, missing, id=answer_id)
-    return found, _number(session, sig_id, found.meeting_id, missing)
-
-
-def answer_id(session: Session, source: str) -> int:
-    """Return the id of what was stored under a source."""
-    return column(session, MinutesAnswerRow.id, source=source)[0]
+    return _ANSWERS.one(session, missing, sig_id=sig_id, id=answer_id)
 
 
 def settle(session: Session, answer_id: int) -> bool:
@@ -155,37 +150,17 @@ def settle(session: Session, answer_id: int) -> bool:
 def approve(
     session: Session,
     meeting_id: int,
+    approval: Approval,
     *,
-    revision: int,
-    on: date,
     in_meeting_id: int | None,
     person_id: int,
-) -> bool:
-    """Store the approval; False: they were approved before."""
-    return insert_new(
-        session,
-        MinutesApprovalRow,
-        meeting_id=meeting_id,
-        revision=revision,
-        approved_on=on,
-        approved_in_id=in_meeting_id,
-        person_id=person_id,
-    )
+) -> None:
+    """Store the approval, unless they were approved before."""
+    values = values_of(approval, MinutesApprovalRow)
+    values |= {"approved_in_id": in_meeting_id, "person_id": person_id}
+    insert_new(session, MinutesApprovalRow, meeting_id=meeting_id, **values)
 
 
 def approval(session: Session, meeting_id: int) -> Approval | None:
     """Return how a meeting's minutes were approved."""
     return _APPROVALS.first(session, meeting_id=meeting_id)
-
-
-def _version(row: MinutesRow) -> Version:
-    takes_in = TakesIn(**row.takes_in)
-    return record_of(Version, row, takes_in=takes_in, made_at=row.created_at)
-
-
-def _number(session: Session, sig_id: int, meeting_id: int, missing: str) -> int:
-    found = column(session, MeetingRow.number, sig_id=sig_id, id=meeting_id)
-    return only(found, missing)
-
-
-_VERSIONS = Query(_version, MinutesRow, "revision")

@@ -5,7 +5,6 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from bot.domain.errors import InvalidTransitionError
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.quorum import Count, Forecast
 from bot.domain.registers.typed import Typed
@@ -34,7 +33,7 @@ class Sheet:
     """A meeting's attendance with names by key; ``stored`` is what holds now.
 
     ``marked`` is what a form shows: what is stored, else what the answers to the
-    invitation suggest, and ``is_suggested`` then. ``may_mark``: the reader may say it.
+    invitation suggest. ``may_mark``: the reader may say it.
     """
 
     meeting: Meeting
@@ -43,7 +42,6 @@ class Sheet:
     count: Count
     clusters: Mapping[str, str] = field(default_factory=dict)
     externals: Mapping[str, str] = field(default_factory=dict)
-    is_suggested: bool = False
     may_mark: bool = False
 
     @property
@@ -58,7 +56,7 @@ def of_meeting(meeting: Meeting) -> Marked:
 
 
 def suggested(
-    expected: Forecast, *, clusters: Collection[str], externals: Collection[str]
+    expected: Forecast, *, clusters: Collection[str], externals: tuple[str, ...]
 ) -> Marked:
     """Return what the answers suggest, for a form; nothing of it holds by itself.
 
@@ -66,11 +64,8 @@ def suggested(
     """
     present = tuple(key for key in clusters if key in expected.coming)
     apologies = tuple(key for key in clusters if key in expected.declined)
-    return Marked(
-        attendance=Attendance(
-            present=present, apologies=apologies, external_present=tuple(externals)
-        )
-    )
+    said = Attendance(present=present, apologies=apologies, external_present=externals)
+    return Marked(attendance=said)
 
 
 def read(
@@ -94,35 +89,22 @@ def read(
     )
 
 
-def require_markable(meeting: Meeting, *, now: datetime) -> None:
-    """Let a meeting pass of which one can say who was there.
-
-    Raises:
-        InvalidTransitionError: it has not begun, was cancelled, or its minutes are
-            approved.
-    """
+def refusal(meeting: Meeting, *, now: datetime) -> str | None:
+    """Say why one cannot note now who was there; None where one can."""
     if meeting.status is MeetingStatus.CANCELLED:
-        raise InvalidTransitionError(
+        return (
             f"{meeting.ref} was cancelled, so nobody was there. /meeting list shows "
             "the others."
         )
     has_begun = meeting.status in {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
     if not has_begun and now < meeting.starts_at:
-        raise InvalidTransitionError(
+        return (
             f"{meeting.ref} has not begun yet. Who says they come is in /meeting rsvp "
             f"{meeting.ref}; note who was there once it has begun."
         )
     if meeting.minutes_status is MinutesStatus.APPROVED:
-        raise InvalidTransitionError(
+        return (
             f"The minutes of {meeting.ref} are approved, so the attendance stays as it "
             "is. Note a correction in the next meeting instead."
         )
-
-
-def is_markable(meeting: Meeting, *, now: datetime) -> bool:
-    """Whether one can say now who was there."""
-    try:
-        require_markable(meeting, now=now)
-    except InvalidTransitionError:
-        return False
-    return True
+    return None

@@ -3,34 +3,41 @@
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
-from enum import StrEnum
+from typing import Annotated
 from zoneinfo import ZoneInfo
 
+from bot.domain import records
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.meetings import Decision, DecisionStatus, Votes
+from bot.domain.meetings import Decision, DecisionStatus, Meeting, Votes
+from bot.domain.quorum import Count
+from bot.domain.records import Day, Label, Refers, Worded, Words
 from bot.domain.references import Kind, is_reference, label, parse
-from bot.domain.text import normalise
+from bot.domain.registers.typed import Typed, Values
 
 MAX_TEXT = 2000
-MAX_DISSENT = 2000
 LONGEST = timedelta(days=92)
+_HOW = "A consensus and a ruling hold at once; a vote is open until it is closed."
+_LAST = "For a written procedure only. It closes by itself after that day."
+_OLDER = "The name of an older decision, for example D-5."
+_DISSENT = "What those who disagree want on record, in their own words."
+_NO_TEXT = "Write what is decided, as a whole sentence."
 
 
-class DecisionKind(StrEnum):
+class DecisionKind(Worded):
     """How the group decides."""
 
-    CONSENSUS = "consensus"
-    VOTE = "vote"
-    RULING = "chair_ruling"
-    WRITTEN = "written_procedure"
+    CONSENSUS = "consensus", "By consensus"
+    VOTE = "vote", "By vote"
+    RULING = "chair_ruling", "Ruling of the chair"
+    WRITTEN = "written_procedure", "By written procedure"
 
 
-class Choice(StrEnum):
+class Choice(Worded):
     """What a cluster says in a vote."""
 
-    FOR = "for"
-    AGAINST = "against"
-    ABSTAIN = "abstain"
+    FOR = "for", "In favour"
+    AGAINST = "against", "Against"
+    ABSTAIN = "abstain", "Abstain"
 
 
 BALLOTED = {DecisionKind.VOTE, DecisionKind.WRITTEN}
@@ -58,21 +65,20 @@ class Tally:
     @property
     def votes(self) -> Votes:
         """How many there are of each."""
-        return Votes(
-            in_favour=len(self.in_favour),
-            against=len(self.against),
-            abstain=len(self.abstain),
+        in_favour, against, abstain = map(len, self.by_choice.values())
+        return Votes(in_favour=in_favour, against=against, abstain=abstain)
+
+    @property
+    def by_choice(self) -> dict[Choice, tuple[str, ...]]:
+        """Who said what."""
+        return dict(
+            zip(Choice, (self.in_favour, self.against, self.abstain), strict=True)
         )
 
     @property
     def voices(self) -> tuple[str, ...]:
         """All that have spoken."""
         return (*self.in_favour, *self.against, *self.abstain)
-
-    @property
-    def is_carried(self) -> bool:
-        """Whether more are in favour than against; abstentions count for neither."""
-        return len(self.in_favour) > len(self.against)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,12 +118,51 @@ class Proposal:
     ``ends_on`` is the last day of a written procedure, in the group's home zone.
     """
 
-    text: str
-    kind: DecisionKind
-    ends_on: date | None = None
+    text: Annotated[str, Words(MAX_TEXT), Label("What is decided")]
+    kind: Annotated[DecisionKind, records.Choice(DecisionKind), Label("How", _HOW)]
+    ends_on: Annotated[date | None, Day(), Label("Last day to answer", _LAST)] = None
     agenda_item_id: int | None = None
-    supersedes: int | None = None
-    dissent: str = ""
+    supersedes: Annotated[
+        int | None, Refers(Kind.DECISION), Label("Takes the place of", _OLDER)
+    ] = None
+    dissent: Annotated[str, Words(MAX_TEXT), Label("Dissent", _DISSENT)] = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Standing:
+    """A decision with its tally; ``names`` are those of clusters by key.
+
+    ``count`` are the clusters that count for the quorum.
+    """
+
+    recorded: Recorded
+    counted: Tally
+    names: Mapping[str, str]
+    count: Count
+
+    @property
+    def decision(self) -> Decision:
+        """The decision itself."""
+        return self.recorded.decision
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Voted:
+    """What became of a vote; ``before`` is what the cluster had said until then."""
+
+    recorded: Recorded
+    choice: Choice
+    cluster: str
+    before: Choice | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Choices:
+    """What the form offers; ``meeting`` is where it goes, ``old`` what it replaces."""
+
+    kinds: tuple[DecisionKind, ...]
+    meeting: Meeting | None = None
+    old: Recorded | None = None
 
 
 def tally(ballots: Iterable[Ballot], voice: Callable[[str], str | None]) -> Tally:
@@ -125,19 +170,19 @@ def tally(ballots: Iterable[Ballot], voice: Callable[[str], str | None]) -> Tall
 
     The order of the ballots does not matter.
     """
-    said: dict[str, Ballot] = {}
-    for ballot in sorted(ballots, key=lambda each: (each.cast_at, each.cluster)):
-        speaks = voice(ballot.cluster) or ballot.cluster
-        said[speaks] = ballot
-
-    def those(choice: Choice) -> tuple[str, ...]:
-        return tuple(sorted(key for key, each in said.items() if each.choice is choice))
-
-    return Tally(
-        in_favour=those(Choice.FOR),
-        against=those(Choice.AGAINST),
-        abstain=those(Choice.ABSTAIN),
+    ordered = sorted(ballots, key=lambda each: (each.cast_at, each.cluster))
+    said = {voice(each.cluster) or each.cluster: each.choice for each in ordered}
+    in_favour, against, abstain = (
+        tuple(key for key in sorted(said) if said[key] is choice) for choice in Choice
     )
+    return Tally(in_favour=in_favour, against=against, abstain=abstain)
+
+
+def quorum_words(count: Count) -> str:
+    """Say how many clusters there are, and how many a decision needs."""
+    there = len(count.present)
+    are = "cluster is" if there == 1 else "clusters are"
+    return f"{there} of {count.seats} {are} counted; a decision needs {count.needed}."
 
 
 def read_choices(typed: Mapping[Choice, Collection[str]]) -> dict[str, Choice]:
@@ -159,25 +204,6 @@ def read_choices(typed: Mapping[Choice, Collection[str]]) -> dict[str, Choice]:
     return found
 
 
-def tidied(proposal: Proposal) -> Proposal:
-    """Return it with its texts normalised."""
-    return replace(
-        proposal, text=normalise(proposal.text), dissent=normalise(proposal.dissent)
-    )
-
-
-def read_kind(text: str) -> DecisionKind:
-    """Read how something is decided.
-
-    Raises:
-        InvalidInputError: there is no such way.
-    """
-    for kind in DecisionKind:
-        if kind.value == text:
-            return kind
-    raise InvalidInputError({"kind": "Choose how it is decided."})
-
-
 def read_older(text: str) -> int | None:
     """Read which decision a new one takes the place of; nothing for none.
 
@@ -192,44 +218,31 @@ def read_older(text: str) -> int | None:
     raise InvalidInputError({"supersedes": said})
 
 
-def check(proposal: Proposal, *, now: datetime, zone: str) -> None:
-    """Let a proposal pass that makes sense by itself.
+def checked(proposal: Proposal, *, now: datetime, zone: str) -> Proposal:
+    """Return a proposal that makes sense by itself, its texts normalised.
 
     Raises:
         InvalidInputError: with a sentence per field.
     """
-    problems = {
-        "text": _text_problem(proposal.text),
-        "dissent": _long_problem(proposal.dissent, MAX_DISSENT),
-        "ends_on": _end_problem(proposal, now, zone),
-    }
-    if found := {name: said for name, said in problems.items() if said}:
-        raise InvalidInputError(found)
+    form = Typed({"text": proposal.text, "dissent": proposal.dissent})
+    text, dissent = _wording(form)
+    if proposal.kind is DecisionKind.WRITTEN:
+        today = now.astimezone(ZoneInfo(zone)).date()
+        if proposal.ends_on is None:
+            form.complain(
+                "ends_on", "Choose the last day on which clusters can answer."
+            )
+        elif proposal.ends_on < today:
+            form.complain("ends_on", "This day is over. Choose a later one.")
+        elif proposal.ends_on > today + LONGEST:
+            form.complain("ends_on", "Choose a day within three months.")
+    form.require()
+    return replace(proposal, text=text, dissent=dissent)
 
 
-def _text_problem(text: str) -> str:
-    if not text:
-        return "Write what is decided, as a whole sentence."
-    return _long_problem(text, MAX_TEXT)
-
-
-def _long_problem(text: str, limit: int) -> str:
-    if len(text) <= limit:
-        return ""
-    return f"That is {len(text)} characters; {limit} fit here."
-
-
-def _end_problem(proposal: Proposal, now: datetime, zone: str) -> str:
-    if proposal.kind is not DecisionKind.WRITTEN:
-        return ""
-    if proposal.ends_on is None:
-        return "Choose the last day on which clusters can answer."
-    today = now.astimezone(ZoneInfo(zone)).date()
-    if proposal.ends_on < today:
-        return "This day is over. Choose a later one."
-    if proposal.ends_on > today + LONGEST:
-        return "Choose a day within three months."
-    return ""
+def _wording(form: Typed) -> tuple[str, str]:
+    text = form.text("text", MAX_TEXT, missing=_NO_TEXT)
+    return text or "", form.text("dissent", MAX_TEXT) or ""
 
 
 def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
@@ -247,13 +260,14 @@ def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
 def settle(decision: Decision, counted: Tally, *, on: date, quorum: bool) -> Decision:
     """Return a decision after its vote: adopted, or rejected.
 
-    Without a quorum nothing is adopted, whatever the votes say.
+    It takes more in favour than against; abstentions count for neither. Without a
+    quorum nothing is adopted, whatever the votes say.
 
     Raises:
         InvalidTransitionError: it was decided already.
     """
     _require_proposed(decision)
-    is_adopted = quorum and counted.is_carried
+    is_adopted = quorum and len(counted.in_favour) > len(counted.against)
     return replace(
         decision,
         status=DecisionStatus.ADOPTED if is_adopted else DecisionStatus.REJECTED,
@@ -273,19 +287,15 @@ def withdraw(decision: Decision, *, on: date) -> Decision:
     return replace(decision, status=DecisionStatus.REJECTED, decided_on=on)
 
 
-def reword(decision: Decision, *, text: str, dissent: str) -> Decision:
+def reword(decision: Decision, typed: Values) -> Decision:
     """Return a decision with its wording corrected; what was decided stays.
 
     Raises:
         InvalidInputError: the text is empty or too long.
     """
-    text, dissent = normalise(text), normalise(dissent)
-    problems = {
-        "text": _text_problem(text),
-        "dissent": _long_problem(dissent, MAX_DISSENT),
-    }
-    if found := {name: said for name, said in problems.items() if said}:
-        raise InvalidInputError(found)
+    form = Typed(typed)
+    text, dissent = _wording(form)
+    form.require()
     return replace(decision, text=text, dissent=dissent)
 
 
@@ -306,9 +316,9 @@ def require_in_force(decision: Decision) -> None:
         InvalidTransitionError: it does not hold.
     """
     if decision.status is not DecisionStatus.ADOPTED:
-        state = decision.status.value
         raise InvalidTransitionError(
-            f"{decision.ref} is {state}. Only a decision in force can be superseded."
+            f"{decision.ref} is {decision.status}. Only a decision in force can be "
+            "superseded."
         )
 
 
@@ -333,41 +343,7 @@ def require_no_circle(old: int, new: int, supersedes: Mapping[int, int]) -> None
 
 def _require_proposed(decision: Decision) -> None:
     if decision.status is not DecisionStatus.PROPOSED:
-        state = decision.status.value
         raise InvalidTransitionError(
-            f"{decision.ref} is {state} already. A decision is changed by a new one: "
-            f"/decision supersede {decision.ref}."
+            f"{decision.ref} is {decision.status} already. A decision is changed by a "
+            f"new one: /decision supersede {decision.ref}."
         )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Standing:
-    """A decision with its tally; ``names`` are those of clusters by key.
-
-    ``present`` of ``seats`` clusters count for the quorum, which needs ``needed``;
-    ``is_met`` is None where nothing was counted.
-    """
-
-    recorded: Recorded
-    counted: Tally
-    names: Mapping[str, str]
-    present: int = 0
-    seats: int = 0
-    needed: int = 0
-    is_met: bool | None = None
-
-    @property
-    def decision(self) -> Decision:
-        """The decision itself."""
-        return self.recorded.decision
-
-    @property
-    def words(self) -> str:
-        """How many clusters there are, and how many a decision needs."""
-        return quorum_words(self.present, self.seats, self.needed)
-
-
-def quorum_words(present: int, seats: int, needed: int) -> str:
-    """Say how many clusters there are, and how many a decision needs."""
-    are = "cluster is" if present == 1 else "clusters are"
-    return f"{present} of {seats} {are} counted; a decision needs {needed}."

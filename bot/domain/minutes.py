@@ -1,15 +1,17 @@
 """Minutes: notes, versions, corrections, and the way from a draft to approval."""
 
 import hashlib
+import operator
 import re
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import astuple, dataclass
 from datetime import date, datetime
 
 from bot.domain.actions import ActionItem
 from bot.domain.decisions import Recorded
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.registers.typed import Typed
 from bot.domain.text import normalise
 
 MAX_NOTE = 3000
@@ -26,10 +28,11 @@ _PARAGRAPH = "\n\n"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Note:
-    """Something said in a meeting; minutes never name its author."""
+    """Something said in the meeting of that number; minutes never name its author."""
 
     id: int = 0
     meeting_id: int = 0
+    meeting: int = 0
     position: int = 0
     text: str
     agenda_item_id: int | None = None
@@ -60,11 +63,7 @@ class TakesIn:
 
     def goes_beyond(self, other: "TakesIn") -> bool:
         """Whether there is something that the other does not have."""
-        return (
-            self.note > other.note
-            or self.decision > other.decision
-            or self.action > other.action
-        )
+        return any(map(operator.gt, astuple(self), astuple(other)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -86,6 +85,7 @@ class Answer:
 
     id: int = 0
     meeting_id: int
+    meeting: int = 0
     revision: int
     person_id: int | None
     text: str = ""
@@ -105,7 +105,6 @@ class Approval:
 class Done:
     """An action as the minutes name it; ``owner`` is a title or a cluster's name."""
 
-    id: int
     action: ActionItem
     owner: str = ""
 
@@ -151,12 +150,17 @@ class Record:
         return self.versions[-1] if self.versions else None
 
     @property
+    def revision(self) -> int:
+        """Which version that is; 0 while there is none."""
+        return self.newest.revision if self.newest else 0
+
+    @property
     def takes_in(self) -> TakesIn:
         """Up to what a text written from this goes."""
         return TakesIn(
-            note=_last(each.id for each in self.notes),
-            decision=_last(each.decision.id for each in self.decisions),
-            action=_last(each.id for each in self.actions),
+            note=max((each.id for each in self.notes), default=0),
+            decision=max((each.decision.id for each in self.decisions), default=0),
+            action=max((each.action.id for each in self.actions), default=0),
         )
 
     @property
@@ -167,24 +171,15 @@ class Record:
     @property
     def agreed(self) -> int:
         """How many people say that the newest text looks right."""
-        newest = self.newest.revision if self.newest else 0
-        return sum(not each.text and each.revision == newest for each in self.answers)
+        return sum(not e.text and e.revision == self.revision for e in self.answers)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Correction:
-    """What somebody said about circulated minutes, and where they stand.
+class Answered:
+    """What became of an answer; ``is_new`` is False where the same was said before."""
 
-    ``is_new`` is False where the same was said before.
-    """
-
-    record: Record
     answer: Answer
-    is_new: bool = True
-
-
-def _last(ids: Iterable[int]) -> int:
-    return max(ids, default=0)
+    is_new: bool
 
 
 def tidy_note(text: str) -> str:
@@ -193,32 +188,19 @@ def tidy_note(text: str) -> str:
     Raises:
         InvalidInputError: it is empty or too long.
     """
-    return _tidy("text", text, MAX_NOTE, empty="Write what was said.")
+    return tidy("text", text, MAX_NOTE, empty="Write what was said.")
 
 
-def tidy_correction(text: str) -> str:
-    """Return a proposed correction as it is stored.
+def tidy(name: str, text: str, limit: int, *, empty: str = "") -> str:
+    """Return the text of one field as it is stored; ``empty``: what to say of none.
 
     Raises:
-        InvalidInputError: it is empty or too long.
+        InvalidInputError: it is too long, or missing.
     """
-    empty = "Write what should read differently, and how."
-    return _tidy("text", text, MAX_CORRECTION, empty=empty)
-
-
-def tidy_reason(text: str) -> str:
-    """Return why a text was changed, on one line and not longer than fits."""
-    return " ".join(normalise(text).split())[:MAX_REASON]
-
-
-def _tidy(name: str, text: str, limit: int, *, empty: str) -> str:
-    tidied = normalise(text)
-    if not tidied:
-        raise InvalidInputError({name: empty})
-    if len(tidied) > limit:
-        said = f"That is {len(tidied)} characters; {limit} fit here."
-        raise InvalidInputError({name: said})
-    return tidied
+    form = Typed({name: text})
+    tidied = form.text(name, limit, missing=empty)
+    form.require()
+    return tidied or ""
 
 
 def tidy_body(body: str) -> str:
@@ -229,7 +211,7 @@ def tidy_body(body: str) -> str:
     Raises:
         InvalidInputError: it is empty or too long.
     """
-    return _tidy("file", spaced(body), MAX_BODY, empty="There is no text in it.")
+    return tidy("file", spaced(body), MAX_BODY, empty="There is no text in it.")
 
 
 def spaced(body: str) -> str:
@@ -248,21 +230,15 @@ def split(body: str) -> tuple[str, ...]:
     ``join`` makes the same text of them. A paragraph longer than a field stays whole.
     """
     parts: list[str] = []
-    for section in _HEADING.split(body):
-        if section.strip():
-            parts += _pieces(section.strip("\n"))
+    for section in filter(str.strip, _HEADING.split(body)):
+        first, *paragraphs = section.strip("\n").split(_PARAGRAPH)
+        parts.append(first)
+        for paragraph in paragraphs:
+            if len(longer := f"{parts[-1]}{_PARAGRAPH}{paragraph}") <= MAX_PART:
+                parts[-1] = longer
+            else:
+                parts.append(paragraph)
     return tuple(parts)
-
-
-def _pieces(section: str) -> list[str]:
-    pieces: list[str] = []
-    for paragraph in section.split(_PARAGRAPH):
-        longer = f"{pieces[-1]}{_PARAGRAPH}{paragraph}" if pieces else paragraph
-        if pieces and len(longer) <= MAX_PART:
-            pieces[-1] = longer
-        else:
-            pieces.append(paragraph)
-    return pieces
 
 
 def join(parts: Sequence[str]) -> str:
@@ -274,6 +250,18 @@ def fits_form(body: str) -> bool:
     """Whether all of a text can be edited in a form."""
     parts = split(body)
     return len(parts) <= MOST_PARTS and all(len(part) <= MAX_PART for part in parts)
+
+
+def require_point(meeting: Meeting | None, item_id: int | None) -> None:
+    """Let a point pass that a note or a decision is about, or that it is about none.
+
+    Raises:
+        InvalidInputError: the meeting has no such point.
+    """
+    points = {each.id for each in meeting.agenda} if meeting else set()
+    if item_id is not None and item_id not in points:
+        said = "This point is not on the agenda any more. Choose another one."
+        raise InvalidInputError({"item": said})
 
 
 def require_started(meeting: Meeting) -> None:

@@ -1,13 +1,12 @@
 """Who was at a meeting: read by members, noted by those who lead the group."""
 
-from collections.abc import Mapping
 from dataclasses import replace
 
 from sqlmodel import Session
 
 from bot.domain import attendance as rules
 from bot.domain.attendance import Marked, Sheet
-from bot.domain.errors import NotFoundError
+from bot.domain.errors import InvalidTransitionError, NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.permissions import Permission, Role
 from bot.domain.quorum import Count
@@ -39,9 +38,7 @@ def shown(work: Asked, *, text: str) -> Sheet:
 @reads(Permission.MARK_ATTENDANCE)
 def markable(work: Asked, *, text: str) -> Sheet:
     """Return what the form shows: what is noted, else what the answers suggest."""
-    meeting = _asked(work, text)
-    rules.require_markable(meeting, now=work.now)
-    return _sheet(work, meeting)
+    return _sheet(work, _markable(work, _asked(work, text)))
 
 
 @saves(Permission.MARK_ATTENDANCE)
@@ -52,14 +49,9 @@ def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Mark
     """
     session, sig_id, form = work.session, work.sig.id, Typed(typed)
     alone(session)
-    meeting = numbered(work, number)
-    rules.require_markable(meeting, now=work.now)
-    stored = rules.of_meeting(meeting)
-    marked = rules.read(
-        form,
-        clusters=_clusters(session, sig_id, meeting),
-        externals=_externals(session, sig_id, meeting),
-    )
+    meeting = _markable(work, numbered(work, number))
+    stored, clusters = rules.of_meeting(meeting), _clusters(work, meeting)
+    marked = rules.read(form, clusters=clusters, externals=_externals(work, meeting))
     form.require()
     if marked == stored:
         return Edited(stored=stored)  # the same save twice
@@ -80,48 +72,54 @@ def _asked(work: Asked, text: str) -> Meeting:
     """Return the meeting that is meant: with no name the one that began last."""
     if text.strip():
         return asked(work, text)
-    begun = [each for each in invited(work) if rules.is_markable(each, now=work.now)]
+    begun = [each for each in invited(work) if not rules.refusal(each, now=work.now)]
     if not begun:
         raise NotFoundError(_NONE)
     return max(begun, key=lambda each: (each.starts_at, each.number))
 
 
+def _markable(work: Asked, meeting: Meeting) -> Meeting:
+    if said := rules.refusal(meeting, now=work.now):
+        raise InvalidTransitionError(said)
+    return meeting
+
+
 def _sheet(work: Asked, meeting: Meeting) -> Sheet:
     session, sig = work.session, work.sig
-    clusters = _clusters(session, sig.id, meeting)
-    guests = _externals(session, sig.id, meeting)
-    stored = rules.of_meeting(meeting)
-    is_marked = stored != Marked()
+    clusters, guests = _clusters(work, meeting), _externals(work, meeting)
+    stored = marked = rules.of_meeting(meeting)
+    if stored == Marked():
+        people = directory(session, sig.id).people
+        answers = rsvp_rows.of_meeting(session, meeting.id)
+        keys = (people.get(e.person_id, "") for e in answers if e.answer is Rsvp.YES)
+        coming = tuple(key for key in keys if key in guests)
+        expected = forecast_of(session, sig, meeting)
+        marked = rules.suggested(expected, clusters=clusters, externals=coming)
     may_mark = work.may(Permission.MARK_ATTENDANCE)
-    answered = rules.suggested(
-        forecast_of(session, sig, meeting),
-        clusters=tuple(clusters),
-        externals=_coming(session, sig.id, meeting, guests),
-    )
     return Sheet(
         meeting=meeting,
         stored=stored,
-        marked=stored if is_marked else answered,
+        marked=marked,
         count=count_of(session, sig, meeting),
         clusters=clusters,
         externals=guests,
-        is_suggested=not is_marked and answered != Marked(),
-        may_mark=may_mark and rules.is_markable(meeting, now=work.now),
+        may_mark=may_mark and not rules.refusal(meeting, now=work.now),
     )
 
 
-def _clusters(session: Session, sig_id: int, meeting: Meeting) -> dict[str, str]:
+def _clusters(work: Asked, meeting: Meeting) -> dict[str, str]:
     """Return the clusters that may have been there, also one that has ended since."""
-    lineage = successions.lineage(session, sig_id)
+    lineage = successions.lineage(work.session, work.sig.id)
     known = meeting.attendance
     noted = {*known.present, *known.apologies, *known.absent}
-    active = [each.key for each in ordered(cluster_rows.active(session, sig_id))]
+    active = [e.key for e in ordered(cluster_rows.active(work.session, work.sig.id))]
     ended = sorted(noted - set(active))
     return {key: lineage.name(key) for key in (*active, *ended)}
 
 
-def _externals(session: Session, sig_id: int, meeting: Meeting) -> dict[str, str]:
+def _externals(work: Asked, meeting: Meeting) -> dict[str, str]:
     """Return the externals who may have been there, by key, with a name to show."""
+    session, sig_id = work.session, work.sig.id
     who = directory(session, sig_id)
     organisations = externals.organisations(session, sig_id)
     found = {}
@@ -135,16 +133,3 @@ def _externals(session: Session, sig_id: int, meeting: Meeting) -> dict[str, str
             organisation = organisations.get(member.person.id)
             found[key] = f"{name}, {organisation}" if organisation else name
     return found
-
-
-def _coming(
-    session: Session, sig_id: int, meeting: Meeting, known: Mapping[str, str]
-) -> tuple[str, ...]:
-    """Return the keys of the externals who said that they come."""
-    people = directory(session, sig_id).people
-    keys = (
-        people.get(each.person_id, "")
-        for each in rsvp_rows.of_meeting(session, meeting.id)
-        if each.answer is Rsvp.YES
-    )
-    return tuple(key for key in keys if key in known)

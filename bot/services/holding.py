@@ -1,14 +1,11 @@
 """Holding a meeting: its start, its notes, its end, and all that is known of it."""
 
 from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import timedelta
-
-from sqlmodel import Session
 
 from bot.domain.actions import ActionItem
 from bot.domain.errors import (
-    InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
     NotFoundError,
@@ -21,6 +18,7 @@ from bot.domain.minutes import (
     Present,
     Record,
     require_open,
+    require_point,
     require_started,
     tidy_note,
 )
@@ -28,7 +26,6 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, parse
 from bot.domain.registers.edited import Edited
-from bot.domain.sigs import Sig
 from bot.services.agendas import carrying
 from bot.services.meetings import reminding
 from bot.services.meetings.common import asked, count_of, invited, numbered, told
@@ -56,7 +53,7 @@ def start(work: Asked, *, text: str = "") -> Meeting:
     begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     begun = meetings.change(work.session, work.sig.id, begun)
     work.log("started", "meeting", begun.id)
-    _tell(work, begun, MessageKind.MEETING_STARTED)
+    say(work, MessageKind.MEETING_STARTED, begun.id, key=head_key(begun.id))
     reminding.replan(work, {begun.number})
     return begun
 
@@ -76,8 +73,9 @@ def end(work: Asked, *, text: str = "") -> Meeting:
         over = replace(over, thread_channel_id=head.channel_id, thread_ts=head.ts)
     over = meetings.change(work.session, work.sig.id, over)
     work.log("ended", "meeting", over.id)
-    _tell(work, over, MessageKind.MEETING_ENDED, is_reply=head is not None)
-    _tell(work, over, MessageKind.MEETING_CLOSED)
+    key, thread = f"meeting:{over.id}", head.key if head else None
+    say(work, MessageKind.MEETING_ENDED, over.id, key=f"{key}:ended", thread=thread)
+    say(work, MessageKind.MEETING_CLOSED, over.id, key=f"{key}:closed")
     carrying.carry_over(work, over)
     carrying.close(work, meeting)
     reminding.replan(work)
@@ -87,6 +85,20 @@ def end(work: Asked, *, text: str = "") -> Meeting:
 def head_key(meeting_id: int) -> str:
     """Return the key of the message under which a meeting is held."""
     return f"meeting:{meeting_id}:started"
+
+
+def thread_of(work: Work, meeting_id: int) -> str | None:
+    """Return the same where there is such a message."""
+    key = head_key(meeting_id)
+    return key if outbox.by_key(work.session, key) else None
+
+
+def say(
+    work: Work, kind: MessageKind, about: int, *, key: str, thread: str | None = None
+) -> None:
+    """Tell the group's channel, or a thread in it, what is of use for some days."""
+    to, until = work.sig.channel_id, work.now + _USEFUL
+    work.send(kind, about, to=to, key=key, until=until, thread_key=thread)
 
 
 # The message under which the meeting of another message is held.
@@ -104,14 +116,6 @@ def ended_for_message(work: Work, meeting: Meeting, _: Message) -> Record | None
     """Return the meeting whose skeleton of minutes is posted."""
     is_over = meeting.status is MeetingStatus.HELD
     return record_of(work, meeting) if is_over else None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NoteForm:
-    """What the form of a note shows: the meeting with its agenda, and the note."""
-
-    meeting: Meeting
-    note: Note
 
 
 @reads(Permission.TAKE_NOTES)
@@ -139,21 +143,23 @@ def note(
     new = Note(
         meeting_id=meeting.id,
         text=tidy_note(text),
-        agenda_item_id=_item(meeting, agenda_item_id),
+        agenda_item_id=agenda_item_id,
         author_id=work.caller.person.id,
     )
+    require_point(meeting, agenda_item_id)
     known = minutes_rows.by_source(work.session, source)
     if known is not None and known.meeting_id == meeting.id:
         return Noted(note=known, meeting=meeting)
     source = source if known is None else f"{source}:{meeting.id}"
     stored = minutes_rows.add(work.session, new, source=source)
     work.log("noted", "note", stored.id)
-    _show(work, stored, MessageKind.MEETING_NOTE, key=note_key(stored.id))
+    key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
+    say(work, MessageKind.MEETING_NOTE, stored.id, key=key, thread=thread)
     return Noted(note=stored, meeting=meeting)
 
 
 @reads(Permission.TAKE_NOTES)
-def note_to_change(work: Asked, *, note_id: int) -> NoteForm:
+def note_to_change(work: Asked, *, note_id: int) -> Noted:
     """Return a note that the caller may change, and its meeting."""
     return _changeable(work, note_id)
 
@@ -169,34 +175,29 @@ def change_note(
 ) -> Edited[Note]:
     """Store a changed note; what somebody else saved meanwhile is not overwritten."""
     form = _changeable(work, note_id)
-    item_id = _item(form.meeting, agenda_item_id)
-    after = replace(form.note, text=tidy_note(text), agenda_item_id=item_id)
+    require_point(form.meeting, agenda_item_id)
+    after = replace(form.note, text=tidy_note(text), agenda_item_id=agenda_item_id)
     if after == form.note:
         return Edited(stored=form.note)
     if form.note.version != version:
         return Edited(stored=form.note, typed=after)
     stored = minutes_rows.save(work.session, after)
     work.log("changed note", "note", stored.id)
-    key = f"{note_key(stored.id)}:v{stored.version}"
-    _show(work, stored, MessageKind.MEETING_NOTE_REFRESH, key=key)
+    key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, form.meeting.id)
+    say(work, MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread=thread)
     return Edited(stored=stored)
 
 
 @tells
 def note_for_message(work: Work, message: Message) -> Noted | None:
     """Return the note that a message shows."""
-    found, number = minutes_rows.get(work.session, work.sig.id, message.object_id)
-    meeting = meetings.find(work.session, work.sig.id, number)
+    found = minutes_rows.get(work.session, work.sig.id, message.object_id)
+    meeting = meetings.find(work.session, work.sig.id, found.meeting)
     return Noted(note=found, meeting=meeting) if meeting else None
 
 
-def note_key(note_id: int) -> str:
-    """Return the key of the message that shows a note."""
-    return f"note:{note_id}"
-
-
 # The message that shows the note of another message.
-shown_note = earlier(lambda message: note_key(message.object_id))
+shown_note = earlier(lambda message: f"note:{message.object_id}")
 
 
 @reads(Permission.READ_MINUTES)
@@ -221,17 +222,22 @@ def open_meeting(work: Asked) -> Meeting | None:
 def record_of(work: Work, meeting: Meeting) -> Record:
     """Return all that is known of a meeting of this group."""
     session, sig = work.session, work.sig
-    done = action_rows.of_meeting(session, sig.id, meeting.number)
-    known = action_rows.all_actions(session, sig.id)
-    heard = carrying.reading_out(work, known, meeting)
+    who = directory(session, sig.id)
+    known = action_rows.all_actions(session, sig.id, who=who)
+
+    def named(actions: Iterable[ActionItem]) -> tuple[Done, ...]:
+        return tuple(
+            Done(action=e, owner=who.names.get(e.owner or "", "")) for e in actions
+        )
+
     return Record(
         group=sig.name,
         meeting=meeting,
-        present=_present(session, sig, meeting),
+        present=_present(work, meeting),
         notes=minutes_rows.of_meeting(session, meeting.id),
         decisions=decision_rows.of_meeting(session, meeting.id),
-        actions=_named(session, sig.id, [each for _, each in done]),
-        read_out=_named(session, sig.id, heard),
+        actions=named(each for each in known if each.meeting == meeting.number),
+        read_out=named(carrying.reading_out(work, known, meeting)),
         versions=minutes_rows.versions(session, meeting.id),
         answers=minutes_rows.answers(session, meeting.id),
         approval=minutes_rows.approval(session, meeting.id),
@@ -252,12 +258,8 @@ def _running_or_latest(work: Asked, text: str) -> Meeting:
 
 def _latest(work: Asked) -> Meeting | None:
     begun = [each for each in invited(work) if each.status in _BEGUN]
-    return max(begun, key=_recent, default=None)
-
-
-def _recent(meeting: Meeting) -> tuple[bool, float, int]:
-    is_running = meeting.status is MeetingStatus.IN_PROGRESS
-    return is_running, meeting.starts_at.timestamp(), meeting.number
+    running = [each for each in begun if each.status is MeetingStatus.IN_PROGRESS]
+    return max(running or begun, key=lambda e: (e.starts_at, e.number), default=None)
 
 
 def _require_open_meeting(work: Asked) -> Meeting:
@@ -294,55 +296,22 @@ def _require_startable(work: Work, meeting: Meeting) -> None:
             )
 
 
-def _changeable(work: Asked, note_id: int) -> NoteForm:
-    found, number = minutes_rows.get(work.session, work.sig.id, note_id)
-    meeting = numbered(work, number)
+def _changeable(work: Asked, note_id: int) -> Noted:
+    found = minutes_rows.get(work.session, work.sig.id, note_id)
+    meeting = numbered(work, found.meeting)
     require_open(meeting)
     is_own = found.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):
         raise NotAllowedError(
             "Only whoever wrote a note, the chair and the secretariat can change it."
         )
-    return NoteForm(meeting=meeting, note=found)
+    return Noted(meeting=meeting, note=found)
 
 
-def _item(meeting: Meeting, item_id: int | None) -> int | None:
-    if item_id is not None and item_id not in {each.id for each in meeting.agenda}:
-        said = "This point is not on the agenda any more. Choose another one."
-        raise InvalidInputError({"item": said})
-    return item_id
-
-
-def _show(work: Work, note: Note, kind: MessageKind, *, key: str) -> None:
-    """Put the note into the thread, or bring what stands there up to date."""
-    head = head_key(note.meeting_id)
-    work.send(
-        kind,
-        note.id,
-        to=work.sig.channel_id,
-        key=key,
-        until=work.now + _USEFUL,
-        thread_key=head if outbox.by_key(work.session, head) else None,
-    )
-
-
-def _tell(
-    work: Work, meeting: Meeting, kind: MessageKind, *, is_reply: bool = False
-) -> None:
-    work.send(
-        kind,
-        meeting.id,
-        to=work.sig.channel_id,
-        key=f"meeting:{meeting.id}:{kind.value.removeprefix('meeting_')}",
-        until=work.now + _USEFUL,
-        thread_key=head_key(meeting.id) if is_reply else None,
-    )
-
-
-def _present(session: Session, sig: Sig, meeting: Meeting) -> Present:
-    line, day = lineage(session, sig.id), meeting.starts_local.date()
+def _present(work: Work, meeting: Meeting) -> Present:
+    line, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
     attendance = meeting.attendance
-    count = count_of(session, sig, attendance.present)
+    count = count_of(work.session, work.sig, attendance.present)
     clusters, apologies = (
         tuple(sorted({line.name_on(key, day) for key in keys}))
         for keys in (attendance.present, attendance.apologies)
@@ -355,14 +324,4 @@ def _present(session: Session, sig: Sig, meeting: Meeting) -> Present:
         seats=count.seats,
         needed=count.needed,
         is_met=count.is_met if attendance.present else None,
-    )
-
-
-def _named(
-    session: Session, sig_id: int, actions: Iterable[ActionItem]
-) -> tuple[Done, ...]:
-    who = directory(session, sig_id)
-    return tuple(
-        Done(id=each.id, action=each, owner=who.names.get(each.owner or "", ""))
-        for each in actions
     )

@@ -10,11 +10,12 @@ from datetime import timedelta
 from bot.domain import minutes as rules
 from bot.domain.errors import InvalidTransitionError, NotFoundError, StaleVersionError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
-from bot.domain.minutes import Answer, Correction, Record, TakesIn, Version
+from bot.domain.minutes import Answer, Answered, Approval, Record, TakesIn, Version
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import TABLE, Permission
 from bot.domain.registers.edited import Edited
-from bot.services.holding import record_of
+from bot.domain.text import normalise_line
+from bot.services.holding import record_of, say
 from bot.services.meetings import reminding
 from bot.services.meetings.common import numbered, told
 from bot.services.told import earlier, tells
@@ -25,7 +26,6 @@ from storage import minutes as rows
 from storage import outbox
 
 _REVISION = re.compile(r":r(\d+):circulated")
-_USEFUL = timedelta(days=3)
 _CORRECTION_USEFUL = timedelta(days=14)
 
 
@@ -60,7 +60,7 @@ def edit(
     if newest is not None and newest.revision != revision:
         typed = Version(revision=revision, body=tidied, sha256=rules.digest(tidied))
         return Edited(stored=newest, typed=typed)
-    reason = rules.tidy_reason(reason)
+    reason = normalise_line(reason)[: rules.MAX_REASON]
     stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     _changed(work, meeting, "wrote minutes")
     return Edited(stored=stored)
@@ -109,7 +109,7 @@ def circulate(
         newest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     rows.set_status(work.session, meeting.id, status)
     key = _circulated_key(meeting.id, newest.revision)
-    _tell(work, meeting, MessageKind.MINUTES_CIRCULATED, key=key)
+    say(work, MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
     _changed(work, meeting, "circulated")
     return _moved_on(work, number)
 
@@ -134,8 +134,7 @@ def approve(work: Asked, *, number: int, revision: int) -> Record:
     rows.approve(
         work.session,
         meeting.id,
-        revision=revision,
-        on=work.today,
+        Approval(revision=revision, approved_on=work.today),
         in_meeting_id=next(iter(running), None),
         person_id=work.caller.person.id,
     )
@@ -144,33 +143,34 @@ def approve(work: Asked, *, number: int, revision: int) -> Record:
 
 
 @saves(Permission.READ_MINUTES)
-def agree(work: Asked, *, number: int) -> Correction:
+def agree(work: Asked, *, number: int) -> Answered:
     """Note that the minutes look right to the caller; twice is once."""
     return _answer(work, number)
 
 
 @reads(Permission.READ_MINUTES)
-def to_correct(work: Asked, *, number: int) -> Record:
-    """Return the minutes to which the caller can propose a correction."""
-    return record_of(work, _readable(work, number))
+def to_correct(work: Asked, *, number: int) -> Meeting:
+    """Return a meeting to whose minutes the caller can propose a correction."""
+    return _readable(work, number)
 
 
 @saves(Permission.READ_MINUTES)
-def propose(work: Asked, *, number: int, nonce: str, text: str) -> Correction:
+def propose(work: Asked, *, number: int, nonce: str, text: str) -> Answered:
     """Store a correction that somebody proposes; the same nonce is the same one."""
-    return _answer(work, number, text=rules.tidy_correction(text), nonce=nonce)
+    empty = "Write what should read differently, and how."
+    tidied = rules.tidy("text", text, rules.MAX_CORRECTION, empty=empty)
+    return _answer(work, number, text=tidied, nonce=nonce)
 
 
 @saves(Permission.WRITE_MINUTES)
-def settle(work: Asked, *, answer_id: int) -> Correction:
+def settle(work: Asked, *, answer_id: int) -> Answered:
     """Note that a correction was dealt with; twice is once."""
-    answer, number = rows.answer(work.session, work.sig.id, answer_id)
-    meeting = numbered(work, number)
+    answer = rows.answer(work.session, work.sig.id, answer_id)
+    meeting = numbered(work, answer.meeting)
     is_new = rows.settle(work.session, answer_id)
     if is_new:
         _changed(work, meeting, "settled")
-    record = record_of(work, meeting)
-    return Correction(record=record, answer=answer, is_new=is_new)
+    return Answered(answer=answer, is_new=is_new)
 
 
 @told
@@ -179,9 +179,7 @@ def for_message(
 ) -> tuple[Record, int] | None:
     """Return the minutes that a message circulates, and which version it is about."""
     revision = _REVISION.search(message.key)
-    if revision is None:
-        return None
-    return record_of(work, meeting), int(revision[1])
+    return (record_of(work, meeting), int(revision[1])) if revision else None
 
 
 # The message that circulated the version another one speaks of.
@@ -189,13 +187,10 @@ circulated_message = earlier(lambda e: "".join(e.key.partition(":circulated")[:2
 
 
 @tells
-def correction_for_message(work: Work, message: Message) -> Correction | None:
+def correction_for_message(work: Work, message: Message) -> Answer | None:
     """Return the correction that somebody is told of, while it waits."""
-    answer, number = rows.answer(work.session, work.sig.id, message.object_id)
-    meeting = meeting_rows.find(work.session, work.sig.id, number)
-    if meeting is None or answer.is_settled:
-        return None
-    return Correction(record=record_of(work, meeting), answer=answer)
+    answer = rows.answer(work.session, work.sig.id, message.object_id)
+    return None if answer.is_settled else answer
 
 
 def _locked(work: Asked, number: int) -> Meeting:
@@ -215,14 +210,16 @@ def _write(
     status = rules.drafted(meeting)
     if status is not meeting.minutes_status:
         rows.set_status(work.session, meeting.id, status)
-    return rows.add_version(
-        work.session,
-        meeting.id,
+    new = Version(
+        revision=0,
         body=body,
+        sha256=rules.digest(body),
         takes_in=takes_in,
         author_id=work.actor_id,
         reason=reason,
+        made_at=work.now,
     )
+    return rows.add_version(work.session, meeting.id, new)
 
 
 def _moved_on(work: Asked, number: int) -> Record:
@@ -242,7 +239,7 @@ def _readable(work: Asked, number: int) -> Meeting:
     return meeting
 
 
-def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Correction:
+def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Answered:
     """Store what the caller says of the newest text: it is right, or a correction."""
     meeting, person_id = _readable(work, number), work.caller.person.id
     revision = rows.versions(work.session, meeting.id)[-1].revision
@@ -250,14 +247,22 @@ def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Cor
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
     )
     rest = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
-    source = f"minutes:{meeting.id}:{rest}"
-    is_new = rows.add_answer(work.session, answer, source=source)
-    if is_new:
+    new_id = rows.add_answer(
+        work.session, answer, source=f"minutes:{meeting.id}:{rest}"
+    )
+    if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
-    if is_new and text:
-        _tell_leaders(work, rows.answer_id(work.session, source))
-    record = record_of(work, meeting)
-    return Correction(record=record, answer=answer, is_new=is_new)
+    if new_id and text:  # those who lead the group hear of it, each alone
+        leaders = TABLE[Permission.APPROVE_MINUTES]
+        for person in member_rows.members_with(work.session, work.sig.id, leaders):
+            work.send(
+                MessageKind.MINUTES_CORRECTION,
+                new_id,
+                to=person.user_id,
+                key=f"minutes:correction:{new_id}:{person.id}",
+                until=work.now + _CORRECTION_USEFUL,
+            )
+    return Answered(answer=answer, is_new=new_id is not None)
 
 
 def _require_finished(record: Record, revision: int) -> None:
@@ -295,22 +300,4 @@ def _changed(work: Work, meeting: Meeting, verb: str) -> None:
     for version in versions:
         key = _circulated_key(meeting.id, version.revision)
         if outbox.by_key(work.session, key) is not None:
-            _tell(work, meeting, MessageKind.MINUTES_REFRESH, key=f"{key}:{state}")
-
-
-def _tell(work: Work, meeting: Meeting, kind: MessageKind, *, key: str) -> None:
-    until = work.now + _USEFUL
-    work.send(kind, meeting.id, to=work.sig.channel_id, key=key, until=until)
-
-
-def _tell_leaders(work: Work, answer_id: int) -> None:
-    """Tell those who lead the group, each alone, what somebody would correct."""
-    leaders = TABLE[Permission.APPROVE_MINUTES]
-    for person in member_rows.members_with(work.session, work.sig.id, leaders):
-        work.send(
-            MessageKind.MINUTES_CORRECTION,
-            answer_id,
-            to=person.user_id,
-            key=f"minutes:correction:{answer_id}:{person.id}",
-            until=work.now + _CORRECTION_USEFUL,
-        )
+            say(work, MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}")

@@ -66,7 +66,11 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
     decisions = decision_ids(session, sig_id)
     rows = []
     for recommendation in values:
-        stored = _values(recommendation, decisions)
+        number = recommendation.decision
+        if number is not None and number not in decisions:
+            raise InvalidInputError({"decision": f"There is no decision D-{number}."})
+        stored = values_of(recommendation, RecommendationRow)
+        stored["decision_id"] = decisions[number] if number is not None else None
         if row := known.get(recommendation.number):
             row.sqlmodel_update(stored | {"version": row.version + 1})
         else:
@@ -74,31 +78,11 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
             session.add(row)
         rows.append((row, recommendation))
     session.flush()
-    _write_links(session, sig_id, rows)
-
-
-def _values(
-    recommendation: Recommendation, decisions: Mapping[int, int]
-) -> dict[str, Any]:
-    number = recommendation.decision
-    if number is not None and number not in decisions:
-        raise InvalidInputError({"decision": f"There is no decision D-{number}."})
-    decision_id = decisions[number] if number is not None else None
-    values = values_of(recommendation, RecommendationRow)
-    return values | {"decision_id": decision_id}
-
-
-def _write_links(
-    session: Session,
-    sig_id: int,
-    rows: Iterable[tuple[RecommendationRow, Recommendation]],
-) -> None:
-    practices = practice_ids(session, sig_id)
-    themes = ids_by_slug(session, sig_id)
+    practices, themes = practice_ids(session, sig_id), ids_by_slug(session, sig_id)
     for row, recommendation in rows:
-        for table in (RecommendationPracticeRow, RecommendationThemeRow):
-            delete_rows(session, table, recommendation_id=row.id)
         owner = {"recommendation_id": row.id}
+        for table in (RecommendationPracticeRow, RecommendationThemeRow):
+            delete_rows(session, table, **owner)
         evidence = ids_of("practice", recommendation.evidence, known=practices)
         about = ids_of("theme", recommendation.themes, known=themes)
         add_links(session, RecommendationPracticeRow, owner, "practice_id", evidence)

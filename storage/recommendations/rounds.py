@@ -10,10 +10,10 @@ from bot.domain.errors import StaleVersionError
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import Position, Proposed, Round
 from bot.domain.references import Kind
-from storage import recommendations
 from storage.directory import KEY
 from storage.mapping import record_of, values_of
 from storage.queries import Query, column, only
+from storage.recommendations import save, with_rows
 from storage.sigs import next_number
 from storage.statements import lock_rows, put, update_rows
 from storage.tables import (
@@ -69,7 +69,7 @@ def by_id(session: Session, sig_id: int, recommendation_id: int) -> Proposed | N
 
 def by_source(session: Session, sig_id: int, source: str) -> Proposed | None:
     """Return what was made of a form."""
-    return next(iter(_proposed(session, sig_id, source=_scoped(sig_id, source))), None)
+    return next(iter(_proposed(session, sig_id, source=f"{sig_id}:{source}")), None)
 
 
 def add(
@@ -83,31 +83,37 @@ def add(
 ) -> Proposed:
     """Store a new recommendation with the group's next number."""
     number = next_number(session, sig_id, Kind.RECOMMENDATION)
-    recommendations.save(session, sig_id, [replace(new, number=number)])
+    save(session, sig_id, [replace(new, number=number)])
     author = {"author_id": author_id, "author_cluster_id": cluster_id}
-    values = {"source": _scoped(sig_id, source), **author}
+    values = {"source": f"{sig_id}:{source}", **author}
     update_rows(session, RecommendationRow, values, sig_id=sig_id, number=number)
     return find(session, sig_id, number)
 
 
-def save(session: Session, changed: Proposed) -> Proposed:
+def store(session: Session, changed: Proposed) -> Proposed:
     """Store words, status and round of what nobody changed since it was read.
 
     Raises:
         StaleVersionError: somebody did.
     """
-    other_id = _id_of(session, changed.sig_id, changed.other)
+    other_id, number = None, changed.other
+    if number is not None:
+        ids = column(
+            session, RecommendationRow.id, sig_id=changed.sig_id, number=number
+        )
+        other_id = only(ids, f"There is no recommendation R-{number}.")
     values = {"other_id": other_id, "reason": changed.reason}
     same = {"id": changed.id, "version": changed.version}
     if not update_rows(session, RecommendationRow, values, **same):
-        message = (
+        raise StaleVersionError(
             f"Somebody else just changed {changed.ref}. Look at it again: "
             f"/whitepaper recommend {changed.ref}"
         )
-        raise StaleVersionError(message)
-    recommendations.save(session, changed.sig_id, [changed.recommendation])
+    save(session, changed.sig_id, [changed.recommendation])
     if changed.round is not None:
-        _save_round(session, changed.id, changed.round)
+        key = {"recommendation_id": changed.id, "number": changed.round.number}
+        times = values_of(changed.round, RecommendationRoundRow, leave=key)
+        put(session, RecommendationRoundRow, key, times)
     return find(session, changed.sig_id, changed.recommendation.number)
 
 
@@ -142,7 +148,7 @@ def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:
 
 
 def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ...]:
-    found = recommendations.with_rows(session, sig_id=sig_id, **where)
+    found = with_rows(session, sig_id=sig_id, **where)
     ids = [row.id for row, _ in found]
     rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
     said = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
@@ -157,20 +163,3 @@ def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ..
         )
         for row, recommendation in found
     )
-
-
-def _save_round(session: Session, recommendation_id: int, found: Round) -> None:
-    key = {"recommendation_id": recommendation_id, "number": found.number}
-    values = values_of(found, RecommendationRoundRow, leave=key)
-    put(session, RecommendationRoundRow, key, values)
-
-
-def _id_of(session: Session, sig_id: int, number: int | None) -> int | None:
-    if number is None:
-        return None
-    found = column(session, RecommendationRow.id, sig_id=sig_id, number=number)
-    return only(found, f"There is no recommendation R-{number}.")
-
-
-def _scoped(sig_id: int, source: str) -> str:
-    return f"{sig_id}:{source}"

@@ -1,22 +1,45 @@
-"""A decision as it stands, in the channel and for one person; the list of all."""
+"""Decisions in Slack: one as it stands, the list of all, and their forms."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
 from typing import Any
 
 from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.views import View
 
-from bot.domain.decisions import Choice, DecisionKind, Recorded, Standing
-from bot.domain.meetings import DecisionStatus
-from bot.domain.references import Kind, label
-from templates import messages, pages
+from bot.domain.clusters import Cluster
+from bot.domain.decisions import (
+    Choice,
+    Choices,
+    DecisionKind,
+    Proposal,
+    Recorded,
+    Standing,
+    Voted,
+    read_older,
+)
+from bot.domain.errors import InvalidInputError
+from bot.domain.meetings import Decision, DecisionStatus
+from bot.domain.records import declared
+from templates import fields, forms, pages
 from templates.documents.words import long_date
-from templates.holding.forms import STATES, decision_line, kind_word, votes_line
-from templates.messages import SECTION_LIMIT, Post, Sure, paragraph, row, section
+from templates.forms import About
+from templates.growing import Growing
+from templates.holding.cards import (
+    STATES,
+    about_point,
+    decision_line,
+    kind_word,
+    read_point,
+    votes_line,
+)
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 _TEXT = 2400
 _ASIDE = 1200
 _LINE = 300
+_SHOWN = 1500
 
 VOTE = {choice: f"decision_vote_{choice.value}" for choice in Choice}
 ENTER = "decision_enter"
@@ -25,9 +48,21 @@ WITHDRAW = "decision_withdraw"
 REWORD = "decision_reword"
 SUPERSEDE = "decision_supersede"
 SHOW = "decision_show"
-NEW = "decision_new"
 FEATURE = "decision"
-WORDS = {Choice.FOR: "In favour", Choice.AGAINST: "Against", Choice.ABSTAIN: "Abstain"}
+NEW_FORM = "decision_form"
+VOTES_FORM = "decision_votes"
+WORDING_FORM = "decision_wording"
+WHICH = paragraph(
+    "Say which one, for example `/decision show D-5`; `/decision supersede D-5` "
+    "records what takes its place, `/decision supersede D-5 D-8` says that D-8 "
+    "does. `/decision list` has all."
+)
+_FIELDS = {each.attribute: each for each in declared(Proposal)}
+_EXPLAINED = {
+    DecisionKind.VOTE: "Vote: one voice per cluster",
+    DecisionKind.WRITTEN: "Written procedure: clusters answer until a day",
+}
+_COUNTED = "The votes are counted as they stand. This cannot be undone."
 
 
 def card(standing: Standing, *, is_public: bool = False) -> Post:
@@ -35,12 +70,11 @@ def card(standing: Standing, *, is_public: bool = False) -> Post:
     decision = standing.decision
     text = f"*{decision.ref}* {mrkdwn(cut(decision.text, _TEXT))}"
     facts = "\n".join(filter(None, _facts(standing)))
-    blocks: list[Block] = [section(cut(text, SECTION_LIMIT)), section(facts)]
+    blocks: list[Block] = [section(text), section(facts)]
     if decision.dissent:
         dissent = mrkdwn(cut(decision.dissent, _ASIDE))
         blocks.append(section(f"*Dissent:* {dissent}"))
-    if elements := _elements(standing, is_public=is_public):
-        blocks += row(*elements)
+    blocks += row(*_buttons(standing.recorded, is_public=is_public))
     shown = f"{decision.ref} ({STATES[decision.status]}): "
     return Post(text=shown + mrkdwn(cut(decision.text, _LINE)), blocks=blocks)
 
@@ -50,69 +84,39 @@ def public(standing: Standing) -> Post:
     return card(standing, is_public=True)
 
 
-def _facts(standing: Standing) -> Sequence[str]:
+def _facts(standing: Standing) -> Iterator[str]:
     decision, recorded = standing.decision, standing.recorded
-    where = f" in {label(Kind.MEETING, recorded.meeting)}" if recorded.meeting else ""
+    where = f" in M-{recorded.meeting}" if recorded.meeting else ""
     when = f", {long_date(decision.decided_on)}" if decision.decided_on else ""
-    state = STATES[decision.status]
-    lines = [f"{kind_word(decision)}{where}{when}: *{state}*."]
+    yield f"{kind_word(decision)}{where}{when}: *{STATES[decision.status]}*."
     if recorded.is_open:
-        lines += [_until(standing), *tally_lines(standing)]
-        lines.append(_counted(standing))
-    elif votes := votes_line(decision):
-        lines.append(f"Clusters: {votes}.")
-    if not recorded.is_open:
-        lines.append(_quorum(standing))
+        yield from _so_far(standing)
+    else:
+        yield f"Clusters: {votes_line(decision)}." if decision.votes else ""
+        yield _quorum(standing)
     if decision.supersedes is not None:
-        lines.append(
-            f"It takes the place of {label(Kind.DECISION, decision.supersedes)}."
-        )
+        yield f"It takes the place of D-{decision.supersedes}."
     if recorded.superseded_by is not None:
-        newer = label(Kind.DECISION, recorded.superseded_by)
-        lines.append(f":arrow_right: Superseded by {newer}.")
-    return lines
+        yield f":arrow_right: Superseded by D-{recorded.superseded_by}."
 
 
-def _until(standing: Standing) -> str:
-    due = standing.decision.due_at
-    if due is None:
-        return "One voice per cluster: press a button. Your latest word counts."
-    stamp, fallback = int(due.timestamp()), f"{due:%Y-%m-%d %H:%M} UTC"
-    until = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
-    return (
-        f"Written procedure until {until}. One voice per cluster: press a button. "
-        "Your latest word counts."
-    )
-
-
-def tally_lines(standing: Standing) -> list[str]:
-    """Return who said what so far, by cluster."""
-    counted = standing.counted
-    groups = (
-        (WORDS[Choice.FOR], counted.in_favour),
-        (WORDS[Choice.AGAINST], counted.against),
-        (WORDS[Choice.ABSTAIN], counted.abstain),
-    )
-    return [
-        f"{word} ({len(keys)}): {mrkdwn(', '.join(_names(standing, keys)))}"
-        for word, keys in groups
-        if keys
-    ]
-
-
-def _names(standing: Standing, keys: Sequence[str]) -> list[str]:
-    return sorted(standing.names.get(key, key) for key in keys)
-
-
-def _counted(standing: Standing) -> str:
-    if standing.is_met is None:
-        return ""
-    met = "Quorum met" if standing.is_met else "No quorum yet"
-    return f"{met}: {standing.present} of {standing.seats}; {standing.needed} needed."
+def _so_far(standing: Standing) -> Iterator[str]:
+    """Yield how one votes, who said what so far, and whether they are enough."""
+    due, count, until = standing.decision.due_at, standing.count, ""
+    if due is not None:
+        stamp, fallback = int(due.timestamp()), f"{due:%Y-%m-%d %H:%M} UTC"
+        when = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
+        until = f"Written procedure until {when}. "
+    yield f"{until}One voice per cluster: press a button. Your latest word counts."
+    for choice, keys in standing.counted.by_choice.items():
+        if names := sorted(standing.names.get(key, key) for key in keys):
+            yield f"{choice.word} ({len(names)}): {mrkdwn(', '.join(names))}"
+    met = "Quorum met" if count.is_met else "No quorum yet"
+    yield f"{met}: {len(count.present)} of {count.seats}; {count.needed} needed."
 
 
 def _quorum(standing: Standing) -> str:
-    decision = standing.decision
+    decision, count = standing.decision, standing.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
         is_mine = decision.status is DecisionStatus.ADOPTED and is_counted
@@ -120,24 +124,25 @@ def _quorum(standing: Standing) -> str:
     if decision.quorum_met:
         return "The quorum was met."
     return (
-        f":warning: There was no quorum: {standing.present} of {standing.seats} "
-        f"clusters; {standing.needed} needed. So nothing is decided."
+        f":warning: There was no quorum: {len(count.present)} of {count.seats} "
+        f"clusters; {count.needed} needed. So nothing is decided."
     )
 
 
-def _elements(standing: Standing, *, is_public: bool) -> list[Any]:
-    recorded = standing.recorded
+def _buttons(recorded: Recorded, *, is_public: bool) -> Iterator[ButtonElement]:
+    value = str(recorded.decision.number)
     if recorded.is_open:
-        found = votes(recorded)
+        yield from (button(each.word, VOTE[each], value) for each in Choice)
         if recorded.decision.kind == DecisionKind.VOTE:
-            found.append(button("Enter all votes", ENTER, recorded))
-        return [*found, close(recorded), withdraw(recorded)]
-    if recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
-        return [
-            button("Correct the wording", REWORD, recorded),
-            button("Replace it", SUPERSEDE, recorded),
-        ]
-    return []
+            yield button("Enter all votes", ENTER, value)
+        sure = Sure("Close the vote?", _COUNTED, "Close it", "Leave it open")
+        yield button("Close the vote", CLOSE, value, sure=sure)
+        said = f"Nobody votes on {recorded.ref} any more. Its number stays taken."
+        sure = Sure("Withdraw it?", said, "Withdraw it", "Keep it", is_danger=True)
+        yield button("Withdraw", WITHDRAW, value, sure=sure)
+    elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
+        yield button("Correct the wording", REWORD, value)
+        yield button("Replace it", SUPERSEDE, value)
 
 
 def decided(standing: Standing) -> Post:
@@ -158,29 +163,29 @@ def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
         text = "*One decision*"
     blocks: list[Block] = [section(text)]
     for each in pages.page_of(found, offset):
-        line = decision_line(each)
-        if each.superseded_by is not None:
-            line += f" → {label(Kind.DECISION, each.superseded_by)}"
-        blocks.append(pages.row(line, SHOW, each.decision.number))
+        newer = f" → D-{each.superseded_by}" if each.superseded_by else ""
+        blocks.append(
+            pages.row(decision_line(each) + newer, SHOW, each.decision.number)
+        )
     blocks += pages.pager(FEATURE, len(found), offset)
     return Post(text=text, blocks=blocks)
 
 
-def voted(
-    standing: Standing, *, cluster: str, choice: Choice, before: Choice | None
-) -> Post:
+def voted(found: Voted) -> Post:
     """Tell who voted what counts for their cluster now."""
-    word = WORDS[choice].lower()
-    name, ref = mrkdwn(cluster), standing.decision.ref
-    text = f"{name} has voted on {ref}: *{word}*."
-    if before is choice:
-        text = f"{name} had said *{word}* on {ref} already."
-    elif before is not None:
-        text = (
-            f"{name} had said *{WORDS[before].lower()}* on {ref}; now it says "
-            f"*{word}*. The latest word of a cluster counts."
-        )
-    return paragraph(text)
+    name, word, ref = (
+        mrkdwn(found.cluster),
+        found.choice.word.lower(),
+        found.recorded.ref,
+    )
+    if found.before is None:
+        return paragraph(f"{name} has voted on {ref}: *{word}*.")
+    if found.before is found.choice:
+        return paragraph(f"{name} had said *{word}* on {ref} already.")
+    return paragraph(
+        f"{name} had said *{found.before.word.lower()}* on {ref}; now it says "
+        f"*{word}*. The latest word of a cluster counts."
+    )
 
 
 def recorded(found: Recorded) -> Post:
@@ -207,49 +212,75 @@ def recorded(found: Recorded) -> Post:
 
 def superseded(new: Recorded) -> Post:
     """Say that one took the place of another."""
-    old = label(Kind.DECISION, new.decision.supersedes or 0)
+    old = f"D-{new.decision.supersedes}"
     return paragraph(f"{new.ref} takes the place of {old}. Both say so now.")
 
 
-def which() -> Post:
-    """Ask which decision is meant."""
-    return paragraph(
-        "Say which one, for example `/decision show D-5`; `/decision supersede D-5` "
-        "records what takes its place, `/decision supersede D-5 D-8` says that D-8 "
-        "does. `/decision list` has all."
+def new_form(about: About, choices: Choices, *, text: str = "") -> View:
+    """Ask for a decision."""
+    meeting, old = choices.meeting, choices.old
+    where = f"It goes into {meeting.ref}." if meeting else "No meeting runs now."
+    kinds = {each.value: _EXPLAINED.get(each, each.word) for each in choices.kinds}
+    blocks = [
+        forms.note(where),
+        fields.ask(_FIELDS["text"], text),
+        fields.ask(_FIELDS["kind"], choices.kinds[0], words=kinds),
+        fields.ask(_FIELDS["ends_on"], None),
+        *(about_point(meeting, None) if meeting else ()),
+        fields.ask(_FIELDS["supersedes"], old.ref if old else None, limit=10),
+        fields.ask(_FIELDS["dissent"], None),
+    ]
+    view = forms.modal(NEW_FORM, about, blocks, title="Decision", submit="Record it")
+    return Growing(view, Decision)
+
+
+def read_new(typed: Mapping[str, Any]) -> Proposal:
+    """Read what was typed.
+
+    Raises:
+        InvalidInputError: it names no way to decide, or no older decision.
+    """
+    kind, ends_on = str(typed.get("kind")), typed.get("ends_on")
+    if kind not in set(DecisionKind):
+        raise InvalidInputError({"kind": "Choose how it is decided."})
+    return Proposal(
+        text=str(typed.get("text") or ""),
+        kind=DecisionKind(kind),
+        ends_on=date.fromisoformat(str(ends_on)) if ends_on else None,
+        agenda_item_id=read_point(typed),
+        supersedes=read_older(str(typed.get("supersedes") or "")),
+        dissent=str(typed.get("dissent") or ""),
     )
 
 
-def button(
-    text: str, action: str, recorded: Recorded, *, sure: Sure | None = None
-) -> ButtonElement:
-    """Return a button about a decision."""
-    return messages.button(text, action, str(recorded.decision.number), sure=sure)
-
-
-def votes(recorded: Recorded) -> list[ButtonElement]:
-    """Return the three buttons with which clusters vote."""
-    return [button(WORDS[each], VOTE[each], recorded) for each in Choice]
-
-
-def close(recorded: Recorded) -> ButtonElement:
-    """Return the button that closes a vote, after a question."""
-    question = Sure(
-        "Close the vote?",
-        "The votes are counted as they stand. This cannot be undone.",
-        "Close it",
-        "Leave it open",
+def votes_form(about: About, found: Recorded, clusters: Sequence[Cluster]) -> View:
+    """Ask what each cluster said; prefilled with what clusters pressed."""
+    names = {each.key: each.name for each in clusters}
+    ballots = [each for each in found.ballots if each.cluster in names]
+    text = mrkdwn(cut(found.decision.text, _SHOWN))
+    blocks: list[Block] = [forms.note(f"*{found.ref}* {text}")]
+    for choice in Choice:
+        said = [each.cluster for each in ballots if each.choice is choice]
+        blocks += forms.many(choice.value, choice.word, names, said)
+    closes = forms.note(
+        "One voice per cluster. Saving counts them and closes the vote."
     )
-    return button("Close the vote", CLOSE, recorded, sure=question)
-
-
-def withdraw(recorded: Recorded) -> ButtonElement:
-    """Return the button that takes a proposal back, after a question."""
-    question = Sure(
-        "Withdraw it?",
-        f"Nobody votes on {recorded.ref} any more. Its number stays taken.",
-        "Withdraw it",
-        "Keep it",
-        is_danger=True,
+    title = f"Votes on {found.ref}"
+    return forms.modal(
+        VOTES_FORM, about, [*blocks, closes], title=title, submit="Count them"
     )
-    return button("Withdraw", WITHDRAW, recorded, sure=question)
+
+
+def wording_form(about: About, stored: Decision, typed: Decision | None = None) -> View:
+    """Ask for a corrected wording; ``typed`` was not saved: somebody else was first."""
+    blocks = [
+        forms.note("Correct how it is written. What was decided takes a new decision."),
+        fields.ask(_FIELDS["text"], (typed or stored).text),
+        fields.ask(_FIELDS["dissent"], (typed or stored).dissent, hint=None),
+    ]
+    if typed is not None:
+        now = mrkdwn(cut(stored.text, _SHOWN))
+        said = f":warning: Somebody else changed it meanwhile. It reads now: {now}"
+        blocks.insert(0, forms.note(f"{said} Saving keeps yours."))
+    title = f"Wording of {stored.ref}"
+    return forms.modal(WORDING_FORM, about, blocks, title=title, submit="Save")

@@ -1,14 +1,24 @@
-"""The thread of a meeting: its head, a note in it, the skeleton of minutes."""
+"""A meeting while it is held: its thread, notes and their form, the skeleton."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator
 
 from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.views import View
 
-from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.minutes import Noted, Record
-from templates.agendas.lists import SHOW as AGENDA
+from bot.domain.decisions import DecisionKind, Recorded
+from bot.domain.meetings import (
+    AgendaState,
+    Decision,
+    DecisionStatus,
+    Meeting,
+    MeetingStatus,
+)
+from bot.domain.minutes import MAX_NOTE, Done, Note, Noted, Present, Record
+from bot.domain.registers.typed import Values
+from templates import forms
 from templates.attendance import MARK
-from templates.holding import forms
+from templates.documents.words import count, long_date, plain_words, sentence_case
+from templates.forms import About
 from templates.messages import (
     SECTION_LIMIT,
     Post,
@@ -24,33 +34,25 @@ NOTE = "meeting_note"
 NOTE_CHANGE = "meeting_note_change"
 DECISION = "meeting_decision"
 ACTION = "meeting_action"
+AGENDA = "agenda_show"
 END = "meeting_end"
 MINUTES = "minutes_open"
-_NOTES = 8
-_SHORT = 280
-_TITLE = 200
-
-
-def head(record: Record) -> Post:
-    """Open the thread under which a meeting is held, with all that it needs."""
-    meeting = record.meeting
-    title = mrkdwn(cut(meeting.title, _TITLE))
-    if meeting.status is MeetingStatus.HELD:
-        text = f"*{meeting.ref}: {title}* is over. Its notes are in this thread."
-        return paragraph(text, *_after(meeting))
-    text = (
-        f"*{meeting.ref}: {title}* has begun. Notes, decisions and actions go into "
-        "this thread; the minutes are made of them."
-    )
-    agenda = [
-        forms.item_line(number, item) for number, item in enumerate(meeting.agenda, 1)
-    ]
-    blocks: list[Block] = [section(text)]
-    if agenda:
-        blocks.append(section(cut("\n".join(agenda), SECTION_LIMIT)))
-    return Post(text=text, blocks=[*blocks, *_during(meeting)])
-
-
+NEW_FORM = "meeting_note_new"
+CHANGE_FORM = "meeting_note_edit"
+CHANGED = paragraph("The note is changed.")
+STATES = {
+    DecisionStatus.PROPOSED: "open",
+    DecisionStatus.ADOPTED: "adopted",
+    DecisionStatus.REJECTED: "not adopted",
+    DecisionStatus.SUPERSEDED: "superseded",
+}
+ITEM_STATES = {
+    AgendaState.PROPOSED: "proposed, not taken up",
+    AgendaState.ACCEPTED: "",
+    AgendaState.DONE: "done",
+    AgendaState.DEFERRED: "moves to the next meeting",
+    AgendaState.WITHDRAWN: "withdrawn",
+}
 _END = Sure(
     "End the meeting?",
     "What is unfinished moves to the next meeting, and the skeleton of the minutes is "
@@ -58,11 +60,25 @@ _END = Sure(
     "End it",
     "Not yet",
 )
+_NO_POINT = "none"
+_NOTES = 8
+_LINE = 300
+_SHOWN = 2500
+_SHORT = 280
+_TITLE = 200
 
 
-def _during(meeting: Meeting) -> list[Block]:
-    value = str(meeting.number)
-    return row(
+def head(record: Record) -> Post:
+    """Open the thread under which a meeting is held, with all that it needs."""
+    meeting, value = record.meeting, str(record.meeting.number)
+    if meeting.status is MeetingStatus.HELD:
+        text = f"*{name_of(meeting)}* is over. Its notes are in this thread."
+        return paragraph(text, *_after(meeting))
+    text = (
+        f"*{name_of(meeting)}* has begun. Notes, decisions and actions go into "
+        "this thread; the minutes are made of them."
+    )
+    buttons = row(
         button("Note", NOTE, value),
         button("Decision", DECISION, value),
         button("Action", ACTION, value),
@@ -70,6 +86,8 @@ def _during(meeting: Meeting) -> list[Block]:
         button("Attendance", MARK, value),
         button("End the meeting", END, value, sure=_END),
     )
+    said = filter(None, (text, "\n".join(_agenda(meeting))))
+    return Post(text=text, blocks=[*map(section, said), *buttons])
 
 
 def _after(meeting: Meeting) -> list[ButtonElement]:
@@ -81,62 +99,36 @@ def noted_in_thread(noted: Noted) -> Post:
     """Show a note in the thread; who wrote it is not said."""
     note, agenda = noted.note, noted.meeting.agenda
     about = next((each.title for each in agenda if each.id == note.agenda_item_id), "")
-    lead = ":memo: "
-    if about:
-        lead += f"_{mrkdwn(cut(about, _TITLE))}_\n"
+    lead = f":memo: _{mrkdwn(cut(about, _TITLE))}_\n" if about else ":memo: "
     body = mrkdwn(note.text)
     change = button("Change", NOTE_CHANGE, str(note.id))
-    blocks: list[Block] = [
-        section(each) for each in packed([lead + cut(body, SECTION_LIMIT - 300)])
-    ]
-    text = cut(f":memo: {body}", _SHORT)
-    return Post(text=text, blocks=[*blocks, *row(change)])
+    blocks = [section(lead + cut(body, SECTION_LIMIT - 300)), *row(change)]
+    return Post(text=cut(f":memo: {body}", _SHORT), blocks=blocks)
 
 
 def skeleton(record: Record) -> Post:
     """Say what is known at the end of a meeting; the minutes are made of it."""
     meeting = record.meeting
-    title = mrkdwn(cut(meeting.title, _TITLE))
-    text = f"*{meeting.ref}: {title}* is over. This is the skeleton of its minutes."
-    parts = [
-        ("", forms.present_lines(record.present)),
-        (
-            "*Agenda*",
-            [forms.item_line(n, each) for n, each in enumerate(meeting.agenda, 1)],
-        ),
-        ("*Decisions*", [forms.decision_line(each) for each in record.decisions]),
-        ("*Actions*", [forms.action_line(each) for each in record.actions]),
-        (
-            "*Done since the last meeting*",
-            [forms.done_line(each) for each in record.read_out],
-        ),
-        ("*Notes*", _note_lines(record)),
-    ]
-    lines = [text, ""]
-    for heading, found in parts:
-        some = list(found)
-        if some:
-            lines += [*filter(None, [heading]), *some, ""]
-    missing = [name for name, there in _missing(record) if not there]
-    if missing:
-        lines.append(f"_None recorded: {', '.join(missing)}._")
-    blocks: list[Block] = [section(each) for each in packed(lines)]
-    return Post(text=text, blocks=[*blocks[:40], *row(*_after(meeting))])
-
-
-def _missing(record: Record) -> Sequence[tuple[str, bool]]:
-    return (
-        ("decisions", bool(record.decisions)),
-        ("actions", bool(record.actions)),
-        ("notes", bool(record.notes)),
-    )
-
-
-def _note_lines(record: Record) -> list[str]:
-    lines = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes[:_NOTES]]
+    text = f"*{name_of(meeting)}* is over. This is the skeleton of its minutes."
+    notes = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes[:_NOTES]]
     if len(record.notes) > _NOTES:
-        lines.append(f"_and {len(record.notes) - _NOTES} more in the minutes_")
-    return lines
+        notes.append(f"_and {len(record.notes) - _NOTES} more in the minutes_")
+    parts = {
+        "Agenda": [*_agenda(meeting)],
+        "Decisions": [*map(decision_line, record.decisions)],
+        "Actions": [*map(_action, record.actions)],
+        "Done since the last meeting": [*map(_done, record.read_out)],
+        "Notes": notes,
+    }
+    lines = [text, "", *_present(record.present), ""]
+    for heading, found in parts.items():
+        lines += [f"*{heading}*", *found, ""] if found else []
+    if missing := [
+        e.lower() for e in ("Decisions", "Actions", "Notes") if not parts[e]
+    ]:
+        lines.append(f"_None recorded: {', '.join(missing)}._")
+    blocks = [*map(section, packed(lines)[:40]), *row(*_after(meeting))]
+    return Post(text=text, blocks=blocks)
 
 
 def packed(lines: Iterable[str]) -> list[str]:
@@ -181,6 +173,124 @@ def thanks(noted: Noted) -> Post:
     return paragraph(text, change)
 
 
-def changed() -> Post:
-    """Say that a note was changed."""
-    return paragraph("The note is changed.")
+def note_form(
+    about: About,
+    meeting: Meeting,
+    stored: Note | None = None,
+    typed: Note | None = None,
+) -> View:
+    """Ask for a note; ``typed`` was not saved, because somebody else was first."""
+    known = typed or stored or Note(text="")
+    hint = "The minutes name nobody unless you write a name here."
+    blocks = [
+        forms.text(
+            "text",
+            "What was said",
+            known.text,
+            limit=MAX_NOTE,
+            lines=True,
+            required=True,
+            hint=hint,
+        ),
+        *about_point(meeting, known.agenda_item_id),
+    ]
+    if stored and typed:
+        now = mrkdwn(cut(stored.text, _SHOWN))
+        said = (
+            f":warning: Somebody else changed this note meanwhile. Theirs reads: {now}"
+        )
+        blocks.insert(0, forms.note(f"{said} Saving now keeps yours."))
+    name, title = CHANGE_FORM if stored else NEW_FORM, f"Note in {meeting.ref}"
+    return forms.modal(name, about, blocks, title=title, submit="Save")
+
+
+def about_point(meeting: Meeting, item_id: int | None) -> list[Block]:
+    """Ask which point of the agenda something is about, where there are any."""
+    points = {str(e.id): f"{at}. {e.title}" for at, e in enumerate(meeting.agenda, 1)}
+    chosen = str(item_id) if str(item_id) in points else _NO_POINT
+    words = {_NO_POINT: "No point of the agenda"} | points
+    return [forms.menu("item", "About", words, chosen)] if points else []
+
+
+def read_point(typed: Values) -> int | None:
+    """Read which point that is."""
+    item = str(typed.get("item"))
+    return int(item) if item.isdecimal() else None
+
+
+def name_of(meeting: Meeting) -> str:
+    """Return its number and title, escaped."""
+    return f"{meeting.ref}: {mrkdwn(cut(meeting.title, _TITLE))}"
+
+
+def kind_word(decision: Decision) -> str:
+    """Return how it was or is decided."""
+    return sentence_case(plain_words(DecisionKind.said(decision.kind)))
+
+
+def quorum_line(present: Present) -> str:
+    """Say whether enough clusters were there, or that nobody noted who was."""
+    if present.is_met is None:
+        return "Who was there is not noted yet, so no quorum is counted."
+    met = "met" if present.is_met else "not met"
+    return (
+        f"Quorum {met}: {len(present.clusters)} of {present.seats} clusters were "
+        f"there; {count(present.needed, 'cluster')} needed."
+    )
+
+
+def votes_line(decision: Decision) -> str:
+    """Return the votes of the clusters as totals, or nothing."""
+    if decision.votes is None:
+        return ""
+    votes = decision.votes
+    return (
+        f"{votes.in_favour} in favour, {votes.against} against, "
+        f"{count(votes.abstain, 'abstention')}"
+    )
+
+
+def decision_line(recorded: Recorded) -> str:
+    """Return a decision on one line."""
+    decision = recorded.decision
+    said = [kind_word(decision).lower(), STATES[decision.status], votes_line(decision)]
+    if decision.quorum_met is False:
+        said.append("no quorum")
+    text = mrkdwn(cut(decision.text, _LINE))
+    return f"*{decision.ref}* {text} _({'; '.join(filter(None, said))})_"
+
+
+def _action(done: Done) -> str:
+    """Return an action on one line, with who does it."""
+    action = done.action
+    owner = mrkdwn(done.owner) if done.owner else ":warning: needs an owner"
+    due = f", due {long_date(action.due_on)}" if action.due_on else ""
+    return f"*{action.ref}* {mrkdwn(cut(action.title, _LINE))} ({owner}{due})"
+
+
+def _done(done: Done) -> str:
+    """Return an action that was done on one line."""
+    action = done.action
+    facts = [mrkdwn(done.owner)] if done.owner else []
+    if action.done_on:
+        facts.append(f"done on {long_date(action.done_on)}")
+    said = f" ({', '.join(facts)})" if facts else ""
+    return f"*{action.ref}* {mrkdwn(cut(action.title, _LINE))}{said}"
+
+
+def _present(present: Present) -> Iterator[str]:
+    """Yield who was there: clusters by name, others by number."""
+    named = present.clusters, present.apologies, present.guests
+    for title, names in zip(("Present", "Apologies", "Guests"), named, strict=True):
+        if names:
+            yield f"{title}: {mrkdwn(', '.join(names))}"
+    if present.externals:
+        yield f"Invited externals: {present.externals}"
+    yield quorum_line(present)
+
+
+def _agenda(meeting: Meeting) -> Iterator[str]:
+    """Yield the points of the agenda with what became of them."""
+    for number, item in enumerate(meeting.agenda, 1):
+        state = ITEM_STATES[item.state]
+        yield f"{number}. {mrkdwn(item.title)}" + (f" _({state})_" if state else "")

@@ -1,21 +1,21 @@
-"""The minutes as Markdown, made of what was recorded, and the page made of that.
+"""The minutes as Markdown, made of what was recorded; as a page, and for Slack.
 
 Everything people typed is escaped, so that a note cannot pose as a decision. Once
 somebody has written a text it stands as written; what was noted after it comes at its
 end, until the next version takes it in.
 """
 
+import html
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.decisions import Recorded
 from bot.domain.meetings import AgendaItem, DecisionStatus, Meeting
 from bot.domain.minutes import Done, Note, Record, TakesIn, spaced
-from bot.domain.references import Kind, label
 from bot.domain.zones import in_words
 from templates.documents.pages import render_html
 from templates.documents.words import long_date
-from templates.holding.forms import (
+from templates.holding.cards import (
     ITEM_STATES,
     STATES,
     kind_word,
@@ -23,13 +23,19 @@ from templates.holding.forms import (
     votes_line,
 )
 from templates.reports import File
-from templates.text import markdown_block, markdown_inline, slug
+from templates.text import markdown_block, markdown_inline, mrkdwn, slug
 
 _LATE = "## Added after this text"
 _NOTHING = "*Nothing was recorded.*"
 # Not what would be read as a reference to a character (CommonMark 0.31, 6.2).
 _LONE_AND = re.compile(r"&amp;(?!#?\w+;)")
 _DEEP = re.compile(r"(?m)^#{4,6} ")
+_HEADING = re.compile(r"#{1,6} +(?P<title>.+)")
+_BULLET = re.compile(r"[-*+] +(?P<text>.+)")
+_ASIDE = re.compile(r"\*(?P<text>[^*]+)\*")
+_STYLED = re.compile(
+    r"\*\*(?P<bold>[^*]+)\*\*|(?<![\w*])\*(?=\S)(?P<italic>[^*]*[^\s*])\*(?![\w*])"
+)
 
 
 def text_of(record: Record) -> str:
@@ -57,16 +63,13 @@ def skeleton(record: Record) -> str:
         _listed(map(_decision, record.decisions)),
         "## Actions",
         _listed(map(_action, record.actions)),
-        *_heard(record),
     ]
-    return spaced("\n\n".join(parts))
-
-
-def _heard(record: Record) -> Iterator[str]:
-    """Yield what was read out as done, where there was something."""
     if record.read_out:
-        yield "## Done since the last meeting"
-        yield _listed(map(_done, record.read_out))
+        parts += [
+            "## Done since the last meeting",
+            _listed(map(_done, record.read_out)),
+        ]
+    return spaced("\n\n".join(parts))
 
 
 def _block(text: str) -> str:
@@ -88,8 +91,7 @@ def _present(record: Record) -> Iterator[str]:
     present = record.present
     yield _listed(markdown_inline(name) for name in present.clusters)
     if present.apologies:
-        names = ", ".join(present.apologies)
-        yield f"Apologies: {markdown_inline(names)}."
+        yield f"Apologies: {markdown_inline(', '.join(present.apologies))}."
     if present.guests:
         yield f"Guests: {markdown_inline(', '.join(present.guests))}."
     if present.externals:
@@ -106,9 +108,8 @@ def _item(item: AgendaItem) -> str:
     return markdown_inline(item.title) + (f" ({state})" if state else "")
 
 
-def _notes(notes: Iterable[Note], meeting: Meeting) -> Iterator[str]:
+def _notes(found: Sequence[Note], meeting: Meeting) -> Iterator[str]:
     """Yield the notes, those about a point of the agenda under its title."""
-    found = list(notes)
     items = {each.id for each in meeting.agenda}
     loose = [each for each in found if each.agenda_item_id not in items]
     yield from (_block(each.text) for each in loose)
@@ -129,11 +130,9 @@ def _decision(recorded: Recorded) -> str:
     text = f"**{decision.ref}** {markdown_inline(decision.text)} "
     text += f"({'; '.join(filter(None, said))})"
     if decision.supersedes is not None:
-        text += f" Takes the place of {label(Kind.DECISION, decision.supersedes)}."
-    if recorded.superseded_by is not None and (
-        decision.status is DecisionStatus.SUPERSEDED
-    ):
-        text += f" Superseded by {label(Kind.DECISION, recorded.superseded_by)}."
+        text += f" Takes the place of D-{decision.supersedes}."
+    if recorded.superseded_by and decision.status is DecisionStatus.SUPERSEDED:
+        text += f" Superseded by D-{recorded.superseded_by}."
     if decision.dissent:
         text += f" Dissent: {markdown_inline(decision.dissent)}"
     return text
@@ -161,18 +160,12 @@ def _late(record: Record, taken: TakesIn) -> list[str]:
     """Return what was recorded after a text was written."""
     notes = [each for each in record.notes if each.id > taken.note]
     decisions = [each for each in record.decisions if each.decision.id > taken.decision]
-    actions = [each for each in record.actions if each.id > taken.action]
+    actions = [each for each in record.actions if each.action.id > taken.action]
     parts: list[str] = [_block(each.text) for each in notes]
     if decisions or actions:
         lines = [*map(_decision, decisions), *map(_action, actions)]
         parts.append(_listed(lines))
     return [_LATE, *parts] if parts else []
-
-
-def name_of(record: Record) -> str:
-    """Return what the files of these minutes are called, without their ending."""
-    title = slug(record.meeting.title)
-    return f"minutes-{record.meeting.ref.lower()}" + (f"-{title}" if title else "")
 
 
 def page(record: Record, *, language: str) -> str:
@@ -183,7 +176,9 @@ def page(record: Record, *, language: str) -> str:
 
 def files(record: Record, *, language: str) -> tuple[File, ...]:
     """Return the minutes as files: Markdown and HTML."""
-    name, title = name_of(record), f"Minutes of {record.meeting.ref}"
+    meeting = record.meeting
+    name = f"minutes-{meeting.ref.lower()}-{slug(meeting.title)}".rstrip("-")
+    title = f"Minutes of {meeting.ref}"
     return (
         File(
             name=f"{name}.md",
@@ -208,3 +203,53 @@ def canvas_text(record: Record) -> str:
     """
     text = _DEEP.sub("### ", text_of(record))
     return text.replace("![", "[")
+
+
+def shown(markdown: str) -> str:
+    """Return the text of minutes as mrkdwn; what people typed is escaped as ever.
+
+    Character references become the characters they stand for before that, so that
+    ``Q&amp;A`` reads as it was typed.
+    """
+    return "\n".join(_line(line) for line in markdown.split("\n"))
+
+
+def _line(line: str) -> str:
+    text = line.strip()
+    if heading := _HEADING.fullmatch(text):
+        return f"*{_plain(heading['title'])}*"
+    if aside := _ASIDE.fullmatch(text):
+        return f"_{_plain(aside['text'])}_"
+    if bullet := _BULLET.fullmatch(text):
+        return f"• {_inline(bullet['text'])}"
+    return _inline(text)
+
+
+def _inline(text: str) -> str:
+    """Turn bold and italics into those of Slack.
+
+    Signs that people typed are character references here, so none of theirs is one.
+    """
+    found, at = [], 0
+    for match in _STYLED.finditer(text):
+        sign = "*" if match["bold"] else "_"
+        inner = _plain(match["bold"] or match["italic"])
+        found += [_plain(text[at : match.start()]), f"{sign}{inner}{sign}"]
+        at = match.end()
+    return "".join([*found, _plain(text[at:])])
+
+
+def _plain(text: str) -> str:
+    return mrkdwn(html.unescape(text))
+
+
+def pieces(markdown: str, limit: int) -> list[str]:
+    """Cut the text at its lines into pieces that fit; a longer line is cut short."""
+    found = [""]
+    for line in shown(markdown).split("\n"):
+        longer = f"{found[-1]}\n{line}"
+        if len(longer) > limit:
+            found.append(line[:limit])
+        else:
+            found[-1] = longer
+    return [piece.strip() for piece in found if piece.strip()]

@@ -1,22 +1,15 @@
 """Recommendations in Slack: the list, one of them, the question to the clusters."""
 
-import json
 from collections.abc import Iterator, Sequence
-from typing import Any
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations.rounds import (
-    Outcome,
-    Position,
-    Proposed,
-    Stance,
-    Standing,
-    mark,
-)
+from bot.domain.recommendations.rounds import Outcome, Proposed, Stance, Standing, mark
 from templates import pages
 from templates.documents import words
+from templates.documents.words import count
+from templates.forms import packed
 from templates.messages import Post, Sure, button, paragraph, read_value, row, section
 from templates.recommendations import forms as wording
 from templates.recommendations.forms import LINE, TEXT
@@ -35,17 +28,16 @@ MERGE = "recommendation_merge"
 SUPERSEDE = "recommendation_supersede"
 REOPEN = "recommendation_reopen"
 SAY = {stance: f"recommendation_say_{stance.value}" for stance in Stance}
-STANCES = {
-    Stance.SUPPORT: "Support",
-    Stance.LIVE_WITH: "Can live with it",
-    Stance.OBJECT: "Object…",
-}
 _SAID = {
     Stance.SUPPORT: "supports it",
     Stance.LIVE_WITH: "can live with it",
     Stance.OBJECT: "objects",
 }
 _RULES = "Each cluster has one voice, and silence is consent."
+_ANEW = "Nothing was noted. This is what your cluster is asked now:"
+_COUNT = Sure(
+    "Count now?", "Clusters that said nothing so far agree.", "Count", "Leave it open"
+)
 
 
 def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
@@ -54,7 +46,7 @@ def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
         return paragraph(
             "There is no recommendation yet. Propose one: `/whitepaper recommend`"
         )
-    many = _count(len(found), "recommendation")
+    many = count(len(found), "recommendation")
     head = f"*{many}*{pages.shown(len(found), offset)}"
     page = pages.page_of(found, offset)
     lines = [_line(each) for each in page]
@@ -74,7 +66,9 @@ def card(found: Standing) -> Post:
     blocks: list[Block] = [section("\n".join([head, *_facts(found)]))]
     if proposed.round is not None:
         blocks.append(section("\n".join(_voices(found))))
-    blocks += [*row(*_answers(found)), *row(*_steps(found))]
+    if found.may_answer:
+        blocks += _answers(proposed)
+    blocks += row(*_steps(found))
     return Post(text=head, blocks=blocks)
 
 
@@ -83,41 +77,25 @@ def question(found: Standing) -> Post:
     proposed = found.proposed
     head = f"*What does your cluster say?* {wording.head(proposed)}"
     lines = [head, *wording.said(proposed), _until(found), _RULES]
-    return Post(
-        text=head,
-        blocks=[
-            section("\n".join(lines)),
-            *row(*(_say(each, proposed) for each in Stance)),
-        ],
-    )
+    return Post(text=head, blocks=[section("\n".join(lines)), *_answers(proposed)])
 
 
 def reminder(found: Standing) -> Post:
     """Remind the channel once before the end, without naming anybody."""
-    proposed = found.proposed
-    said = len(found.tally.said)
-    head = f"*Two days left:* {wording.head(proposed)}"
-    text = (
-        f"{head}\n{_count(said, 'cluster')} answered so far. {_until(found)} {_RULES}"
-    )
-    return Post(
-        text=head,
-        blocks=[
-            section(text),
-            *row(*(_say(each, proposed) for each in Stance)),
-        ],
-    )
+    head = f"*Two days left:* {wording.head(found.proposed)}"
+    said = count(len(found.tally.said), "cluster")
+    text = f"{head}\n{said} answered so far. {_until(found)} {_RULES}"
+    return Post(text=head, blocks=[section(text), *_answers(found.proposed)])
 
 
 def ended(found: Standing) -> Post:
     """Tell that nobody objected, so that it is adopted."""
-    proposed = found.proposed
-    tally = found.tally
+    proposed, tally = found.proposed, found.tally
     decision = proposed.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
         f"{wording.head(proposed)}\nNobody objects, so it is *adopted*{by}: "
-        f"{_count(len(tally.support), 'cluster')} in support, "
+        f"{count(len(tally.support), 'cluster')} in support, "
         f"{len(tally.live_with)} can live with it, {len(tally.silent)} silent."
     )
 
@@ -127,7 +105,7 @@ def disputed(found: Standing) -> Post:
     proposed, tally = found.proposed, found.tally
     return paragraph(
         f"{wording.head(proposed)}\nThe round is over, and "
-        f"{_count(len(tally.against), 'cluster')} had objections. The chair looks "
+        f"{count(len(tally.against), 'cluster')} had objections. The chair looks "
         f"for words that all can live with: `/whitepaper recommend {proposed.ref}`"
     )
 
@@ -146,20 +124,13 @@ def ruled(found: Standing) -> Post:
 
 def answered(found: Outcome) -> Post:
     """Confirm what somebody's cluster said; else ask about the words of today."""
-    if found.is_done:
-        return _noted(found.standing)
-    said = wording.changed(found, since="you were asked")
-    text = (
-        f":warning: {said} Nothing was noted. This is what your cluster is asked now:"
-    )
-    return Post(text=text, blocks=[section(text), *card(found.standing).blocks])
-
-
-def _noted(found: Standing) -> Post:
-    mine = found.mine
+    now, mine = found.standing, found.standing.mine
+    if not found.is_done:
+        text = f":warning: {wording.changed(found, since='you were asked')} {_ANEW}"
+        return Post(text=text, blocks=[section(text), *card(now).blocks])
     said = _SAID[mine.stance] if mine else "said nothing"
-    name = mrkdwn(found.names.get(mine.cluster, "Your cluster")) if mine else ""
-    text = f"Noted: {name} {said} ({found.proposed.ref}). {_until(found)}"
+    name = mrkdwn(now.names.get(mine.cluster, "Your cluster")) if mine else ""
+    text = f"Noted: {name} {said} ({now.proposed.ref}). {_until(now)}"
     return paragraph(f"{text} Until then you can change it.")
 
 
@@ -175,25 +146,20 @@ def proposed(found: Standing) -> Post:
 
 def open_button(proposed: Proposed) -> ButtonElement:
     """Return a button that shows it, where no channel says which group it is of."""
-    return _button("Answer", OPEN, proposed)
+    return button("Answer", OPEN, _value(proposed))
 
 
-def read_number(value: str) -> tuple[int, int]:
-    """Read the recommendation and the group of a button."""
+def read_button(value: str) -> tuple[int, int, str]:
+    """Read the recommendation of a button, its group, and the mark of its words."""
     said = read_value(value)
-    return int(said.get("r", 0)), int(said.get("g", 0))
-
-
-def read_seen(value: str) -> str:
-    """Read the mark of the words to which a button answers."""
-    return str(read_value(value).get("w") or "")
+    return int(said.get("r", 0)), int(said.get("g", 0)), str(said.get("w") or "")
 
 
 def _line(found: Standing) -> str:
     proposed = found.proposed
     text = wording.head(proposed)
     if proposed.round is not None and proposed.round.is_open:
-        text += f" · {_count(len(found.tally.said), 'answer')}"
+        text += f" · {count(len(found.tally.said), 'answer')}"
         text += f" · until {reader_time(proposed.round.closes_at)}"
     if found.may_answer and found.mine is None:
         text += " · *your cluster has not answered*"
@@ -225,25 +191,17 @@ def _facts(found: Standing) -> Iterator[str]:
 def _voices(found: Standing) -> Iterator[str]:
     tally = found.tally
     yield _until(found)
-    for word, positions in (
-        ("Support", tally.support),
-        ("Can live with it", tally.live_with),
-        ("Object", tally.against),
-    ):
-        if positions:
-            yield f"*{word}:* {_named(found, positions)}"
+    for stance in Stance:
+        named = [
+            mrkdwn(found.names.get(each.cluster, each.cluster))
+            + (f" ({mrkdwn(cut(each.reason, LINE * 2))})" if each.reason else "")
+            for each in tally.said
+            if each.stance is stance
+        ]
+        if named:
+            yield f"*{stance.word}:* {', '.join(named)}"
     if tally.silent:
-        yield f"_No answer yet: {_count(len(tally.silent), 'cluster')}. {_RULES}_"
-
-
-def _named(found: Standing, positions: Sequence[Position]) -> str:
-    said = []
-    for each in positions:
-        text = mrkdwn(found.names.get(each.cluster, each.cluster))
-        if each.reason:
-            text += f" ({mrkdwn(cut(each.reason, LINE * 2))})"
-        said.append(text)
-    return ", ".join(said)
+        yield f"_No answer yet: {count(len(tally.silent), 'cluster')}. {_RULES}_"
 
 
 def _until(found: Standing) -> str:
@@ -255,66 +213,30 @@ def _until(found: Standing) -> str:
     return f"Round {asked.number} is over."
 
 
-def _answers(found: Standing) -> list[ButtonElement]:
-    if not found.may_answer:
-        return []
-    return [_say(stance, found.proposed) for stance in Stance]
+def _answers(proposed: Proposed) -> list[Block]:
+    value = _value(proposed, w=mark(proposed))
+    words = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
+    return row(*(button(word, SAY[each], value) for each, word in words.items()))
 
 
-def _steps(found: Standing) -> list[ButtonElement]:
-    proposed = found.proposed
-    steps = []
+def _steps(found: Standing) -> Iterator[ButtonElement]:
+    proposed, value = found.proposed, _value(found.proposed)
     if found.may_edit:
-        steps.append(_button("Edit", EDIT, proposed))
+        yield button("Edit", EDIT, value)
     if not found.may_rule:
-        return steps
+        return
     if proposed.has_open_round:
-        return [*steps, _end(proposed)]
-    if proposed.is_open:
-        steps.append(_button("Ask the clusters…", ASK, proposed, style="primary"))
-        steps.append(_button("Adopt…", ADOPT, proposed))
-        steps.append(_button("Reject…", REJECT, proposed))
-        steps.append(_button("Merge…", MERGE, proposed))
-    if proposed.status is RecommendationStatus.ADOPTED:
-        steps.append(_button("Replaced by another…", SUPERSEDE, proposed))
-    if proposed.status is RecommendationStatus.REJECTED:
-        steps.append(_button("Open again", REOPEN, proposed))
-    return steps
+        yield button("Count now", END, value, sure=_COUNT)
+    elif proposed.is_open:
+        yield button("Ask the clusters…", ASK, value, style="primary")
+        yield button("Adopt…", ADOPT, value)
+        yield button("Reject…", REJECT, value)
+        yield button("Merge…", MERGE, value)
+    elif proposed.status is RecommendationStatus.ADOPTED:
+        yield button("Replaced by another…", SUPERSEDE, value)
+    elif proposed.status is RecommendationStatus.REJECTED:
+        yield button("Open again", REOPEN, value)
 
 
-def _say(stance: Stance, proposed: Proposed) -> ButtonElement:
-    return _button(STANCES[stance], SAY[stance], proposed, seen=mark(proposed))
-
-
-def _end(proposed: Proposed) -> ButtonElement:
-    return _button(
-        "Count now",
-        END,
-        proposed,
-        sure=Sure(
-            "Count now?",
-            "Clusters that said nothing so far agree.",
-            "Count",
-            "Leave it open",
-        ),
-    )
-
-
-def _button(
-    text: str,
-    action_id: str,
-    proposed: Proposed,
-    *,
-    style: str | None = None,
-    sure: Sure | None = None,
-    seen: str = "",
-) -> ButtonElement:
-    said: dict[str, Any] = {"r": proposed.recommendation.number, "g": proposed.sig_id}
-    if seen:
-        said["w"] = seen
-    value = json.dumps(said, separators=(",", ":"))
-    return button(text, action_id, value, sure=sure, style=style)
-
-
-def _count(number: int, word: str) -> str:
-    return f"{number} {word if number == 1 else word + 's'}"
+def _value(proposed: Proposed, **more: str) -> str:
+    return packed({"r": proposed.recommendation.number, "g": proposed.sig_id, **more})

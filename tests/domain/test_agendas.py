@@ -14,22 +14,19 @@ from bot.domain.agendas import (
     MOST_ITEMS,
     Move,
     OpeningKind,
-    Situation,
     after,
     carried,
     following,
     listed,
     moved,
-    openings,
     placed,
     possible,
     read,
     require_open,
     require_space,
     split,
-    suggestion,
-    timing,
 )
+from bot.domain.agendas.openings import Situation, openings, suggestion, timing
 from bot.domain.clusters import Network
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
@@ -253,7 +250,7 @@ def test_splitting_loses_no_word(text):
 @pytest.mark.parametrize("typed", ["", "0", "-5", "481", "1.5", "ten", "٣", "9" * 30])
 def test_minutes_are_a_sensible_number(typed):
     form = Typed({"title": "A point", "kind": "decision", "minutes": typed})
-    read(form)
+    read(form, an_item(1))
 
     assert "from 1 to 480" in form.problems["minutes"]
 
@@ -268,7 +265,7 @@ def test_minutes_are_a_sensible_number(typed):
 )
 def test_whatever_a_form_says_is_read_without_an_error(typed):
     form = Typed(typed)
-    draft = read(form)
+    draft = read(form, an_item(1))
 
     assert form.problems or draft.title
     assert 1 <= draft.minutes <= LONGEST
@@ -277,7 +274,7 @@ def test_whatever_a_form_says_is_read_without_an_error(typed):
 def test_a_person_and_a_cluster_cannot_both_present():
     both = {"person": "U1", "cluster": "cl-a"}
     form = Typed({"title": "A", "kind": "aob", "minutes": "5"} | both)
-    read(form)
+    read(form, an_item(1))
 
     assert form.problems == {"cluster": "Choose a person or a cluster, not both."}
 

@@ -152,10 +152,10 @@ def test_two_decisions_cannot_supersede_each_other():
     ],
 )
 def test_a_proposal_that_makes_no_sense_is_refused(changes, field, said):
-    proposal = rules.tidied(a_proposal(**changes))
+    proposal = a_proposal(**changes)
 
     with pytest.raises(InvalidInputError, match=said) as refused:
-        rules.check(proposal, now=NOW, zone="Europe/Brussels")
+        rules.checked(proposal, now=NOW, zone="Europe/Brussels")
 
     assert set(refused.value.fields) == {field}
 

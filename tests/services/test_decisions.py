@@ -280,8 +280,7 @@ def reword(hall, text, *, version=1, number=1):
         "chair",
         number=number,
         version=version,
-        text=text,
-        dissent="",
+        typed={"text": text},
     )
 
 

@@ -34,7 +34,7 @@ def fill(database, sig, first, last):
             found = rounds.find(session, sig.id, each.number)
             closes_at = NOW + timedelta(days=7)
             asked = rules.open_round(found, now=NOW, closes_at=closes_at)
-            rounds.save(session, asked)
+            rounds.store(session, asked)
 
 
 def cost(database, work):
@@ -94,7 +94,7 @@ def test_what_took_its_place_is_told_by_its_number(database, sig):
         merged = rules.rule(
             found, RecommendationStatus.MERGED, reason="So.", other=1, now=NOW
         )
-        rounds.save(session, merged)
+        rounds.store(session, merged)
 
     with database.read() as session:
         assert rounds.find(session, sig.id, 2).other == 1

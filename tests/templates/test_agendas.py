@@ -7,8 +7,14 @@ import pytest
 from meeting_group import a_meeting, an_item
 
 from bot.domain.actions import ActionItem
-from bot.domain.agendas import Situation, openings, timing
-from bot.domain.agendas.openings import Agenda, Choices, Presenter
+from bot.domain.agendas.openings import (
+    Agenda,
+    Choices,
+    Presenter,
+    Situation,
+    openings,
+    timing,
+)
 from bot.domain.attendance import Marked, Sheet
 from bot.domain.clusters import Network
 from bot.domain.meetings import AgendaState, Attendance, Rsvp
@@ -16,7 +22,7 @@ from bot.domain.quorum import Count, Forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.playground.schema import elements
 from templates import attendance, rsvps
-from templates.agendas import form, lists
+from templates.agendas import lists
 from templates.forms import About
 
 from factories import NOW, a_practice
@@ -102,7 +108,7 @@ def test_a_meeting_without_points_says_what_to_do():
 def test_the_form_of_a_point_keeps_every_word_of_a_long_text():
     text = "word " * 600
     choices = Choices(meeting=a_meeting(title=TITLE), person="U1")
-    view = form.new(About(nonce="n", channel="C1", record_id=1), choices, text=text)
+    view = lists.new(About(nonce="n", channel="C1", record_id=1), choices, text=text)
 
     shown = json.dumps(view.to_dict())
     assert shown.count("word ") >= 590
@@ -171,5 +177,5 @@ def test_attendance_with_many_hostile_names_fits():
 
     assert_safe(attendance.card(sheet))
     about = About(nonce="n", channel="C1", record_id=1)
-    view = attendance.form(about, sheet, typed=marked, is_stale=True)
+    view = attendance.form(about, sheet, typed=marked)
     assert len(view.to_dict()["blocks"]) < 50

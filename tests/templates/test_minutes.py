@@ -64,7 +64,7 @@ def headings(text):
 
 
 def test_the_skeleton_has_everything_that_was_recorded():
-    done = Done(id=1, action=ActionItem(number=13, title="Send it"), owner="")
+    done = Done(action=ActionItem(id=1, number=13, title="Send it"), owner="")
     record = a_record(
         notes=(a_note(), a_note(2, "About the licence.", agenda_item_id=7)),
         decisions=(a_recorded(dissent="We disagree.", quorum_met=True),),
@@ -194,7 +194,7 @@ def test_every_message_fits_however_long_the_texts_are(length):
 def test_minutes_read_well_in_slack_and_ping_nobody():
     text = "# Minutes\n\n*Nothing.*\n\n- **D-5** Q&amp;A &lt;!channel&gt; @here *x*"
 
-    said = cards.shown(text)
+    said = document.shown(text)
 
     assert said.startswith(
         "*Minutes*\n\n_Nothing._\n\n• *D-5* Q&amp;A &lt;!channel&gt;"
@@ -204,9 +204,9 @@ def test_minutes_read_well_in_slack_and_ping_nobody():
 
 
 def test_a_word_in_italics_amid_a_line_reads_so_in_slack():
-    done = Done(id=1, action=ActionItem(number=30, title="Try *3 * 4*"), owner="")
+    done = Done(action=ActionItem(id=1, number=30, title="Try *3 * 4*"), owner="")
 
-    said = cards.shown(document.skeleton(a_record(actions=(done,))))
+    said = document.shown(document.skeleton(a_record(actions=(done,))))
 
     (line,) = [each for each in said.splitlines() if "A-30" in each]
     assert line.replace("\u200b", "") == "• *A-30* Try *3 * 4* (_needs an owner_)"
@@ -221,11 +221,11 @@ def test_the_hour_is_said_in_the_words_of_everything_else():
 
 @given(st.text(max_size=400))
 def test_whatever_is_typed_reads_escaped_in_slack(text):
-    said = cards.shown(document.skeleton(a_record(notes=(a_note(text=text),))))
+    said = document.shown(document.skeleton(a_record(notes=(a_note(text=text),))))
 
     assert "<" not in said
     assert ">" not in said
-    assert all(len(each) <= 200 for each in cards.pieces(text, 200))
+    assert all(len(each) <= 200 for each in document.pieces(text, 200))
 
 
 def test_approved_minutes_have_no_button_that_changes_them():

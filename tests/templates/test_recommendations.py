@@ -10,13 +10,11 @@ from hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 from bot.domain.clusters import Theme
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import (
-    Answer,
     Facet,
     Outcome,
     Position,
     Proposed,
     Round,
-    Ruling,
     Stance,
     Standing,
     count,
@@ -69,6 +67,8 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
         *(cards.card, cards.proposed),
     )
     outdated = Outcome(standing=found, is_done=False, changed=tuple(Facet))
+    steps = (forms.ROUND, forms.OBJECTION, *forms.RULED)
+    typed = {"reason": text, "is_printed": ["yes"], "other": "R-4"}
     answers = (Outcome(standing=found), outdated)
 
     assert_slack_shows_text(
@@ -84,24 +84,12 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
                 found.proposed,
                 sig_id=1,
             ),
-            forms.round_form(ABOUT, found.proposed),
-            forms.round_form(ABOUT, found.proposed, outdated=outdated),
-            forms.objection_form(ABOUT, found.proposed),
-            forms.objection_form(
-                ABOUT,
-                found.proposed,
-                given=Answer(stance=Stance.OBJECT, reason=text, is_printed=True),
-                outdated=outdated,
-            ),
+            *(forms.step_form(name, ABOUT, found.proposed) for name in steps),
             *(
-                forms.ruling_form(
-                    ABOUT,
-                    found.proposed,
-                    status,
-                    given=Ruling(status=status, version=1, reason=text, other=4),
-                    outdated=outdated,
+                forms.step_form(
+                    name, ABOUT, found.proposed, typed=typed, outdated=outdated
                 )
-                for status in forms.RULING
+                for name in steps
             ),
         ],
     )

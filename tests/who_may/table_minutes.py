@@ -77,9 +77,7 @@ DECIDING: Table = {
     "decisions.recording.reword": (
         asks(
             RECORD,
-            arguments=named(
-                "decision_first", version=1, text="Better said", dissent=""
-            ),
+            arguments=named("decision_first", version=1, typed={"text": "Better said"}),
         ),
     ),
     "decisions.voting.vote": (

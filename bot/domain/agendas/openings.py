@@ -1,12 +1,19 @@
-"""What a meeting opens with, in which order its points come, and how they look."""
+"""An agenda as it is shown: its points, what the meeting opens with, and the time."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
 from datetime import date
-from enum import StrEnum
 
-from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.agendas.points import OPEN, AgendaKind, is_correctable
+from bot.domain.actions import ActionItem
+from bot.domain.agendas import (
+    OPEN,
+    TAKES_SPACE,
+    USUAL_MINUTES,
+    AgendaKind,
+    OpeningKind,
+    in_state,
+    listed,
+)
 from bot.domain.clusters import Network
 from bot.domain.meetings import (
     AgendaItem,
@@ -18,28 +25,9 @@ from bot.domain.meetings import (
 from bot.domain.practices import Practice
 from bot.domain.registers.networks import is_silent
 
-_DONE = {ActionStatus.DONE, ActionStatus.CANCELLED}
-_PLANNED = {AgendaState.ACCEPTED, AgendaState.DONE}
-
-
-class OpeningKind(StrEnum):
-    """With what a meeting opens, in this order."""
-
-    MINUTES = "minutes"
-    ACTIONS = "actions"
-    NETWORKS = "networks"
-
-
-_OPENING_MINUTES = {
-    OpeningKind.MINUTES: 5,
-    OpeningKind.ACTIONS: 10,
-    OpeningKind.NETWORKS: 5,
-}
-_SAME_KIND = {
-    OpeningKind.MINUTES: AgendaKind.MINUTES_APPROVAL,
-    OpeningKind.ACTIONS: AgendaKind.ACTION_REVIEW,
-    OpeningKind.NETWORKS: AgendaKind.NETWORK_LIAISON,
-}
+_BLANK = AgendaItem(
+    position=0, kind=AgendaKind.DISCUSSION, title="", minutes=USUAL_MINUTES
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,7 +35,7 @@ class Opening:
     """Something that a meeting opens with, made from what is open; never stored."""
 
     kind: OpeningKind
-    minutes: int
+    minutes: int = 5
     meeting: Meeting | None = None
     actions: tuple[ActionItem, ...] = ()
     overdue: int = 0
@@ -75,94 +63,54 @@ def openings(meeting: Meeting, situation: Situation) -> tuple[Opening, ...]:
     """Return what a meeting opens with, but for what its agenda has already."""
     if meeting.status not in OPEN:
         return ()
-    found = (
-        _approval(meeting, situation.meetings),
-        _review(situation),
-        _liaison(situation),
-    )
-    planned = {each.kind for each in meeting.agenda if each.state in _PLANNED}
-    return tuple(
-        each for each in found if each and _SAME_KIND[each.kind] not in planned
-    )
+    found = _approval(meeting, situation), _review(situation), _liaison(situation)
+    planned = {each.kind for each in listed(meeting)}
+    return tuple(each for each in found if each and each.kind not in planned)
 
 
 def suggestion(meeting: Meeting, situation: Situation) -> Practice | None:
     """Return a practice that somebody could present, if none is to be presented."""
     is_planned = any(
         each.practice is not None or each.kind == AgendaKind.PRACTICE_PRESENTATION
-        for each in meeting.agenda
-        if each.state in {*_PLANNED, AgendaState.PROPOSED}
+        for each in in_state(meeting, *TAKES_SPACE)
     )
     is_open = meeting.status in OPEN
     return situation.practice if is_open and not is_planned else None
 
 
-def _approval(meeting: Meeting, known: Collection[Meeting]) -> Opening | None:
+def last_held(known: Iterable[Meeting], before: Meeting) -> Meeting | None:
+    """Return the last meeting that was held before another one."""
+    held = (each for each in known if each.status is MeetingStatus.HELD)
+    earlier = [each for each in held if each.starts_at < before.starts_at]
+    return max(earlier, key=lambda each: (each.starts_at, each.number), default=None)
+
+
+def _approval(meeting: Meeting, situation: Situation) -> Opening | None:
     """Return the approval of the last minutes, when all have them."""
-    held = [
-        each
-        for each in known
-        if each.status is MeetingStatus.HELD and each.starts_at < meeting.starts_at
-    ]
-    last = max(held, key=lambda each: (each.starts_at, each.number), default=None)
+    last = last_held(situation.meetings, meeting)
     if last is None or last.minutes_status is not MinutesStatus.CIRCULATED:
         return None
-    return _opening(OpeningKind.MINUTES, meeting=last)
+    return Opening(kind=OpeningKind.MINUTES, meeting=last)
 
 
 def _review(situation: Situation) -> Opening | None:
-    waiting = [each for each in situation.actions if each.status not in _DONE]
-    late = [each for each in waiting if each.is_overdue(situation.today)]
+    """Return the review of actions; by their days, so what is late comes first."""
+    waiting = [each for each in situation.actions if each.is_open]
     if not waiting and not situation.done:
         return None
-    rest = [each for each in waiting if each not in late]
-    ordered = sorted(late, key=_by_day) + sorted(rest, key=_by_day)
-    return _opening(
-        OpeningKind.ACTIONS,
-        actions=tuple(ordered),
-        overdue=len(late),
+    waiting.sort(key=lambda each: (each.due_on or date.max, each.number))
+    return Opening(
+        kind=OpeningKind.ACTIONS,
+        minutes=10,
+        actions=tuple(waiting),
+        overdue=sum(each.is_overdue(situation.today) for each in waiting),
         done=situation.done,
     )
 
 
-def _by_day(action: ActionItem) -> tuple[date, int]:
-    return (action.due_on or date.max, action.number)
-
-
 def _liaison(situation: Situation) -> Opening | None:
     silent = [each for each in situation.networks if is_silent(each, situation.today)]
-    return _opening(OpeningKind.NETWORKS, networks=tuple(silent)) if silent else None
-
-
-def _opening(
-    kind: OpeningKind,
-    *,
-    meeting: Meeting | None = None,
-    actions: tuple[ActionItem, ...] = (),
-    overdue: int = 0,
-    networks: tuple[Network, ...] = (),
-    done: tuple[ActionItem, ...] = (),
-) -> Opening:
-    return Opening(
-        kind=kind,
-        minutes=_OPENING_MINUTES[kind],
-        meeting=meeting,
-        actions=actions,
-        overdue=overdue,
-        networks=networks,
-        done=done,
-    )
-
-
-LISTED = {AgendaState.ACCEPTED, AgendaState.DONE}
-_WAITING = {AgendaState.PROPOSED, AgendaState.ACCEPTED}
-
-
-class Move(StrEnum):
-    """Where a point goes in the order."""
-
-    UP = "up"
-    DOWN = "down"
+    return Opening(kind=OpeningKind.NETWORKS, networks=(*silent,)) if silent else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,75 +126,11 @@ class Timing:
         return max(0, self.planned - self.available)
 
 
-def listed(meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Return what the meeting goes through, in order."""
-    return _in_order(each for each in meeting.agenda if each.state in LISTED)
-
-
-def proposed(meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Return what waits for the chair's word, first come first."""
-    wanted = AgendaState.PROPOSED
-    return _in_order(each for each in meeting.agenda if each.state is wanted)
-
-
-def put_off(meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Return what goes on in the next meeting."""
-    wanted = AgendaState.DEFERRED
-    return _in_order(each for each in meeting.agenda if each.state is wanted)
-
-
-def unfinished(meeting: Meeting) -> tuple[AgendaItem, ...]:
-    """Return what was to be spoken about, or proposed, and is not done."""
-    return _in_order(each for each in meeting.agenda if each.state in _WAITING)
-
-
-def _in_order(items: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
-    return tuple(sorted(items, key=lambda each: (each.position, each.id)))
-
-
-def moved(
-    items: Iterable[AgendaItem], item_id: int, move: Move
-) -> tuple[AgendaItem, ...]:
-    """Return the same points with one of them a place further up or down.
-
-    The first stays the first when it is moved up, the last the last. Positions count
-    from 1 without gaps afterwards.
-    """
-    order = list(_in_order(items))
-    ids = [each.id for each in order]
-    if item_id in ids:
-        at = ids.index(item_id)
-        to = at - 1 if move is Move.UP else at + 1
-        if 0 <= to < len(order):
-            order[at], order[to] = order[to], order[at]
-    return renumbered(order)
-
-
-def placed(
-    items: Iterable[AgendaItem], item_id: int, place: int
-) -> tuple[AgendaItem, ...]:
-    """Return the same points with one of them at a place that counts from 1."""
-    order = list(_in_order(items))
-    chosen = [each for each in order if each.id == item_id]
-    rest = [each for each in order if each.id != item_id]
-    at = min(max(place, 1), len(order)) - 1
-    return renumbered([*rest[:at], *chosen, *rest[at:]])
-
-
-def renumbered(items: Sequence[AgendaItem]) -> tuple[AgendaItem, ...]:
-    """Return points with positions from 1, in the order in which they are given."""
-    return tuple(
-        replace(each, position=place) for place, each in enumerate(items, start=1)
-    )
-
-
 def timing(meeting: Meeting, openings: Iterable[Opening] = ()) -> Timing:
     """Add up what the meeting goes through, and what it opens with."""
-    minutes = sum(each.minutes for each in listed(meeting))
-    return Timing(
-        planned=minutes + sum(each.minutes for each in openings),
-        available=meeting.duration_minutes,
-    )
+    planned = sum(each.minutes for each in listed(meeting))
+    planned += sum(each.minutes for each in openings)
+    return Timing(planned=planned, available=meeting.duration_minutes)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -281,11 +165,6 @@ class Agenda:
     is_stale: bool = False
 
     @property
-    def is_correctable(self) -> bool:
-        """Whether one can still say what the meeting did, though it is over."""
-        return is_correctable(self.meeting)
-
-    @property
     def points(self) -> tuple[AgendaItem, ...]:
         """What the meeting goes through, in order."""
         return listed(self.meeting)
@@ -293,34 +172,21 @@ class Agenda:
     @property
     def proposed(self) -> tuple[AgendaItem, ...]:
         """What waits for the chair's word."""
-        return proposed(self.meeting)
-
-    @property
-    def put_off(self) -> tuple[AgendaItem, ...]:
-        """What goes on in another meeting."""
-        return put_off(self.meeting)
-
-    def presenter(self, item: AgendaItem) -> Presenter | None:
-        """Return who presents a point."""
-        return self.presenters.get(item.presenter or "")
+        return in_state(self.meeting, AgendaState.PROPOSED)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
     """What the form of a point offers; names by key, short name and slug.
 
-    ``item`` is None for a blank one and has no id while it is new; ``person`` is the
-    account that presents it. Where ``is_full`` is False, the reader may not see the
-    clusters and networks. ``places`` counts the points that are in order, ``place``
-    is that of this one.
+    ``item`` has no id while it is new; ``person`` is the account that presents it.
+    Where ``is_full`` is False, the reader may not see the clusters and networks.
     """
 
     meeting: Meeting
-    item: AgendaItem | None = None
+    item: AgendaItem = _BLANK
     person: str | None = None
     clusters: Mapping[str, str] = field(default_factory=dict)
     networks: Mapping[str, str] = field(default_factory=dict)
     is_full: bool = True
     may_order: bool = False
-    places: int = 0
-    place: int = 0

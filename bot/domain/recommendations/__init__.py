@@ -11,6 +11,7 @@ from bot.domain.records import (
     Asks,
     Choice,
     Choices,
+    Label,
     Line,
     Named,
     Numbered,
@@ -18,6 +19,7 @@ from bot.domain.records import (
     Refers,
     RefersAll,
     Words,
+    declared,
 )
 from bot.domain.references import Kind, label
 
@@ -36,6 +38,7 @@ ADDRESSEES = (
 )
 # Within about two years, within five, later.
 HORIZONS = ("short", "medium", "long")
+_EXAMPLE = "For example: Regions should let vouchers be spent across borders."
 
 
 class RecommendationStatus(StrEnum):
@@ -58,15 +61,15 @@ class Recommendation:
 
     number: Annotated[int, Numbered(Kind.RECOMMENDATION)]
     key: Annotated[str | None, KEY, Named("id")] = None
-    title: Annotated[str, Line(200), Asks(first=True)]
-    statement: Annotated[str, Words(3000), Asks(first=True)]
-    rationale: Annotated[str, Words(3000), Asks(first=True)]
+    title: Annotated[str, Line(200), Label("In a few words")]
+    statement: Annotated[str, Words(3000), Label("What should be done", _EXAMPLE)]
+    rationale: Annotated[str, Words(3000), Label("Why")]
     addressees: Annotated[tuple[str, ...], Choices(ADDRESSEES), Asks(first=True)] = ()
     evidence: Annotated[
         tuple[int, ...], RefersAll(Kind.PRACTICE), Named("evidence_practices"), Asks()
     ] = ()
     themes: Annotated[tuple[str, ...], RefersAll("theme"), Asks()] = ()
-    horizon: Annotated[str | None, SLUG, Asks()] = None
+    horizon: Annotated[str | None, SLUG, Label("Horizon")] = None
     status: Annotated[RecommendationStatus, Choice(RecommendationStatus)] = (
         RecommendationStatus.PROPOSED
     )
@@ -79,3 +82,7 @@ class Recommendation:
     def ref(self) -> str:
         """The name people say, for example ``R-3``."""
         return label(Kind.RECOMMENDATION, self.number)
+
+
+FIELDS = {each.attribute: each for each in declared(Recommendation)}
+BLANK = Recommendation(number=0, title="", statement="", rationale="")

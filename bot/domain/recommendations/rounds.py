@@ -13,25 +13,23 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from enum import StrEnum
 from hashlib import sha256
 
 from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.records import Worded
 from bot.domain.successions import Lineage
 
-TITLE_LIMIT = 200
-TEXT_LIMIT = 3000
 REASON_LIMIT = 1000
 REMINDER = timedelta(days=2)
 OPEN = {RecommendationStatus.PROPOSED, RecommendationStatus.DISCUSSED}
 
 
-class Stance(StrEnum):
-    """What a cluster says to a recommendation."""
+class Stance(Worded):
+    """What a cluster says to a recommendation; the most reserved comes last."""
 
-    SUPPORT = "support"
-    LIVE_WITH = "live_with"
-    OBJECT = "object"
+    SUPPORT = "support", "Support"
+    LIVE_WITH = "live_with", "Can live with it"
+    OBJECT = "object", "Object"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,10 +60,6 @@ class Round:
         """Whether it was not counted yet."""
         return self.ended_at is None
 
-    def takes(self, now: datetime) -> bool:
-        """Whether clusters can still say something."""
-        return self.is_open and now < self.closes_at
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposed:
@@ -81,7 +75,7 @@ class Proposed:
     author_id: int | None = None
     author_cluster_id: int | None = None
     round: Round | None = None
-    positions: tuple[Position, ...] = field(default=())
+    positions: tuple[Position, ...] = ()
     other: int | None = None
     reason: str = ""
 
@@ -104,6 +98,12 @@ class Proposed:
     def has_open_round(self) -> bool:
         """Whether clusters are being asked."""
         return self.round is not None and self.round.is_open
+
+    def takes(self, now: datetime) -> bool:
+        """Whether clusters can still say something."""
+        return (
+            self.round is not None and self.round.is_open and now < self.round.closes_at
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -179,18 +179,18 @@ class Ruling:
     seen: str = ""
 
 
-class Facet(StrEnum):
+class Facet(Worded):
     """A part of a recommendation that may have changed since somebody looked."""
 
-    TITLE = "title"
-    STATEMENT = "statement"
-    RATIONALE = "rationale"
-    ADDRESSEES = "addressees"
-    EVIDENCE = "evidence"
-    THEMES = "themes"
-    HORIZON = "horizon"
-    STATUS = "status"
-    ROUND = "round"
+    TITLE = "title", "its title"
+    STATEMENT = "statement", "what should be done"
+    RATIONALE = "rationale", "the reasons"
+    ADDRESSEES = "addressees", "whom it is addressed to"
+    EVIDENCE = "evidence", "the practices it rests on"
+    THEMES = "themes", "its themes"
+    HORIZON = "horizon", "its horizon"
+    STATUS = "status", "where it stands"
+    ROUND = "round", "the round of the clusters"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -206,54 +206,27 @@ class Outcome:
     changed: tuple[Facet, ...] = ()
 
 
-_RESERVE = {Stance.SUPPORT: 0, Stance.LIVE_WITH: 1, Stance.OBJECT: 2}
-
-
 def count(proposed: Proposed, voices: Iterable[str], lineage: Lineage) -> Tally:
     """Count the last round; ``voices`` are the clusters of today, by key.
 
     The order of the positions does not matter.
     """
-    words = _last_words(proposed.positions)
-    ended = proposed.round.ended_at if proposed.round else None
-    said = _voiced(words, _until(lineage, ended))
-    heard = {voice for each in words for voice in _speakers(each.cluster, lineage)}
-
-    def those(stance: Stance) -> tuple[Position, ...]:
-        found = (each for each in said if each.stance is stance)
-        return tuple(sorted(found, key=lambda each: each.cluster))
-
-    return Tally(
-        support=those(Stance.SUPPORT),
-        live_with=those(Stance.LIVE_WITH),
-        against=those(Stance.OBJECT),
-        silent=tuple(sorted(set(voices) - heard)),
-    )
-
-
-def _last_words(positions: Iterable[Position]) -> tuple[Position, ...]:
-    ordered = sorted(positions, key=lambda each: (each.said_at, each.cluster))
-    return tuple({each.cluster: each for each in ordered}.values())
-
-
-def _until(lineage: Lineage, moment: datetime | None) -> Lineage:
-    """Return who followed whom at that moment; None is today."""
-    if moment is None:
-        return lineage
-    made = (each for each in lineage.successions if each.made_at <= moment)
-    return Lineage(tuple(made), lineage.names)
-
-
-def _voiced(words: Sequence[Position], lineage: Lineage) -> list[Position]:
-    """Return one position for each voice."""
+    ordered = sorted(proposed.positions, key=lambda each: (each.said_at, each.cluster))
+    words, then = {each.cluster: each for each in ordered}, lineage
+    if proposed.round and (ended := proposed.round.ended_at):
+        made = (each for each in lineage.successions if each.made_at <= ended)
+        then = Lineage(tuple(made), lineage.names)
     found: defaultdict[str, list[Position]] = defaultdict(list)
-    for each in words:
-        for voice in _speakers(each.cluster, lineage):
-            found[voice].append(each)
-    return [
-        replace(_standing(said, lineage), cluster=voice)
-        for voice, said in found.items()
-    ]
+    for cluster, word in words.items():
+        for voice in _speakers(cluster, then):
+            found[voice].append(word)
+    said = [replace(_standing(found[e], then), cluster=e) for e in sorted(found)]
+    support, live_with, against = (
+        tuple(each for each in said if each.stance is stance) for stance in Stance
+    )
+    heard = {voice for cluster in words for voice in _speakers(cluster, lineage)}
+    silent = tuple(sorted(set(voices) - heard))
+    return Tally(support=support, live_with=live_with, against=against, silent=silent)
 
 
 def _speakers(key: str, lineage: Lineage) -> frozenset[str]:
@@ -272,7 +245,7 @@ def _standing(words: Sequence[Position], lineage: Lineage) -> Position:
         for each in words
         if not any(_is_replaced(each, other, lineage) for other in words)
     ]
-    return max(left, key=lambda each: (_RESERVE[each.stance], each.said_at))
+    return max(left, key=lambda each: ([*Stance].index(each.stance), each.said_at))
 
 
 def _is_replaced(word: Position, other: Position, lineage: Lineage) -> bool:
@@ -303,27 +276,13 @@ def changed_since(proposed: Proposed, seen: str) -> tuple[Facet, ...]:
     if len(before) != len(now):
         return ()
     return tuple(
-        facet
-        for (facet, sign), old in zip(now.items(), before, strict=True)
-        if sign != old
+        each for each, old in zip(now, before, strict=True) if now[each] != old
     )
 
 
 def _signs(proposed: Proposed) -> dict[Facet, str]:
     value, asked = proposed.recommendation, proposed.round
-    parts = {
-        Facet.TITLE: value.title,
-        Facet.STATEMENT: value.statement,
-        Facet.RATIONALE: value.rationale,
-        Facet.ADDRESSEES: value.addressees,
-        Facet.EVIDENCE: value.evidence,
-        Facet.THEMES: value.themes,
-        Facet.HORIZON: value.horizon,
-        Facet.STATUS: value.status.value,
-        Facet.ROUND: (asked.number, asked.is_open) if asked else None,
-    }
-    return {facet: _sign(part) for facet, part in parts.items()}
-
-
-def _sign(part: object) -> str:
-    return sha256(repr(part).encode()).hexdigest()[:_LENGTH]
+    parts: dict[Facet, object] = {each: getattr(value, each) for each in WORDS}
+    parts[Facet.STATUS] = value.status.value
+    parts[Facet.ROUND] = (asked.number, asked.is_open) if asked else None
+    return {e: sha256(repr(parts[e]).encode()).hexdigest()[:_LENGTH] for e in Facet}

@@ -25,6 +25,15 @@ from bot.domain.recommendations.rounds import OPEN, Proposed, Round, Tally
 
 SHORTEST, LONGEST = timedelta(days=1), timedelta(days=60)
 _LATER = "Choose a day from tomorrow on, at most 60 days ahead."
+_STEPS = {
+    RecommendationStatus.PROPOSED: {RecommendationStatus.REJECTED},
+    RecommendationStatus.DISCUSSED: {RecommendationStatus.DISCUSSED},
+    RecommendationStatus.ADOPTED: OPEN,
+    RecommendationStatus.REJECTED: OPEN,
+    RecommendationStatus.MERGED: OPEN,
+    RecommendationStatus.SUPERSEDED: {RecommendationStatus.ADOPTED},
+}
+NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 
 
 def require_editable(proposed: Proposed) -> None:
@@ -35,11 +44,10 @@ def require_editable(proposed: Proposed) -> None:
     """
     _require_undecided(proposed)
     if proposed.has_open_round:
-        message = (
+        raise InvalidTransitionError(
             f"The clusters are just being asked about {proposed.ref}, so its words "
             "stay as they are until the round is over."
         )
-        raise InvalidTransitionError(message)
 
 
 def open_round(proposed: Proposed, *, now: datetime, closes_at: datetime) -> Proposed:
@@ -51,8 +59,7 @@ def open_round(proposed: Proposed, *, now: datetime, closes_at: datetime) -> Pro
     """
     _require_undecided(proposed)
     if proposed.has_open_round:
-        message = f"There is a round about {proposed.ref} already."
-        raise InvalidTransitionError(message)
+        raise InvalidTransitionError(f"There is a round about {proposed.ref} already.")
     if not now < closes_at <= now + LONGEST + SHORTEST:
         raise InvalidInputError({"closes_on": _LATER})
     number = proposed.round.number + 1 if proposed.round else 1
@@ -69,12 +76,11 @@ def require_answerable(proposed: Proposed, now: datetime) -> None:
     Raises:
         InvalidTransitionError: nobody is asked, or the round is over.
     """
-    if proposed.round is None or not proposed.round.takes(now):
-        message = (
+    if not proposed.takes(now):
+        raise InvalidTransitionError(
             f"Nobody is asked about {proposed.ref} at the moment. "
             f"See /whitepaper recommend {proposed.ref}"
         )
-        raise InvalidTransitionError(message)
 
 
 def end_round(proposed: Proposed, counted: Tally, *, now: datetime) -> Proposed:
@@ -84,12 +90,9 @@ def end_round(proposed: Proposed, counted: Tally, *, now: datetime) -> Proposed:
         InvalidTransitionError: there is no round.
     """
     if proposed.round is None or not proposed.round.is_open:
-        message = f"There is no round about {proposed.ref}."
-        raise InvalidTransitionError(message)
+        raise InvalidTransitionError(f"There is no round about {proposed.ref}.")
     ended = replace(proposed, round=replace(proposed.round, ended_at=now))
-    if not counted.is_consensus:
-        return ended
-    return _with(ended, RecommendationStatus.ADOPTED)
+    return _with(ended, RecommendationStatus.ADOPTED) if counted.is_consensus else ended
 
 
 def rule(
@@ -111,35 +114,20 @@ def rule(
     """
     _require_step(proposed, status)
     if other == proposed.recommendation.number:
-        message = f"{proposed.ref} cannot take its own place."
-        raise InvalidTransitionError(message)
+        raise InvalidTransitionError(f"{proposed.ref} cannot take its own place.")
     ended = proposed.round
     if ended is not None and ended.is_open:
         ended = replace(ended, ended_at=now)
-    said = replace(
-        proposed.recommendation,
-        status=status,
-        dissent=dissent or proposed.recommendation.dissent,
-    )
+    before = proposed.recommendation
+    said = replace(before, status=status, dissent=dissent or before.dissent)
     return replace(
         proposed, recommendation=said, round=ended, other=other, reason=reason
     )
 
 
-_STEPS = {
-    RecommendationStatus.PROPOSED: {RecommendationStatus.REJECTED},
-    RecommendationStatus.DISCUSSED: {RecommendationStatus.DISCUSSED},
-    RecommendationStatus.ADOPTED: OPEN,
-    RecommendationStatus.REJECTED: OPEN,
-    RecommendationStatus.MERGED: OPEN,
-    RecommendationStatus.SUPERSEDED: {RecommendationStatus.ADOPTED},
-}
-
-
 def _require_step(proposed: Proposed, status: RecommendationStatus) -> None:
     if proposed.status is status and status is not RecommendationStatus.DISCUSSED:
-        message = f"{proposed.ref} is {status} already."
-        raise InvalidTransitionError(message)
+        raise InvalidTransitionError(f"{proposed.ref} is {status} already.")
     if proposed.status not in _STEPS[status]:
         message = f"{proposed.ref} is {proposed.status}; it cannot become {status}."
         raise InvalidTransitionError(message)
@@ -158,5 +146,4 @@ def _with(proposed: Proposed, status: RecommendationStatus) -> Proposed:
 
 def is_overdue(proposed: Proposed, now: datetime) -> bool:
     """Whether a round is over and was not counted yet."""
-    found = proposed.round
-    return found is not None and found.is_open and now >= found.closes_at
+    return proposed.has_open_round and not proposed.takes(now)

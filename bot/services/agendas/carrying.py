@@ -5,13 +5,13 @@ and what was read out in it, so that nothing is read out twice and the chair hea
 what is carried over again and again.
 """
 
-from datetime import date, timedelta
+from datetime import timedelta
 from zoneinfo import ZoneInfo
 
+from bot.domain import agendas as rules
 from bot.domain.actions import ActionItem
 from bot.domain.actions.carrying import RAISED_AFTER, left_over, to_read_out
-from bot.domain.agendas import after, carried, following, unfinished
-from bot.domain.agendas.points import is_open
+from bot.domain.agendas.openings import last_held
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Role
@@ -35,9 +35,8 @@ def carry_over(work: Work, meeting: Meeting) -> tuple[AgendaItem, ...]:
     """
     alone(work.session)
     current = meeting_rows.find(work.session, work.sig.id, meeting.number)
-    for item in unfinished(current) if current else ():
-        if item.state is not AgendaState.PROPOSED:
-            rows.change(work.session, work.sig.id, after(item, AgendaState.DEFERRED))
+    for item in rules.in_state(current, AgendaState.ACCEPTED) if current else ():
+        rows.change(work.session, work.sig.id, rules.after(item, AgendaState.DEFERRED))
     return _take_up(work, ended=meeting.number)
 
 
@@ -54,10 +53,9 @@ def pick_up(work: Work) -> tuple[AgendaItem, ...]:
 def take_back(work: Work, item: AgendaItem) -> None:
     """Withdraw what goes on of a point in a meeting to come: it was done after all."""
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        for each in meeting.agenda if is_open(meeting, now=work.now) else ():
-            is_waiting = each.state in {AgendaState.PROPOSED, AgendaState.ACCEPTED}
-            if each.carried_from_id == item.id and is_waiting:
-                withdrawn = after(each, AgendaState.WITHDRAWN)
+        for each in rules.in_state(meeting, *rules.WAITING):
+            if each.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
+                withdrawn = rules.after(each, AgendaState.WITHDRAWN)
                 rows.change(work.session, work.sig.id, withdrawn)
 
 
@@ -98,48 +96,29 @@ def reading_out(
         return tuple(each for each in known if each.id in ids)
     zone = ZoneInfo(work.sig.zone)
     moments = action_rows.reading_out(work.session, work.sig.id)
+    last = last_held(meeting_rows.all_meetings(work.session, work.sig.id), meeting)
     return to_read_out(
         known,
         heard={each: at.astimezone(zone).date() for each, at in moments.items()},
-        last=_last_day(work, meeting),
+        last=last.starts_at.astimezone(zone).date() if last else None,
     )
 
 
-def _last_day(work: Work, meeting: Meeting) -> date | None:
-    """Return the day of the last meeting that was held before this one."""
-    held = [
-        each.starts_at
-        for each in meeting_rows.all_meetings(work.session, work.sig.id)
-        if each.status is MeetingStatus.HELD and each.starts_at < meeting.starts_at
-    ]
-    return max(held).astimezone(ZoneInfo(work.sig.zone)).date() if held else None
-
-
 def _take_up(work: Work, *, ended: int = 0) -> tuple[AgendaItem, ...]:
+    """Carry what was put off, and what nobody decided on before its meeting ended."""
     session, sig_id = work.session, work.sig.id
     who = directory(session, sig_id)
     known = meeting_rows.all_meetings(session, sig_id, who=who)
     taken = {item.carried_from_id for each in known for item in each.agenda}
-    ends = {each.number: _end(each) for each in known}
+    ends = {each.number: rules.last_position(each) for each in known}
     added = []
     for meeting in known:
-        to = following(known, meeting, now=work.now)
-        for item in _waiting(meeting, ended=ended):
-            if to is None or item.id in taken:
-                continue
-            ends[to.number] += 1
-            new = carried(item, ends[to.number])
-            added.append(rows.add(session, sig_id, to, item=new, who=who))
+        to, left = rules.following(known, meeting, now=work.now), [AgendaState.DEFERRED]
+        if meeting.number == ended or meeting.status is MeetingStatus.HELD:
+            left.append(AgendaState.PROPOSED)
+        for item in rules.in_state(meeting, *left):
+            if to is not None and item.id not in taken:
+                ends[to.number] += 1
+                new = rules.carried(item, ends[to.number])
+                added.append(rows.add(session, sig_id, to, item=new, who=who))
     return tuple(added)
-
-
-def _waiting(meeting: Meeting, *, ended: int) -> tuple[AgendaItem, ...]:
-    """Return what was put off, and what nobody decided on before a meeting ended."""
-    states = {AgendaState.DEFERRED}
-    if meeting.number == ended or meeting.status is MeetingStatus.HELD:
-        states.add(AgendaState.PROPOSED)
-    return tuple(item for item in meeting.agenda if item.state in states)
-
-
-def _end(meeting: Meeting) -> int:
-    return max((item.position for item in meeting.agenda), default=0)

@@ -1,10 +1,16 @@
 """Reads an agenda with everything that stands on it, stored or not."""
 
-from sqlmodel import Session
+from dataclasses import replace
 
-from bot.domain.agendas import Situation, openings, suggestion, timing
-from bot.domain.agendas.openings import Agenda, Presenter
-from bot.domain.agendas.points import is_open
+from bot.domain import agendas as rules
+from bot.domain.agendas.openings import (
+    Agenda,
+    Presenter,
+    Situation,
+    openings,
+    suggestion,
+    timing,
+)
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.outbox import Message
 from bot.domain.permissions import Permission
@@ -18,7 +24,7 @@ from storage import members as member_rows
 from storage import networks as network_rows
 from storage import practices as practice_rows
 from storage.database import Database
-from storage.directory import directory
+from storage.directory import Directory, directory
 from storage.practices import outlines
 
 
@@ -30,12 +36,13 @@ def shown(work: Asked, *, text: str) -> Agenda:
 
 def seen(work: Asked, meeting: Meeting) -> Agenda:
     """Return a meeting's agenda with what the caller may see of it, and do about it."""
-    own = work.caller.person.id
-    return _agenda(
-        work,
-        meeting,
-        is_full=work.may(Permission.READ_GROUP),
-        own=frozenset(each.id for each in meeting.agenda if each.proposed_by == own),
+    found, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
+    own = (each.id for each in meeting.agenda if each.proposed_by == work.actor_id)
+    return replace(
+        found,
+        suggestion=found.suggestion if is_full else None,
+        own=frozenset(own),
+        is_full=is_full,
         may_order=work.may(Permission.ORDER_AGENDA),
     )
 
@@ -46,7 +53,7 @@ def for_message(work: Work, meeting: Meeting, _: Message) -> Agenda | None:
 
     None: the meeting is cancelled, or over.
     """
-    return _agenda(work, meeting) if is_open(meeting, now=work.now) else None
+    return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
 
 
 def proposal_of(db: Database, message: Message) -> Agenda | None:
@@ -58,36 +65,22 @@ def proposal_of(db: Database, message: Message) -> Agenda | None:
     return found if found and found.proposed else None
 
 
-def _agenda(
-    work: Work,
-    meeting: Meeting,
-    *,
-    is_full: bool = True,
-    own: frozenset[int] = frozenset(),
-    may_order: bool = False,
-) -> Agenda:
-    situation = _situation(work, meeting)
-    opened = openings(meeting, situation)
-    return Agenda(
-        meeting=meeting,
-        timing=timing(meeting, opened),
-        openings=opened,
-        suggestion=suggestion(meeting, situation) if is_full else None,
-        presenters=_presenters(work.session, work.sig.id),
-        own=own,
-        is_open=is_open(meeting, now=work.now),
-        is_running=meeting.status is MeetingStatus.IN_PROGRESS,
-        is_full=is_full,
-        may_order=may_order,
-    )
+def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
+    """Return everybody who could present a point, by key."""
+    members = member_rows.roster(work.session, work.sig.id)
+    accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
+    return {
+        key: Presenter(name=name, user_id=accounts.get(key))
+        for key, name in who.names.items()
+    }
 
 
-def _situation(work: Work, meeting: Meeting) -> Situation:
+def _agenda(work: Work, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
     who = directory(session, sig_id)
     known = practice_rows.numbered(session, sig_id)
     actions = action_rows.all_actions(session, sig_id, who=who)
-    return Situation(
+    situation = Situation(
         meetings=meeting_rows.all_meetings(session, sig_id, who=who),
         actions=actions,
         done=reading_out(work, actions, meeting),
@@ -95,17 +88,13 @@ def _situation(work: Work, meeting: Meeting) -> Situation:
         practice=next(iter(waiting(known, outlines.presented(session, sig_id))), None),
         today=work.today,
     )
-
-
-def _presenters(session: Session, sig_id: int) -> dict[str, Presenter]:
-    who = directory(session, sig_id)
-    accounts = {
-        each.person.id: each.person.user_id
-        for each in member_rows.roster(session, sig_id)
-    }
-    people = {
-        key: Presenter(name=who.names[key], user_id=accounts.get(person_id))
-        for person_id, key in who.people.items()
-    }
-    clusters = {key: Presenter(name=who.names[key]) for key in who.clusters.values()}
-    return clusters | people
+    opened = openings(meeting, situation)
+    return Agenda(
+        meeting=meeting,
+        timing=timing(meeting, opened),
+        openings=opened,
+        suggestion=suggestion(meeting, situation),
+        presenters=presenters(work, who),
+        is_open=rules.is_open(meeting, now=work.now),
+        is_running=meeting.status is MeetingStatus.IN_PROGRESS,
+    )

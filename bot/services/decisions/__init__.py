@@ -7,7 +7,6 @@ from bot.services.decisions.common import (
     shown,
 )
 from bot.services.decisions.recording import (
-    Choices,
     form,
     record,
     reword,

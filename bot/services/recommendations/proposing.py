@@ -1,29 +1,24 @@
 """Proposing a recommendation, changing its words, and looking at all of them."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from typing import Any
+from dataclasses import replace
 
 from bot.domain.clusters import Theme
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.recommendations import (
     ADDRESSEES,
+    BLANK,
+    FIELDS,
     HORIZONS,
     Recommendation,
     RecommendationStatus,
 )
 from bot.domain.recommendations import steps as rules
-from bot.domain.recommendations.rounds import (
-    TEXT_LIMIT,
-    TITLE_LIMIT,
-    Outcome,
-    Proposed,
-    Standing,
-)
+from bot.domain.recommendations.rounds import Outcome, Proposed, Standing
 from bot.domain.references import Kind, is_reference, parse
-from bot.domain.registers.typed import Typed, Values
-from bot.services.recommendations.common import done, outdated, standing
+from bot.domain.registers.typed import Typed, Values, read_form
+from bot.services.recommendations.common import done, is_theirs, outdated, standing
 from bot.services.work import Asked, reads, saves
 from storage import practices as practice_rows
 from storage import recommendations as recommendation_rows
@@ -37,14 +32,6 @@ _OVER = {
     RecommendationStatus.SUPERSEDED,
 }
 _NOT_YOURS = "Only its author and the editors change its words."
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What the form offers, and what it begins with."""
-
-    themes: Sequence[Theme]
-    proposed: Proposed | None = None
 
 
 @reads(Permission.READ_WHITEPAPER)
@@ -77,11 +64,12 @@ def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ..
 
 
 @reads(Permission.PROPOSE_RECOMMENDATION)
-def form(work: Asked, *, number: int | None = None) -> Form:
-    """Return what the form offers; with a number, to change that one."""
+def form(
+    work: Asked, *, number: int | None = None
+) -> tuple[Sequence[Theme], Proposed | None]:
+    """Return the themes that the form offers; with a number, also the one to change."""
     found = None if number is None else _editable(work, number)
-    themes = theme_rows.themes(work.session, work.sig.id)
-    return Form(themes=themes, proposed=found)
+    return theme_rows.themes(work.session, work.sig.id), found
 
 
 @saves(Permission.PROPOSE_RECOMMENDATION)
@@ -92,7 +80,7 @@ def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
         found = rows.add(
             work.session,
             work.sig.id,
-            _read(work, typed),
+            _read(work, typed, BLANK),
             source=nonce,
             author_id=work.caller.person.id,
             cluster_id=work.caller.actor.cluster_id,
@@ -112,41 +100,34 @@ def edit(
     """
     rows.lock(work.session, work.sig.id, number)
     found = _editable(work, number)
-    wanted = _read(work, typed)
-    if _said(found.recommendation) == _said(wanted):
+    words = _read(work, typed, found.recommendation)
+    if words == found.recommendation:
         return done(work, found)
     if found.version != version:
         return outdated(work, found, seen=seen)
-    words = replace(found.recommendation, **_said(wanted))
-    saved = rows.save(work.session, replace(found, recommendation=words))
+    saved = rows.store(work.session, replace(found, recommendation=words))
     work.log("edited", "recommendation", saved.id)
     return done(work, saved)
 
 
 def _editable(work: Asked, number: int) -> Proposed:
     found = rows.find(work.session, work.sig.id, number)
-    is_author = found.author_id == work.caller.person.id
-    if not is_author and not work.may(Permission.DRAFT_WHITEPAPER):
+    if not is_theirs(work, found):
         raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
     rules.require_editable(found)
     return found
 
 
-def _said(value: Recommendation) -> dict[str, Any]:
-    """Return what a form says of a recommendation."""
-    names = ("title", "statement", "rationale", "addressees", "evidence", "themes")
-    return {name: getattr(value, name) for name in (*names, "horizon")}
-
-
-def _read(work: Asked, typed: Values) -> Recommendation:
+def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
+    """Return a recommendation with what its form says."""
     form = Typed(typed)
     themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
     missing = "Say in a sentence what should be done, and by whom."
-    wanted = Recommendation(
-        number=0,
-        title=form.title("title", TITLE_LIMIT),
-        statement=form.text("statement", TEXT_LIMIT, missing=missing) or "",
-        rationale=form.text("rationale", TEXT_LIMIT) or "",
+    limit = FIELDS["statement"].kind.limit
+    wanted = replace(
+        read_form(form, known, "title"),
+        statement=form.text("statement", limit, missing=missing) or "",
+        rationale=form.text("rationale", limit) or "",
         addressees=form.choices("addressees", ADDRESSEES),
         evidence=_evidence(work, form),
         themes=form.choices("themes", themes),

@@ -10,12 +10,14 @@ from bot.domain.clusters import OrganisationStatus
 from bot.domain.decisions import DecisionKind
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Decision, DecisionStatus
+from bot.domain.minutes import tidy
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations import steps as rules
 from bot.domain.recommendations.rounds import (
     REASON_LIMIT,
+    REMINDER,
     WORDS,
     Answer,
     Outcome,
@@ -28,17 +30,9 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Sig
-from bot.domain.text import normalise
+from bot.services import holding
 from bot.services.decisions.voting import cluster_of
-from bot.services.recommendations.common import (
-    announce,
-    done,
-    for_everybody,
-    outdated,
-    standing,
-    tally,
-    tell,
-)
+from bot.services.recommendations.common import done, outdated, standing
 from bot.services.told import tells
 from bot.services.work import Asked, Work, saves
 from storage import clusters as cluster_rows
@@ -48,6 +42,7 @@ from storage.database import Database
 from storage.recommendations import rounds as rows
 from storage.successions.loading import lineage
 
+_QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
 _WHY = "Say what you object to, so that the words can be changed."
 
 
@@ -64,14 +59,13 @@ def open_round(
     day = form.day("closes_on")
     if day is None:
         form.complain("closes_on", "Choose until when the clusters can answer.")
-    form.require()
+        raise InvalidInputError(form.problems)
     found = rows.lock(work.session, work.sig.id, number)
-    closes_at = work.sig.end_of(day) if day else work.now
-    asked = rules.open_round(found, now=work.now, closes_at=closes_at)
+    asked = rules.open_round(found, now=work.now, closes_at=work.sig.end_of(day))
     if found.version != version:
         return outdated(work, found, seen=seen)
-    saved = rows.save(work.session, asked)
-    announce(work, saved)
+    saved = rows.store(work.session, asked)
+    _announce(work, saved)
     work.log("asked", "recommendation", saved.id)
     return done(work, saved)
 
@@ -83,7 +77,9 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
     What was said to other words than those of today, by the button of an earlier
     round, is not stored.
     """
-    reason = _reason(answer)
+    is_objection = answer.stance is Stance.OBJECT
+    empty = _WHY if is_objection else ""
+    reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
     found = rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(found, work.now)
     cluster = cluster_of(work.session, work.caller)
@@ -93,7 +89,7 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
         cluster=cluster.key,
         stance=answer.stance,
         reason=reason,
-        is_printed=answer.is_printed and answer.stance is Stance.OBJECT,
+        is_printed=answer.is_printed and is_objection,
         said_at=work.now,
     )
     person_id = work.caller.person.id
@@ -135,18 +131,53 @@ def count_what_is_over(db: Database, clock: Clock) -> int:
 def for_message(work: Work, message: Message) -> Standing | None:
     """Return the recommendation that a message is about; None: nothing to ask now."""
     found = rows.by_id(work.session, work.sig.id, message.object_id)
-    if found is None:
+    if found is None or (message.kind in _QUESTIONS and not found.has_open_round):
         return None
-    is_question = message.kind in {
-        MessageKind.ROUND_OPENED,
-        MessageKind.ROUND_REMINDER,
+    return standing(work, found)
+
+
+def for_cluster(
+    session: Session, sig: Sig, cluster_id: int, *, now: datetime
+) -> tuple[Proposed, ...]:
+    """Return what a cluster is asked and has not answered, the first to end first.
+
+    What was said by clusters that went up in it is its word too. As many statements
+    for many rounds as for one.
+    """
+    if not (rounds := rows.open_rounds(session, sig.id)):
+        return ()
+    line = lineage(session, sig.id)
+    clusters = cluster_rows.clusters(session, sig.id)
+    voices = [each.key for each in clusters if each.status is OrganisationStatus.ACTIVE]
+    mine = next((each.key for each in clusters if each.id == cluster_id), "")
+    waiting = {
+        (each.round.closes_at, each.id): each
+        for each in rounds
+        if each.round and each.takes(now)
+        if line.voice(mine) in count(each, voices, line).silent
     }
-    if is_question and not found.has_open_round:
-        return None
-    return for_everybody(work.session, work.sig, found)
+    return tuple(waiting[order] for order in sorted(waiting))
 
 
-def adopted(work: Work, proposed: Proposed) -> Proposed:
+def _counted(work: Work, found: Proposed) -> Proposed:
+    ended = rules.end_round(found, standing(work, found).tally, now=work.now)
+    is_adopted = ended.status is RecommendationStatus.ADOPTED
+    kind = MessageKind.ROUND_ENDED if is_adopted else MessageKind.ROUND_DISPUTED
+    return decide(work, ended, kind, "counted")
+
+
+def decide(work: Work, decided: Proposed, kind: MessageKind, verb: str) -> Proposed:
+    """Store what became of a recommendation, and tell the channel."""
+    saved = rows.store(work.session, decided)
+    if saved.status is RecommendationStatus.ADOPTED:
+        saved = _adopted(work, saved)
+    key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
+    holding.say(work, kind, saved.id, key=key)
+    work.log(verb, "recommendation", saved.id)
+    return saved
+
+
+def _adopted(work: Work, proposed: Proposed) -> Proposed:
     """Give what was adopted its decision, so that it can be traced.
 
     The decision of the chair is a ruling, that of a round a written procedure.
@@ -167,49 +198,18 @@ def adopted(work: Work, proposed: Proposed) -> Proposed:
         session, sig_id, decision, meeting_id=None, source=source
     )
     words = replace(proposed.recommendation, decision=recorded.decision.number)
-    return rows.save(session, replace(proposed, recommendation=words))
+    return rows.store(session, replace(proposed, recommendation=words))
 
 
-def for_cluster(
-    session: Session, sig: Sig, cluster_id: int, *, now: datetime
-) -> tuple[Proposed, ...]:
-    """Return what a cluster is asked and has not answered, the first to end first.
-
-    What was said by clusters that went up in it is its word too. As many statements
-    for many rounds as for one.
-    """
-    if not (rounds := rows.open_rounds(session, sig.id)):
-        return ()
-    line = lineage(session, sig.id)
-    clusters = cluster_rows.clusters(session, sig.id)
-    voices = [each.key for each in clusters if each.status is OrganisationStatus.ACTIVE]
-    mine = next((each.key for each in clusters if each.id == cluster_id), "")
-    waiting = [
-        (each.round.closes_at, each.id, each)
-        for each in rounds
-        if each.round is not None
-        and each.round.takes(now)
-        and line.voice(mine) in count(each, voices, line).silent
-    ]
-    return tuple(each for *_, each in sorted(waiting, key=lambda each: each[:2]))
-
-
-def _counted(work: Work, found: Proposed) -> Proposed:
-    counted = tally(work.session, work.sig, found)
-    saved = rows.save(work.session, rules.end_round(found, counted, now=work.now))
-    kind = MessageKind.ROUND_DISPUTED
-    if saved.status is RecommendationStatus.ADOPTED:
-        saved, kind = adopted(work, saved), MessageKind.ROUND_ENDED
-    tell(work, saved, kind)
-    work.log("counted", "recommendation", saved.id)
-    return saved
-
-
-def _reason(answer: Answer) -> str:
-    said = normalise(answer.reason).strip()
-    if answer.stance is Stance.OBJECT and not said:
-        raise InvalidInputError({"reason": _WHY})
-    if len(said) > REASON_LIMIT:
-        message = f"That is {len(said)} characters; {REASON_LIMIT} fit here."
-        raise InvalidInputError({"reason": message})
-    return said
+def _announce(work: Work, proposed: Proposed) -> None:
+    """Ask the group in its channel, and once more before the end."""
+    found, sig = proposed.round, work.sig
+    if found is None:
+        return
+    key, end = f"recommendation:{proposed.id}:round:{found.number}", found.closes_at
+    to, kind = sig.channel_id, MessageKind.ROUND_OPENED
+    work.send(kind, proposed.id, to=to, key=key, until=end)
+    due = sig.when_awake(end - REMINDER, sig.zone)
+    if work.now < due < end:
+        kind = MessageKind.ROUND_REMINDER
+        work.send(kind, proposed.id, to=to, key=f"{key}:soon", due=due, until=end)
