@@ -5,6 +5,7 @@ circulated, says that it is right, or corrects it. Once approved, nothing change
 """
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain import minutes as rules
@@ -262,7 +263,7 @@ def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Ans
                 key=f"minutes:correction:{new_id}:{person.id}",
                 until=work.now + _CORRECTION_USEFUL,
             )
-    return Answered(answer=answer, is_new=new_id is not None)
+    return Answered(answer=replace(answer, id=new_id or 0), is_new=bool(new_id))
 
 
 def _require_finished(record: Record, revision: int) -> None:

@@ -98,7 +98,7 @@ def _all(agenda: Agenda) -> list[AgendaItem]:
 def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonElement]:
     """Yield what the reader can do; ``value`` is the point as seen, and its page."""
     is_put_off = item.state is AgendaState.DEFERRED
-    if agenda.may_order and is_put_off and rules.is_correctable(agenda.meeting):
+    if agenda.may_order and is_put_off and agenda.is_correctable:
         yield button("It was done", FINISH, value)
     is_proposed = item.state is AgendaState.PROPOSED
     may_edit = agenda.may_order or (is_proposed and item.id in agenda.own)

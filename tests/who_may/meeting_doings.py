@@ -91,7 +91,7 @@ def _circulate(scene):
         nonce="correction",
         text=scene.say("It was different"),
     )
-    ids.correction = said.record.corrections[0].id
+    ids.correction = said.answer.id
 
 
 def _settle(scene):

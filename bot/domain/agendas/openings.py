@@ -12,6 +12,7 @@ from bot.domain.agendas import (
     AgendaKind,
     OpeningKind,
     in_state,
+    is_correctable,
     listed,
 )
 from bot.domain.clusters import Network
@@ -163,6 +164,11 @@ class Agenda:
     is_full: bool = True
     may_order: bool = False
     is_stale: bool = False
+
+    @property
+    def is_correctable(self) -> bool:
+        """Whether one can still say what the meeting did, though it is over."""
+        return is_correctable(self.meeting)
 
     @property
     def points(self) -> tuple[AgendaItem, ...]:
