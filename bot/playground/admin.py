@@ -6,7 +6,7 @@ https://docs.slack.dev/reference/events
 from typing import Any
 
 from bot.playground.delivery.records import Delivery
-from bot.playground.records import Channel, User
+from bot.playground.records import Channel, Json, User
 from bot.playground.site import Site
 
 
@@ -19,11 +19,11 @@ class Admin:
 
     def archive(self, channel: str) -> Delivery | None:
         """Archive a channel."""
-        return self._archived(channel, archived=True)
+        return self._archive(channel, "archive", archived=True)
 
     def unarchive(self, channel: str) -> Delivery | None:
         """Bring an archived channel back."""
-        return self._archived(channel, archived=False)
+        return self._archive(channel, "unarchive", archived=False)
 
     def rename(self, channel: str, name: str) -> Delivery | None:
         """Give a channel another name."""
@@ -51,22 +51,18 @@ class Admin:
 
     def share(self, channel: str, *, with_team: str) -> Delivery | None:
         """Share a channel with another workspace."""
-        return self._shared(channel, with_team, shared=True)
+        event = {"type": "channel_shared", "connected_team_id": with_team}
+        return self._share(channel, event, shared=True)
 
     def unshare(self, channel: str, *, with_team: str) -> Delivery | None:
         """End the sharing of a channel."""
-        return self._shared(channel, with_team, shared=False)
+        event = {"type": "channel_unshared", "previously_connected_team_id": with_team}
+        return self._share(channel, {**event, "is_ext_shared": False}, shared=False)
 
     def invite_bot(self, channel: str) -> Delivery | None:
         """Make the bot a member of a channel."""
-        place, bot = self._space.channels[channel], self._space.bot.id
-        with self._space.change():
-            place.members.append(bot)
-        letter = "G" if place.private else "C"
-        event = {"type": "member_joined_channel", "user": bot, "channel": channel}
-        return self._site.emit(
-            event | {"channel_type": letter, "team": self._space.team_id}
-        )
+        place = self._space.channels[channel]
+        return self._site.move(self._space.bot.id, place, is_joining=True)
 
     def remove_bot(self, channel: str) -> Delivery | None:
         """Remove the bot from a channel."""
@@ -99,23 +95,16 @@ class Admin:
         self._site.emit({"type": "tokens_revoked", "tokens": tokens})
         self._site.emit({"type": "app_uninstalled"})
 
-    def _archived(self, channel: str, *, archived: bool) -> Delivery | None:
+    def _archive(self, channel: str, what: str, *, archived: bool) -> Delivery | None:
         place = self._space.channels[channel]
         with self._space.change():
             place.archived = archived
-        kind = "archive" if archived else "unarchive"
-        return self._site.emit({"type": f"{_word(place)}_{kind}", "channel": channel})
+        return self._site.emit({"type": f"{_word(place)}_{what}", "channel": channel})
 
-    def _shared(self, channel: str, team: str, *, shared: bool) -> Delivery | None:
+    def _share(self, channel: str, event: Json, *, shared: bool) -> Delivery | None:
         with self._space.change():
             self._space.channels[channel].is_ext_shared = shared
-        event: dict[str, Any] = {"channel": channel}
-        if shared:
-            event |= {"type": "channel_shared", "connected_team_id": team}
-        else:
-            event |= {"type": "channel_unshared", "is_ext_shared": False}
-            event |= {"previously_connected_team_id": team}
-        return self._site.emit(event)
+        return self._site.emit(event | {"channel": channel})
 
     def _tell_about(self, kind: str, user: User) -> Delivery | None:
         shown = user.to_json(home_team=self._space.team_id)

@@ -5,14 +5,13 @@ methods' own pages.
 """
 
 import json
-from collections import Counter
 from collections.abc import Iterator
 from typing import Any
 
 from bot.playground import schema
-from bot.playground.errors import SlackError
+from bot.playground.methods import SlackError
 from bot.playground.records import Json
-from bot.playground.schema import SLOTS, choices, elements
+from bot.playground.schema import SLOTS, at, choices, elements
 
 TEXT_LIMIT = 40_000
 UPDATE_TEXT_LIMIT = 4_000  # bytes, where the methods' page says characters
@@ -33,7 +32,12 @@ _MESSAGES_ONLY = {
     "task_card",
     "plan",
 }
-_MODALS_ONLY = {"alert"}
+_NOT_IN = {
+    "message": {"alert"},
+    "modal": _MESSAGES_ONLY,
+    "home": {"alert", *_MESSAGES_ONLY},
+}
+_OPTION_KEYS = {"options", "option_groups"}
 _URLS = ("url", "image_url", "thumb_url", "video_url", "thumbnail_url", "title_url")
 
 
@@ -54,15 +58,14 @@ def check_message(content: Json, *, is_change: bool = False) -> None:
         raise SlackError("msg_too_long")
     if len(content.get("markdown_text") or "") > MARKDOWN_LIMIT:
         raise SlackError("msg_too_long")
-    check_attachments(content.get("attachments") or [])
+    _check_attachments(content.get("attachments") or [])
     if "blocks" in content:
         check_blocks(content["blocks"])
     if content.get("metadata") is not None:
-        check_metadata(content["metadata"])
+        _check_metadata(content["metadata"])
 
 
-def check_attachments(attachments: Any) -> None:
-    """Refuse malformed or too many attachments."""
+def _check_attachments(attachments: Any) -> None:
     if problem := schema.problem("attachments", attachments):
         raise SlackError("invalid_attachments", problem)
     if len(attachments) > ATTACHMENTS_LIMIT:
@@ -89,7 +92,7 @@ def check_view(view: Any, *, kind: str) -> None:
         raise SlackError("view_too_large")
     problem = schema.problem("view", view)
     if problem is None and view["type"] != kind:
-        problem = schema.at("view/type", f"must be {kind}")
+        problem = at("view/type", f"must be {kind}")
     if problem:
         raise SlackError("invalid_arguments", problem)
     problems = list(_problems(view["blocks"], "view/blocks", kind))
@@ -99,16 +102,14 @@ def check_view(view: Any, *, kind: str) -> None:
         raise SlackError("invalid_arguments", *problems)
 
 
-def check_metadata(metadata: Any) -> None:
+def _check_metadata(metadata: Any) -> None:
     """Refuse message metadata without a type or with more than flat values.
 
     https://docs.slack.dev/messaging/message-metadata
     """
-    if not isinstance(metadata, dict) or not {"event_type", "event_payload"} <= set(
-        metadata
-    ):
-        raise SlackError("invalid_metadata_format")
-    if not isinstance(metadata["event_type"], str) or not metadata["event_type"]:
+    is_whole = isinstance(metadata, dict) and "event_payload" in metadata
+    kind = metadata.get("event_type") if is_whole else None
+    if not isinstance(kind, str) or not kind:
         raise SlackError("invalid_metadata_format")
     payload = metadata["event_payload"]
     if not isinstance(payload, dict) or not all(map(_is_flat, payload.values())):
@@ -132,58 +133,39 @@ def check_options(answer: Any) -> list[Json]:
     return choices(answer)
 
 
-_OPTION_KEYS = {"options", "option_groups"}
-
-
 def _problems(blocks: list[Json], pointer: str, surface: str) -> Iterator[str]:
-    yield from _repeated_block_ids(blocks, pointer)
+    yield from _repeated("block_id", blocks, pointer)
     for index, block in enumerate(blocks):
         here = f"{pointer}/{index}"
-        if not _fits(block["type"], surface):
-            yield schema.at(f"{here}/type", f"unsupported type: {block['type']}")
-        yield from _repeated_action_ids(block, here)
+        if block["type"] in _NOT_IN[surface]:
+            yield at(f"{here}/type", f"unsupported type: {block['type']}")
+        own = [element for _block, element in elements([block])]
+        yield from _repeated("action_id", own, here)
         yield from _bad_urls(block, here)
-        for _block, element in elements([block]):
+        for element in own:
             yield from _element_problems(element, here, surface)
     yield from _too_long_together(blocks, pointer)
     if sum(bool(e.get("focus_on_load")) for _b, e in elements(blocks)) > 1:
-        yield schema.at(pointer, "only one element can have `focus_on_load`")
+        yield at(pointer, "only one element can have `focus_on_load`")
 
 
-def _fits(kind: str, surface: str) -> bool:
-    if surface == "message":
-        return kind not in _MODALS_ONLY
-    return kind not in _MESSAGES_ONLY and (
-        surface == "modal" or kind not in _MODALS_ONLY
-    )
-
-
-def _repeated_block_ids(blocks: list[Json], pointer: str) -> Iterator[str]:
-    given = Counter(b["block_id"] for b in blocks if "block_id" in b)
-    for block_id, times in given.items():
-        if times > 1:
-            yield schema.at(pointer, f"`block_id` {block_id!r} already exists")
-
-
-def _repeated_action_ids(block: Json, pointer: str) -> Iterator[str]:
-    given = Counter(e["action_id"] for _b, e in elements([block]) if "action_id" in e)
-    for action_id, times in given.items():
-        if times > 1:
-            yield schema.at(pointer, f"`action_id` {action_id!r} already exists")
+def _repeated(key: str, things: list[Json], pointer: str) -> Iterator[str]:
+    given = [thing[key] for thing in things if key in thing]
+    for id_ in dict.fromkeys(given):
+        if given.count(id_) > 1:
+            yield at(pointer, f"`{key}` {id_!r} already exists")
 
 
 def _element_problems(element: Json, pointer: str, surface: str) -> Iterator[str]:
     if element["type"] == "file_input" and surface != "modal":
-        yield schema.at(pointer, "unsupported type: file_input")
+        yield at(pointer, "unsupported type: file_input")
     slot = SLOTS.get(element["type"])
     options = choices(element)
-    if slot is None:
-        return
-    if options and slot.initial in element:
+    if slot and options and slot.initial in element:
         start = element[slot.initial]
         chosen = start if isinstance(start, list) else [start]
         if any(option not in options for option in chosen):
-            yield schema.at(pointer, f"`{slot.initial}` must match a provided option")
+            yield at(pointer, f"`{slot.initial}` must match a provided option")
     if element["type"] == "plain_text_input":
         yield from _text_input_problems(element, pointer)
 
@@ -191,19 +173,17 @@ def _element_problems(element: Json, pointer: str, surface: str) -> Iterator[str
 def _text_input_problems(element: Json, pointer: str) -> Iterator[str]:
     longest = element.get("max_length", 3000)
     if element.get("min_length", 0) > longest:
-        yield schema.at(pointer, "`min_length` must not be above `max_length`")
+        yield at(pointer, "`min_length` must not be above `max_length`")
     if len(element.get("initial_value") or "") > longest:
         where = f"{pointer}/element/initial_value"
-        yield schema.at(where, f"must be less than {longest + 1} characters")
+        yield at(where, f"must be less than {longest + 1} characters")
 
 
 def _inputs_without_submit(blocks: list[Json]) -> Iterator[str]:
     for index, block in enumerate(blocks):
         if block["type"] == "input":
             where = f"view/blocks/{index}/input"
-            yield schema.at(
-                where, "must define `submit` to use an `input` block in modals"
-            )
+            yield at(where, "must define `submit` to use an `input` block in modals")
 
 
 def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
@@ -213,7 +193,7 @@ def _bad_urls(value: Any, pointer: str) -> Iterator[str]:
     elif isinstance(value, dict):
         for key, item in value.items():
             if key in _URLS and not _is_url(item):
-                yield schema.at(f"{pointer}/{key}", "invalid url")
+                yield at(f"{pointer}/{key}", "invalid url")
             if not isinstance(item, str):
                 yield from _bad_urls(item, f"{pointer}/{key}")
 
@@ -227,10 +207,8 @@ def _too_long_together(blocks: list[Json], pointer: str) -> Iterator[str]:
     for kind, limit in (("markdown", MARKDOWN_LIMIT), ("table", TABLE_LIMIT)):
         same = [block for block in blocks if block["type"] == kind]
         if sum(map(len, _shown(same))) > limit:
-            message = (
-                f"all {kind} blocks together must be less than {limit + 1} characters"
-            )
-            yield schema.at(pointer, message)
+            most = f"must be less than {limit + 1} characters"
+            yield at(pointer, f"all {kind} blocks together {most}")
 
 
 def _shown(value: Any) -> Iterator[str]:

@@ -14,19 +14,11 @@ Errors = Callable[[str], Sequence[str]]
 
 @dataclass(slots=True)
 class _Fault:
-    kind: str
     times: int
     value: Any
-    method: str | None
-    channel: str | None
+    method: str | None = None
+    channel: str | None = None
     after: int = 0  # calls that it lets pass before
-
-    def fits(self, kind: str, method: str | None, channel: str | None) -> bool:
-        return (
-            self.kind == kind
-            and self.method in (None, method)
-            and self.channel in (None, channel)
-        )
 
 
 def errors_of(method: str) -> Sequence[str]:
@@ -46,10 +38,10 @@ class Faults:
     thread, also while calls are under way.
     """
 
-    def __init__(self, mend: Callable[[], None]) -> None:
-        self._mend = mend
+    def __init__(self) -> None:
+        self.mend: Callable[[], None] = lambda: None  # lets sockets hear again
         self._lock = threading.Lock()
-        self._waiting: list[_Fault] = []
+        self._waiting: dict[str, list[_Fault]] = {}  # by kind
         self._latency: dict[str | None, float] = {}
         self._losses: dict[str | None, tuple[float, random.Random]] = {}
         self._refusals = _NONE
@@ -68,7 +60,7 @@ class Faults:
         channel: str | None = None,
     ) -> None:
         """Answer the next calls with 429 and Retry-After, doing nothing."""
-        self._add("rate_limit", times, retry_after, method=method, channel=channel)
+        self._add("rate_limit", _Fault(times, retry_after, method, channel))
 
     def server_error(
         self,
@@ -79,7 +71,7 @@ class Faults:
         channel: str | None = None,
     ) -> None:
         """Answer the next calls with an HTTP error, doing nothing."""
-        self._add("server_error", times, status, method=method, channel=channel)
+        self._add("server_error", _Fault(times, status, method, channel))
 
     def refuse(
         self,
@@ -94,7 +86,7 @@ class Faults:
 
         The first ones `after` it was said are answered as always.
         """
-        self._add("refuse", times, error, method=method, channel=channel, after=after)
+        self._add("refuse", _Fault(times, error, method, channel, after))
 
     def refuse_some(
         self, share: float, *, seed: int = 0, errors: Errors = errors_of
@@ -127,7 +119,7 @@ class Faults:
         self, times: int = 1, *, method: str | None = None, channel: str | None = None
     ) -> None:
         """Do what the next calls ask and cut the connection without an answer."""
-        self._add("lose_answer", times, "lost", method=method, channel=channel)
+        self._add("lose_answer", _Fault(times, "lost", method, channel))
 
     def lose_answers(
         self, probability: float, *, seed: int = 0, method: str | None = None
@@ -139,11 +131,11 @@ class Faults:
 
     def refuse_tickets(self, times: int = 1) -> None:
         """Refuse the next WebSocket connections, whatever their ticket."""
-        self._add("refuse_ticket", times, "refused")
+        self._add("refuse_ticket", _Fault(times, "refused"))
 
     def duplicate_next(self, times: int = 1) -> None:
         """Deliver the next interactions and events twice at once."""
-        self._add("duplicate", times, "twice")
+        self._add("duplicate", _Fault(times, "twice"))
 
     def clear(self) -> None:
         """Behave well again."""
@@ -152,7 +144,7 @@ class Faults:
             self._latency.clear()
             self._losses.clear()
             self._refusals = _NONE
-        self._mend()
+        self.mend()
 
     def latency_of(self, method: str) -> float:
         """Return how long a call of `method` has to wait."""
@@ -164,14 +156,14 @@ class Faults:
     ) -> Any:
         """Use up one fault that fits; return its value, or None."""
         with self._lock:
-            for fault in self._waiting:
-                if fault.fits(kind, method, channel):
+            for fault in self._waiting.get(kind, ()):
+                if fault.method in (None, method) and fault.channel in (None, channel):
                     if fault.after > 0:
                         fault.after -= 1
                         continue
                     fault.times -= 1
                     if fault.times <= 0:
-                        self._waiting.remove(fault)
+                        self._waiting[kind].remove(fault)
                     return fault.value
         return None
 
@@ -180,20 +172,9 @@ class Faults:
         if self.take("lose_answer", method, channel=channel):
             return True
         with self._lock:
-            probability, chance = self._losses.get(
-                method, self._losses.get(None, (0.0, None))
-            )
-            return chance is not None and chance.random() < probability
+            share, chance = self._losses.get(method, self._losses.get(None, _NONE[:2]))
+            return chance.random() < share
 
-    def _add(
-        self,
-        kind: str,
-        times: int,
-        value: Any,
-        *,
-        method: str | None = None,
-        channel: str | None = None,
-        after: int = 0,
-    ) -> None:
+    def _add(self, kind: str, fault: _Fault) -> None:
         with self._lock:
-            self._waiting.append(_Fault(kind, times, value, method, channel, after))
+            self._waiting.setdefault(kind, []).append(fault)

@@ -4,9 +4,10 @@ They are as on the methods' pages in August 2026
 (https://docs.slack.dev/reference/methods). What a method does is in ``api``.
 """
 
+import json
 import re
 from collections.abc import Mapping
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 # A method, its scope in brackets, the arguments that it needs; below, the errors at the
 # end of its page. The channel says what * is in a scope.
@@ -157,3 +158,81 @@ GUESSED: Mapping[tuple[str, str], str] = {
 def is_known(method: str, error: str) -> bool:
     """Whether an answer is documented, or known to be a guess."""
     return error in METHODS[method].errors or (method, error) in GUESSED
+
+
+class SlackError(Exception):
+    """What the Web API answers with `"ok": false`."""
+
+    def __init__(self, error: str, *messages: str, **extra: Any) -> None:
+        super().__init__(error, *messages)
+        self.error = error
+        self.messages = messages
+        self.extra = extra
+
+    def to_json(self) -> dict[str, Any]:
+        """Return the body of the answer."""
+        body: dict[str, Any] = {"ok": False, "error": self.error, **self.extra}
+        if self.messages:
+            body["errors"] = list(self.messages)
+            told = [f"[ERROR] {message}" for message in self.messages]
+            body["response_metadata"] = {"messages": told}
+        return body
+
+
+class Args(dict[str, Any]):
+    """Arguments by name; JSON null counts as absent, as it does for Slack."""
+
+    def __init__(self, given: dict[str, Any]) -> None:
+        super().__init__({k: v for k, v in given.items() if v is not None})
+
+    def require(self, *names: str) -> None:
+        """Let pass a call in which these arguments stand.
+
+        Raises:
+            SlackError: `invalid_arguments`.
+        """
+        if missing := [name for name in names if self.get(name) in (None, "")]:
+            said = f"missing required field: {', '.join(missing)}"
+            raise SlackError("invalid_arguments", said)
+
+    def text(self, name: str) -> str:
+        """Return a text, empty when absent."""
+        return str(self.get(name) or "")
+
+    def flag(self, name: str) -> bool:
+        """Return a truth value; forms write it as 1 or true."""
+        return str(self.get(name)) in {"1", "true", "True"}
+
+    def number(self, name: str, default: int, *, most: int) -> int:
+        """Return a whole number between 1 and `most`.
+
+        Raises:
+            SlackError: `invalid_limit`.
+        """
+        try:
+            value = int(self.get(name, default))
+        except (TypeError, ValueError):
+            raise SlackError("invalid_limit") from None
+        if not 0 <= value <= most:
+            raise SlackError("invalid_limit")
+        return value or default
+
+    def ids(self, name: str) -> list[str]:
+        """Return several ids, from a list or from text with commas."""
+        value = self.get(name) or []
+        listed = value.split(",") if isinstance(value, str) else value
+        return [item.strip(' []"') for item in listed if item.strip(' []"')]
+
+    def json(self, name: str, *, error: str = "invalid_arguments") -> Any:
+        """Return a structure; forms carry it as a JSON text.
+
+        Raises:
+            SlackError: with `error`.
+        """
+        value = self.get(name)
+        if not isinstance(value, str):
+            return value
+        try:
+            return json.loads(value)
+        except ValueError:
+            raise SlackError(error, f"{name} is not valid JSON") from None

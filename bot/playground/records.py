@@ -3,11 +3,10 @@
 import copy
 import hashlib
 import json
+import mimetypes
 import re
 from dataclasses import dataclass, field
 from typing import Any
-
-from bot.playground import schema
 
 Json = dict[str, Any]
 
@@ -34,6 +33,11 @@ class User:
     deleted: bool = False
     updated: int = 0
 
+    @property
+    def is_guest(self) -> bool:
+        """Whether they are in some channels only, or in one."""
+        return self.is_restricted or self.is_ultra_restricted
+
     def to_json(self, *, home_team: str, with_email: bool = False) -> Json:
         """Return the object of `users.info`, as an app of `home_team` sees it."""
         profile = {"real_name": self.real_name, "display_name": self.name}
@@ -51,18 +55,15 @@ class User:
         }
         if self.team_id != home_team:
             shown["is_stranger"] = self.is_stranger
-        return shown if self.deleted else shown | self._living()
-
-    def _living(self) -> Json:
-        # Slack leaves these out of a deactivated account.
-        guest = self.is_restricted or self.is_ultra_restricted
-        return {
+        if self.deleted:  # Slack leaves the rest out
+            return shown
+        return shown | {
             "real_name": self.real_name,
             "tz": self.tz,
             "is_admin": self.is_admin or self.is_owner,
             "is_owner": self.is_owner,
             "is_primary_owner": False,
-            "is_restricted": guest,
+            "is_restricted": self.is_guest,
             "is_ultra_restricted": self.is_ultra_restricted,
         }
 
@@ -113,7 +114,7 @@ class Message:
         }
         shown |= {key: value for key, value in optional.items() if value}
         if self.metadata is not None:
-            whole = copy.deepcopy(self.metadata)
+            whole = _copied(self.metadata)
             shown["metadata"] = (
                 whole if full_metadata else {"event_type": whole["event_type"]}
             )
@@ -196,17 +197,16 @@ class File:
     created: int = 0
     channels: list[str] = field(default_factory=list)
     shares: dict[str, str] = field(default_factory=dict)  # channel -> message ts
-    mimetype: str = "application/octet-stream"
 
     @property
-    def path(self) -> str:
-        """Where it is downloaded from; other signs of its name are no address."""
-        name = re.sub(r"[^a-z0-9._-]", "_", self.name.lower())
-        return f"/files-pri/{self.id}/download/{name}"
+    def mimetype(self) -> str:
+        """What its name says that it is."""
+        return mimetypes.guess_type(self.name)[0] or "application/octet-stream"
 
     def to_json(self) -> Json:
         """Return the file object of `files.info`."""
-        url = self.base_url + self.path
+        name = re.sub(r"[^a-z0-9._-]", "_", self.name.lower())  # others are no address
+        url = f"{self.base_url}/files-pri/{self.id}/download/{name}"
         return {
             "id": self.id,
             "created": self.created,
@@ -239,10 +239,9 @@ class View:
     body: Json  # as Slack keeps it: ids assigned, defaults filled in
     root_view_id: str
     previous_view_id: str | None = None
-    version: int = 1
+    version: int = 0
     values: dict[str, dict[str, Json]] = field(default_factory=dict)
     errors: dict[str, str] = field(default_factory=dict)
-    response_urls_for: str | None = None
 
     @property
     def hash(self) -> str:
@@ -273,10 +272,6 @@ class Publication:
     kind: str  # "message", "ephemeral", "update", "modal" or "home"
     to: str  # channel, or person for views and ephemeral messages
     body: Json
-
-    def __contains__(self, text: str) -> bool:
-        """Whether any text of it contains `text`, as Slack would show it."""
-        return any(text in piece for piece in schema.texts(self.body))
 
 
 def _copied(value: Json) -> Json:

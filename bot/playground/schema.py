@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import fastjsonschema
 
-Json = dict[str, Any]
+from bot.playground.records import Json
 
 
 class Slot(NamedTuple):
@@ -20,37 +20,28 @@ class Slot(NamedTuple):
     empty: Any
 
 
-def _slots() -> dict[str, Slot]:
-    text = Slot("value", "initial_value", None)
-    one = Slot("selected_option", "initial_option", None)
-    many = Slot("selected_options", "initial_options", [])
-    slots = {
-        "plain_text_input": text,
-        "email_text_input": text,
-        "url_text_input": text,
-        "number_input": text,
-        "rich_text_input": Slot("rich_text_value", "initial_value", None),
-        "static_select": one,
-        "external_select": one,
-        "radio_buttons": one,
-        "multi_static_select": many,
-        "multi_external_select": many,
-        "checkboxes": many,
-        "datepicker": Slot("selected_date", "initial_date", None),
-        "timepicker": Slot("selected_time", "initial_time", None),
-        "datetimepicker": Slot("selected_date_time", "initial_date_time", None),
-        "file_input": Slot("files", "initial_files", []),
-    }
-    for thing in ("user", "channel", "conversation"):
-        slots[f"{thing}s_select"] = Slot(f"selected_{thing}", f"initial_{thing}", None)
-        slots[f"multi_{thing}s_select"] = Slot(
-            f"selected_{thing}s", f"initial_{thing}s", []
-        )
-    return slots
-
-
+_TEXT = Slot("value", "initial_value", None)
+_ONE = Slot("selected_option", "initial_option", None)
+_MANY = Slot("selected_options", "initial_options", [])
+_THINGS = ("user", "channel", "conversation")
+TYPED = ("plain_text_input", "email_text_input", "url_text_input", "number_input")
 # The elements that hold a value; buttons and overflow menus hold none.
-SLOTS = _slots()
+SLOTS = {
+    **dict.fromkeys(TYPED, _TEXT),
+    **dict.fromkeys(("static_select", "external_select", "radio_buttons"), _ONE),
+    **dict.fromkeys(("multi_static_select", "multi_external_select"), _MANY),
+    **{f"{t}s_select": Slot(f"selected_{t}", f"initial_{t}", None) for t in _THINGS},
+    **{
+        f"multi_{t}s_select": Slot(f"selected_{t}s", f"initial_{t}s", [])
+        for t in _THINGS
+    },
+    "checkboxes": _MANY,
+    "rich_text_input": Slot("rich_text_value", "initial_value", None),
+    "datepicker": Slot("selected_date", "initial_date", None),
+    "timepicker": Slot("selected_time", "initial_time", None),
+    "datetimepicker": Slot("selected_date_time", "initial_date_time", None),
+    "file_input": Slot("files", "initial_files", []),
+}
 _WITHOUT_VALUE = {
     "button",
     "overflow",
@@ -107,13 +98,6 @@ def _with_defaults(value: Any) -> Any:
     return kept
 
 
-def initial_value(element: Json) -> Json:
-    """Return what `state.values` holds for an element nobody has touched."""
-    slot = SLOTS[element["type"]]
-    start = element.get(slot.initial, slot.empty)
-    return {"type": element["type"], slot.key: copy.deepcopy(start)}
-
-
 def state_of(
     blocks: list[Json], before: dict[str, dict[str, Json]] | None = None
 ) -> dict[str, dict[str, Json]]:
@@ -129,7 +113,9 @@ def state_of(
         block_id, action_id = block["block_id"], element["action_id"]
         kept = (before or {}).get(block_id, {}).get(action_id)
         if kept is None or kept["type"] != element["type"]:
-            kept = initial_value(element)
+            slot = SLOTS[element["type"]]
+            start = copy.deepcopy(element.get(slot.initial, slot.empty))
+            kept = {"type": element["type"], slot.key: start}
         values.setdefault(block_id, {})[action_id] = kept
     return values
 
@@ -166,7 +152,6 @@ _PHRASES = {
     "enum": ("must be one of {}", 0),
 }
 _OTHERWISE = "failed to match all allowed schemas"
-_LISTS = {"attachments": "MessageAttachment"}
 
 
 def _halved(rule: Json) -> Json:
@@ -188,15 +173,15 @@ def _halved(rule: Json) -> Json:
 
 
 @cache
-def _validator() -> Callable[[Any], Any]:
-    # Compiling takes about 0.3 s, so it happens once a process and not at import.
+def validator() -> Callable[[Any], Any]:
+    """Compile the schema: it takes 0.3 s, so once a process and not at import."""
     text = resources.files(__package__).joinpath("slack.schema.json").read_text("utf-8")
     schema = json.loads(text, object_hook=_halved)
     named: dict[str, Any] = {
         key: {"$ref": f"#/definitions/{name}"} for key, name in _DOCUMENT.items()
     }
-    for key, name in _LISTS.items():
-        named[key] = {"type": "array", "items": {"$ref": f"#/definitions/{name}"}}
+    attachment = {"$ref": "#/definitions/MessageAttachment"}
+    named["attachments"] = {"type": "array", "items": attachment}
     select = schema["definitions"]["StaticSelect"]["properties"]
     named["options"] = select["options"]
     named["option_groups"] = select["option_groups"]
@@ -204,21 +189,9 @@ def _validator() -> Callable[[Any], Any]:
     # https://docs.slack.dev/reference/block-kit/block-elements/rich-text-list-element
     rich_list = schema["definitions"]["RichTextList"]["properties"]
     rich_list["offset"] = {"type": "number"}
-    check: Callable[[Any], Any] = fastjsonschema.compile(
-        {
-            "$schema": schema["$schema"],
-            "type": "object",
-            "properties": named,
-            "definitions": schema["definitions"],
-        },
-        use_default=False,
-    )
+    whole = schema | {"type": "object", "properties": named}
+    check: Callable[[Any], Any] = fastjsonschema.compile(whole, use_default=False)
     return check
-
-
-def prepare() -> None:
-    """Compile the schema if that has not happened yet."""
-    _validator()
 
 
 def problem(name: str, value: Any) -> str | None:
@@ -227,7 +200,7 @@ def problem(name: str, value: Any) -> str | None:
     `name` is the argument it came in: blocks, view, attachments ...
     """
     try:
-        _validator()({name: value})
+        validator()({name: value})
     except fastjsonschema.JsonSchemaValueException as error:
         return _in_slacks_words(error)
     return None

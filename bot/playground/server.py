@@ -3,7 +3,6 @@
 import time
 from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
-from types import TracebackType
 from typing import Any, Self
 
 from starlette.applications import Starlette
@@ -13,12 +12,10 @@ from starlette.routing import BaseRoute
 
 from bot.playground import schema
 from bot.playground.admin import Admin
-from bot.playground.delivery import payloads
 from bot.playground.delivery.courier import Courier
 from bot.playground.delivery.records import Carrier, Delivery
 from bot.playground.delivery.sockets import Sockets
 from bot.playground.delivery.webhooks import Webhooks
-from bot.playground.events import wants
 from bot.playground.faults import Faults
 from bot.playground.people import Person
 from bot.playground.records import Json, User
@@ -78,33 +75,28 @@ class Playground:
         self._wire = Wire(host=host, port=port)
         bot = User(id=bot_user_id, name="convenor", team_id=team_id, is_bot=True)
         bot.real_name = "Convenor"
-        self.workspace = Workspace(
-            clock=clock, team_id=self.team_id, bot=bot, app_id=app.app_id
+        self.workspace = space = Workspace(
+            clock=clock, team_id=team_id, bot=bot, app_id=app.app_id
         )
-        self.sockets = Sockets(
-            app_id=app.app_id, wire=self._wire, refuses_ticket=self._refuses_ticket
-        )
-        self.faults = Faults(self.sockets.mend)
+        self.faults = Faults()
+        self.sockets = Sockets(self._wire, space, self.faults)
+        self.faults.mend = self.sockets.mend
+        self._webhooks = events_url and Webhooks(events_url, self._wire, app, space.now)
+        carrier: Carrier = self._webhooks or self.sockets
+        self.courier = Courier(carrier, self._wire, self.faults, space.touch)
+        if deliver_timeout is not None:
+            self.courier.timeout = deliver_timeout
         self.site = Site(
-            workspace=self.workspace,
+            workspace=space,
             installation=app,
-            emit=self.emit,
-            open_socket=self.sockets.open_ticket,
+            courier=self.courier,
+            sockets=self.sockets,
         )
         self.admin = Admin(self.site)
-        self._webhooks = events_url and Webhooks(
-            url=events_url, site=self.site, wire=self._wire
-        )
-        carrier: Carrier = self._webhooks or self.sockets
-        self.courier = Courier(
-            carrier=carrier,
-            wire=self._wire,
-            faults=self.faults,
-            timeout=deliver_timeout,
-        )
-        self._carriers = [c for c in (self.sockets, self._webhooks) if c]
-        for changing in (*self._carriers, self.courier):
-            changing.changed = self._touch
+        # Every attempt to deliver something, in order.
+        self.deliveries = self.courier.deliveries
+        # What was wrong with answers of the bot that Slack tells nobody.
+        self.complaints = self.site.complaints
         self._people: dict[str, Person] = {}
 
     # Life
@@ -112,18 +104,11 @@ class Playground:
     def start(self) -> Self:
         """Listen; the addresses are known afterwards."""
         # Now, not in the first call: a trigger id lives three seconds.
-        schema.prepare()
-        endpoints = Endpoints(
-            site=self.site,
-            faults=self.faults,
-            wire=self._wire,
-            sockets=self.sockets,
-            note=self._note,
-        )
+        schema.validator()
+        endpoints = Endpoints(self.site, self.faults, self._wire, self.calls)
         routes = [*endpoints.routes(), *self.extra_routes]
         gone: Any = {ClientDisconnect: lambda *_: Response(status_code=400)}
         self._wire.start(Starlette(routes=routes, exception_handlers=gone))
-        self.sockets.base_url = self.site.base_url = self.url
         self.workspace.base_url = self.url
         return self
 
@@ -134,12 +119,7 @@ class Playground:
     def __enter__(self) -> Self:
         return self.start()
 
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    def __exit__(self, *_ending: object) -> None:
         self.close()
 
     @property
@@ -176,23 +156,12 @@ class Playground:
             if user_id not in self.workspace.users:
                 raise LookupError(f"nobody has the id {user_id}")
             if user_id not in self._people:
-                self._people[user_id] = Person(user_id, self.site, self.courier)
+                self._people[user_id] = Person(user_id, self.site)
             return self._people[user_id]
 
     def event(self, type: str, **fields: Any) -> Delivery:  # noqa: A002 - Slack's word
         """Deliver any event, whether subscribed or not; returns at once."""
-        body = {"type": type, "event_ts": self.workspace.new_ts(), **fields}
-        return self.courier.notify(payloads.event(self.site, body))
-
-    def emit(self, body: Json) -> Delivery | None:
-        """Deliver an event if the app subscribes to it and may see it."""
-        if not wants(self.site, body):
-            return None
-        channel = body.get("channel") or body.get("channel_id")
-        place = self.workspace.channels.get(str(channel))
-        whole = {"event_ts": self.workspace.new_ts()} | body
-        shared = place is not None and place.is_ext_shared
-        return self.courier.notify(payloads.event(self.site, whole, shared=shared))
+        return self.site.notify({"type": type, **fields})
 
     def redeliver_last(self) -> Delivery:
         """Deliver the last payload once more, the same ids in it."""
@@ -201,23 +170,14 @@ class Playground:
     # Looking
 
     @property
-    def deliveries(self) -> list[Delivery]:
-        """Every attempt to deliver something, in order."""
-        return self.courier.deliveries
-
-    @property
     def late_acks(self) -> list[Delivery]:
         """What was acknowledged only after the time limit."""
-        return [late for carrying in self._carriers for late in carrying.late]
-
-    @property
-    def complaints(self) -> list[str]:
-        """What was wrong with answers of the bot that Slack tells nobody."""
-        return self.site.complaints
+        return [each for each in self.deliveries if each.late]
 
     def said(self, text: str) -> list[Json]:
         """Return everything the bot ever showed that contains `text`."""
-        found = [p for p in self.workspace.published if text in p]
+        shown = self.workspace.published
+        found = [p for p in shown if any(text in piece for piece in texts(p.body))]
         return [{"kind": p.kind, "to": p.to, "body": p.body} for p in found]
 
     def wait_until(
@@ -246,14 +206,3 @@ class Playground:
             lines.append(f"{shown.kind} to {shown.to}: {text[:300]}")
         lines += [f"complaint {text}" for text in self.complaints[-10:]]
         return "\n".join(lines) or "nothing happened"
-
-    def _refuses_ticket(self) -> bool:
-        return bool(self.faults.take("refuse_ticket"))
-
-    def _note(self, call: Call) -> None:
-        with self.workspace.change():
-            self.calls.append(call)
-
-    def _touch(self) -> None:
-        with self.workspace.change():
-            pass

@@ -3,17 +3,42 @@
 import itertools
 import secrets
 import time
-from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from bot.playground import manifest
+from bot.playground.delivery.courier import Courier
 from bot.playground.delivery.records import Delivery
-from bot.playground.errors import SlackError
-from bot.playground.records import File, Json
+from bot.playground.delivery.sockets import Sockets
+from bot.playground.methods import SlackError
+from bot.playground.records import Channel, File, Json
 from bot.playground.workspace import Workspace
 
 RESPONSE_URL_USES = 5
 RESPONSE_URL_SECONDS = 30 * 60
+
+# What a message event calls each kind of channel.
+CHANNEL_TYPES = {"channels": "channel", "groups": "group", "im": "im", "mpim": "mpim"}
+_MESSAGES = {word: f"message.{kind}" for kind, word in CHANNEL_TYPES.items()}
+# The events that this stand-in knows, by the scope that lets an app see them
+# (https://docs.slack.dev/reference/events); of two scopes one is enough.
+_BOTH = (
+    *("member_joined_channel", "member_left_channel"),
+    *("channel_id_changed", "channel_shared", "channel_unshared"),
+)
+_CHANGES = ("left", "rename", "archive", "unarchive", "deleted")
+_EVENTS = {
+    "": ["app_home_opened", "tokens_revoked", "app_uninstalled"],
+    "app_mentions:read": ["app_mention"],
+    "channels:read": [*_BOTH, *(f"channel_{what}" for what in _CHANGES)],
+    "groups:read": [*_BOTH, *(f"group_{what}" for what in _CHANGES)],
+    "users:read": ["user_change", "team_join"],
+    "files:read": ["file_shared"],
+    **{f"{kind}:history": [f"message.{kind}"] for kind in CHANNEL_TYPES},
+}
+# What is delivered when nothing is said about subscriptions. What people say to
+# each other is left out: an app has to ask for it.
+_TALK = {"message.channels", "message.groups", "message.mpim"}
+_DEFAULT = {name for names in _EVENTS.values() for name in names} - _TALK
 
 
 @dataclass(slots=True, kw_only=True)
@@ -45,8 +70,18 @@ class Installation:
         """Whether one of these is a token or a code of this workspace."""
         return not {self.bot_token, *self.grants, *self.expiries}.isdisjoint(given)
 
+    def wants(self, event: Json) -> bool:
+        """Whether it subscribes to an event and may see it."""
+        name = event["type"]
+        if name == "message":
+            name = _MESSAGES[event["channel_type"]]
+        if name not in (_DEFAULT if self.events is None else self.events):
+            return False
+        needed = {scope for scope, names in _EVENTS.items() if scope and name in names}
+        return not needed or bool(self.scopes & needed)
 
-@dataclass(slots=True, kw_only=True)
+
+@dataclass(slots=True)
 class Trigger:
     """What a trigger id stands for: who acted, from which modal, until when."""
 
@@ -72,9 +107,7 @@ class Triggers:
         """Return a new trigger id for what `user` just did."""
         trigger_id = f"{next(self._numbers)}.{secrets.token_hex(8)}"
         expires = time.monotonic() + self.lifetime
-        self._given[trigger_id] = Trigger(
-            user=user, root_view_id=root_view_id, expires=expires
-        )
+        self._given[trigger_id] = Trigger(user, root_view_id, expires)
         return trigger_id
 
     def use(self, trigger_id: str) -> Trigger:
@@ -116,19 +149,68 @@ class Upload:
 
 @dataclass(slots=True, kw_only=True)
 class Site:
-    """Everything a Web API method may need."""
+    """Everything a Web API method or a person may need."""
 
     workspace: Workspace
     installation: Installation
-    emit: Callable[[Json], Delivery | None]
-    open_socket: Callable[[], str]
-    base_url: str = ""
+    courier: Courier
+    sockets: Sockets
     triggers: Triggers = field(default_factory=Triggers)
     response_urls: dict[str, ResponseUrl] = field(default_factory=dict)
     uploads: dict[str, Upload] = field(default_factory=dict)
+    # What was wrong in answers, and Slack shows to nobody.
     complaints: list[str] = field(default_factory=list)
     # Other workspaces whose Web API has this address.
     neighbours: list["Site"] = field(default_factory=list)
+
+    def emit(self, event: Json) -> Delivery | None:
+        """Deliver an event if the app subscribes to it and may see it."""
+        if not self.installation.wants(event):
+            return None
+        channel = event.get("channel") or event.get("channel_id")
+        place = self.workspace.channels.get(str(channel))
+        return self.notify(event, shared=place is not None and place.is_ext_shared)
+
+    def notify(self, event: Json, *, shared: bool = False) -> Delivery:
+        """Deliver any event in its envelope (https://docs.slack.dev/apis/events-api)."""
+        body = {"event_ts": self.workspace.new_ts()} | event
+        team = self.workspace.team_id
+        envelope = {
+            "token": self.installation.verification_token,
+            "team_id": team,
+            "context_team_id": team,
+            "context_enterprise_id": None,
+            "api_app_id": self.installation.app_id,
+            "event": body,
+            "type": "event_callback",
+            "event_id": self.workspace.new_id("Ev"),
+            "event_time": int(self.workspace.now()),
+            "authorizations": [
+                {
+                    "enterprise_id": None,
+                    "team_id": team,
+                    "user_id": self.workspace.bot.id,
+                    "is_bot": True,
+                    "is_enterprise_install": False,
+                }
+            ],
+            "is_ext_shared_channel": shared,
+            "event_context": f"4-{secrets.token_hex(12)}",
+        }
+        return self.courier.notify(envelope)
+
+    def move(self, user: str, place: Channel, *, is_joining: bool) -> Delivery | None:
+        """Let somebody join a channel or leave it."""
+        with self.workspace.change():
+            (place.members.append if is_joining else place.members.remove)(user)
+        event = {
+            "type": f"member_{'joined' if is_joining else 'left'}_channel",
+            "user": user,
+            "channel": place.id,
+            "channel_type": "G" if place.private else "C",
+            "team": self.workspace.team_id,
+        }
+        return self.emit(event)
 
     def new_response_url(
         self, channel: str, user: str, *, original: str | None = None
@@ -141,11 +223,7 @@ class Site:
             original=original,
             expires=self.workspace.now() + RESPONSE_URL_SECONDS,
         )
-        return f"{self.base_url}/response/{key}"
-
-    def complain(self, message: str) -> None:
-        """Note something wrong in an answer that Slack shows to nobody."""
-        self.complaints.append(message)
+        return f"{self.workspace.base_url}/response/{key}"
 
     def require(self, *scopes: str) -> None:
         """Refuse unless one of the scopes is granted.

@@ -6,31 +6,16 @@ import socket
 import struct
 import threading
 from collections.abc import Callable, Coroutine
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from email import policy
-from email.parser import BytesParser
+from functools import partial
 from typing import Any, TypeVar
 
 import uvicorn
 from starlette.applications import Starlette
 
-
-def form_fields(body: bytes, content_type: str) -> dict[str, bytes]:
-    """Return the fields of a form, files included, by name."""
-    head = f"Content-Type: {content_type}\r\n\r\n".encode()
-    form = BytesParser(policy=policy.HTTP).parsebytes(head + body)
-    fields = {}
-    for part in form.iter_parts():
-        name = part.get_param("name", header="content-disposition")
-        content = part.get_payload(decode=True)
-        if isinstance(name, str) and isinstance(content, bytes):
-            fields[name] = content
-    return fields
-
-
 Result = TypeVar("Result")
-Client = tuple[str, int]
+Client = tuple[str, int] | None  # the address of a connection's other end
 logger = logging.getLogger(__name__)
 
 _POSTING_THREADS = 64  # HTTP deliveries under way at once
@@ -102,12 +87,8 @@ class Wire:
             date_header=False,
         )
         self._server = server = _Server(config)
-        self._thread = threading.Thread(
-            target=self._run_loop,
-            args=(server, listening),
-            name="playground",
-            daemon=True,
-        )
+        serving = partial(asyncio.run, self._serve(server, listening))
+        self._thread = threading.Thread(target=serving, name="playground", daemon=True)
         self._thread.start()
         server.up.wait()
 
@@ -122,15 +103,12 @@ class Wire:
             self.pool.shutdown(wait=False, cancel_futures=True)
         self._server = self._thread = self.pool = None
 
-    def _run_loop(self, server: _Server, listening: socket.socket) -> None:
-        try:
-            asyncio.run(self._serve(server, listening))
-        finally:
-            server.up.set()  # whoever waits for a server that failed goes on
-
     async def _serve(self, server: _Server, listening: socket.socket) -> None:
         self._loop = asyncio.get_running_loop()
-        await server.serve(sockets=[listening])
+        try:
+            await server.serve(sockets=[listening])
+        finally:
+            server.up.set()  # whoever waits for a server that failed goes on
 
     # Work in the loop
 
@@ -144,8 +122,7 @@ class Wire:
         if self._loop is None or threading.current_thread() is self._thread:
             work.close()
             raise RuntimeError("not running, or called from the server's own thread")
-        running: Future[Result] = asyncio.run_coroutine_threadsafe(work, self._loop)
-        return running.result()
+        return asyncio.run_coroutine_threadsafe(work, self._loop).result()
 
     def spawn(self, work: Coroutine[Any, Any, object]) -> None:
         """Start a coroutine in the loop from any thread and leave it alone."""
@@ -172,15 +149,12 @@ class Wire:
 
     # Connections; these run in the loop
 
-    def cut(self, client: Client) -> None:
-        """Close a connection without an answer."""
-        self._transport(client).abort()
-
-    def reset(self, client: Client) -> None:
-        """End a connection with a TCP reset."""
+    def cut(self, client: Client, *, reset: bool = False) -> None:
+        """Close a connection without an answer, or with a TCP reset."""
         transport = self._transport(client)
-        raw = transport.get_extra_info("socket")
-        raw.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        if reset:
+            raw = transport.get_extra_info("socket")
+            raw.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
         transport.abort()
 
     def deafen(self, client: Client) -> None:

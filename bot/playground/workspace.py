@@ -4,24 +4,21 @@ import itertools
 import threading
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.playground.records import (
-    Channel,
-    File,
-    Json,
-    Message,
-    Publication,
-    User,
-    View,
-)
+from bot.playground.records import Channel, File, Json, Message, Publication, User, View
 from bot.playground.schema import completed, state_of
 
-MODAL_STACK = 3  # https://docs.slack.dev/surfaces/modals
 _LOOK_AGAIN = 0.02  # seconds
+_TEXTS_OF_VIEWS = ("private_metadata", "callback_id", "external_id")
 Clock = Callable[[], datetime]
+
+
+def direct_id(user: str) -> str:
+    """Return the id that somebody's direct message with the bot has, or will have."""
+    return f"D{user[1:]}"
 
 
 class Workspace:
@@ -64,11 +61,14 @@ class Workspace:
             self.version += 1
             self._changed.notify_all()
 
-    @contextmanager
-    def look(self) -> Iterator[None]:
+    def look(self) -> AbstractContextManager[object]:
         """Hold the lock for reading several things that belong together."""
-        with self._changed:
-            yield
+        return self._changed
+
+    def touch(self) -> None:
+        """Wake who waits: something beside the workspace has changed."""
+        with self.change():
+            pass
 
     def wait_for_change(self, version: int, timeout: float) -> int:
         """Wait until something changed after `version`; return the version now."""
@@ -135,15 +135,9 @@ class Workspace:
     def direct_channel(self, user: str) -> Channel:
         """Return the direct message of a person with the bot, made when needed."""
         with self._changed:
-            if channel := self.channels.get(f"D{user[1:]}"):
-                return channel
-            with self.change():
-                channel = Channel(
-                    id=f"D{user[1:]}", user=user, members=[user, self.bot.id]
-                )
-                channel.created = int(self.now())
-                self.channels[channel.id] = channel
-            return channel
+            if (id_ := direct_id(user)) not in self.channels:
+                self.add_channel(id=id_, name="", user=user, members=[user])
+            return self.channels[id_]
 
     def group_channel(self, users: list[str]) -> Channel:
         """Return the group message of these people with the bot, made when needed."""
@@ -174,19 +168,18 @@ class Workspace:
 
     # Messages
 
-    def post(
-        self, channel: Channel, *, kind: str = "message", **fields: Any
-    ) -> Message:
-        """Store a message, ephemeral when it has `ephemeral_to`."""
+    def post(self, channel: Channel, **fields: Any) -> Message:
+        """Store a message, the bot's without a `user`; `ephemeral_to` hides it."""
+        if "user" not in fields:
+            fields |= {"user": self.bot.id, "bot_id": self.bot_id}
         fields["blocks"] = completed(fields.get("blocks") or [], self.new_block_id)
         with self.change():
             message = Message(ts=self.new_ts(), channel=channel.id, **fields)
             if message.ephemeral_to is None:
                 channel.messages[message.ts] = message
             else:
-                kind = "ephemeral"
                 self.ephemerals.setdefault(message.ephemeral_to, []).append(message)
-            self._publish(message, kind)
+            self._publish(message, "ephemeral" if message.ephemeral else "message")
         return message
 
     def edit(self, message: Message, **fields: Any) -> None:
@@ -228,6 +221,10 @@ class Workspace:
             seen = sorted([*place.messages.values(), *mine], key=lambda m: m.ts)
             return [message.snapshot() for message in seen]
 
+    def new_file(self, name: str, user: str) -> File:
+        """Return a file without content, of which nobody knows yet."""
+        return File(id=self.new_id("F"), name=name, user=user, base_url=self.base_url)
+
     # Views
 
     def new_view(self, user: str, body: Json, *, under: View | None = None) -> View:
@@ -236,7 +233,6 @@ class Workspace:
         root = under.root_view_id if under else view_id
         view = View(id=view_id, user=user, body={}, root_view_id=root)
         view.previous_view_id = under.id if under else None
-        view.version = 0
         self.show(view, body)
         return view
 
@@ -245,11 +241,7 @@ class Workspace:
         with self.change():
             blocks = completed(body["blocks"], self.new_block_id)
             modal = body["type"] == "modal"
-            defaults: Json = {
-                "private_metadata": "",
-                "callback_id": "",
-                "external_id": "",
-            }
+            defaults: Json = dict.fromkeys(_TEXTS_OF_VIEWS, "")
             if modal:
                 defaults |= {"submit": None, "close": None}
                 defaults |= {"clear_on_close": False, "notify_on_close": False}
@@ -265,10 +257,16 @@ class Workspace:
         with self._changed:
             return self.modals.setdefault(user, [])
 
+    def close(self, view: View) -> None:
+        """Take a modal off its stack."""
+        with self.change():
+            if view in (stack := self.stack(view.user)):
+                stack.remove(view)
+
     def find_view(self, *, view_id: str = "", external_id: str = "") -> View | None:
         """Return an open modal or a Home tab by either of its ids."""
         with self._changed:
-            for view in self._views():
+            for view in itertools.chain(*self.modals.values(), self.homes.values()):
                 if view_id and view.id == view_id:
                     return view
                 if external_id and view.body["external_id"] == external_id:
@@ -285,10 +283,6 @@ class Workspace:
     def new_block_id(self) -> str:
         """Return an id for a block or element that came without one."""
         return f"x{next(self._numbers):04x}"
-
-    def _views(self) -> Iterator[View]:
-        yield from itertools.chain.from_iterable(self.modals.values())
-        yield from self.homes.values()
 
     def _publish(self, message: Message, kind: str) -> None:
         if message.user == self.bot.id:

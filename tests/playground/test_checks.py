@@ -14,7 +14,7 @@ from playground.kit import (
 )
 
 from bot.playground import checks
-from bot.playground.errors import SlackError
+from bot.playground.methods import SlackError
 
 SELECT = {"type": "static_select", "action_id": "pick"}
 

@@ -3,7 +3,7 @@
 import pytest
 from playground.kit import refused
 
-from bot.playground.page.screen import Asked, Menu, screen
+from bot.playground.page.screen import Screen
 
 
 def opened(client, users="UCHAIR,UMEMBER", **options):
@@ -117,7 +117,7 @@ def test_what_people_say_there_is_told_to_an_app_that_asks_for_it(slack, client)
 def test_the_page_calls_it_by_the_names_of_the_others(slack, client):
     opened(client)
 
-    shown = screen(slack, Menu(), Asked(me="UMEMBER"))
+    shown = Screen(slack, None, slack.person("UMEMBER"), "").shown(thread="", last=1)
 
     (group,) = [each for each in shown["channels"] if each["sign"] == ""]
     chair = slack.workspace.users["UCHAIR"].real_name

@@ -5,8 +5,8 @@ import html
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.playground.api.chat import Args
 from bot.playground.api.conversations import page
+from bot.playground.methods import Args
 from bot.playground.people.typing import encoded, escaped
 from bot.playground.schema import completed
 from bot.playground.server import Playground
@@ -16,8 +16,7 @@ from bot.playground.server import Playground
 def test_the_pages_together_are_the_whole(items, limit):
     seen, cursor, pages = [], "", 0
     while cursor or not pages:
-        shown, more = page(items, Args({"limit": limit, "cursor": cursor}))
-        cursor = more["response_metadata"]["next_cursor"]
+        shown, cursor = page(items, Args({"limit": limit, "cursor": cursor}))
         seen += shown
         pages += 1
 

@@ -83,7 +83,7 @@ def test_the_pages_files_are_served(paged, name):
 
 
 @pytest.mark.parametrize(
-    "name", ["nothing.js", "..%2f__init__.py", "%2e%2e", "endpoints.py"]
+    "name", ["nothing.js", "..%2f__init__.py", "%2e%2e", "acts.py"]
 )
 def test_no_other_files_are_served(paged, name):
     assert ask(paged, f"/play/{name}").status == 404

@@ -11,7 +11,6 @@ from playground.kit import settle
 from playground.paging import act, ask, messages, shown, state
 
 from bot.playground import page
-from bot.playground.page import endpoints
 from bot.playground.server import Playground
 
 from processes import wait_for
@@ -87,7 +86,7 @@ def test_files_are_downloaded_by_those_who_see_them(paged):
 @pytest.fixture
 def no_nap(monkeypatch):
     """Who waits looks again only when something changes, or the test times out."""
-    monkeypatch.setattr(endpoints, "_NAP_SECONDS", 3600)
+    monkeypatch.setattr(page, "_NAP_SECONDS", 3600)
 
 
 def somebody_waits(slack):
@@ -129,7 +128,7 @@ def test_what_does_not_concern_somebody_is_no_news(paged, no_nap):
 
 
 def test_who_waits_does_not_keep_the_server_from_ending(monkeypatch):
-    monkeypatch.setattr(endpoints, "WAIT_SECONDS", 3600)
+    monkeypatch.setattr(page, "WAIT_SECONDS", 3600)
     running = Playground()
     running.extra_routes += page.routes(running)
     running.start()

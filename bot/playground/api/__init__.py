@@ -3,18 +3,15 @@
 from collections.abc import Callable, Mapping, Sequence
 
 from bot.playground.api import chat, conversations, files, oauth, views
-from bot.playground.api.chat import Args
-from bot.playground.errors import SlackError
-from bot.playground.methods import METHODS
+from bot.playground.methods import METHODS, Args, SlackError
 from bot.playground.records import Json
 from bot.playground.site import Site
 
-__all__ = ["Args", "call"]
 _KINDS = ("channels", "groups", "im", "mpim")
 _APP_LEVEL = "apps.connections.open"
 _DOES: Mapping[str, Callable[[Site, Args], Json]] = {
-    _APP_LEVEL: conversations.open_connection,
-    "auth.test": conversations.auth_test,
+    _APP_LEVEL: oauth.open_connection,
+    "auth.test": oauth.auth_test,
     "canvases.access.set": files.set_access,
     "canvases.create": files.create,
     "canvases.edit": files.edit,
@@ -50,7 +47,7 @@ def call(site: Site, name: str, *, token: str | None, args: Args) -> Json:
     site = next((e for e in site.neighbours if e.installation.knows(*given)), site)
     if name == "oauth.v2.access":
         return {"ok": True, **oauth.access(site, token, args)}
-    _check_token(site, token, is_app_level=name == _APP_LEVEL)
+    oauth.check_token(site, token, is_app_level=name == _APP_LEVEL)
     method = METHODS[name]
     site.require(*_scopes(site, method.scope, args))
     args.require(*method.needs)
@@ -65,20 +62,3 @@ def _scopes(site: Site, scope: str, args: Args) -> Sequence[str]:
     channel = site.workspace.channels.get(args.text("channel"))
     kinds = [channel.kind] if channel else _KINDS
     return [scope.replace("*", kind) for kind in kinds]
-
-
-def _check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
-    if not token:
-        raise SlackError("not_authed")
-    app = site.installation
-    wanted, other = app.bot_token, app.app_token
-    if is_app_level:
-        wanted, other = other, wanted
-    if token == other:
-        raise SlackError("not_allowed_token_type")
-    if token != wanted and (is_app_level or token not in app.expiries):
-        raise SlackError("invalid_auth")
-    if app.revoked:
-        raise SlackError("account_inactive")
-    if token in app.expiries and app.expiries[token] < site.workspace.now():
-        raise SlackError("token_expired")

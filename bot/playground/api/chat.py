@@ -1,76 +1,12 @@
-"""Web API: chat.*, everything the bot says."""
-
-import json
-from typing import Any
+"""Web API: chat.* and response URLs, everything the bot says."""
 
 from bot.playground import checks
-from bot.playground.errors import SlackError
+from bot.playground.methods import Args, SlackError
 from bot.playground.records import Channel, Json, Message
 from bot.playground.site import Site
+from bot.playground.workspace import direct_id
 
-_TRUE = {"1", "true", "True"}
-
-
-class Args(Json):
-    """Arguments by name; JSON null counts as absent, as it does for Slack."""
-
-    def __init__(self, given: Json) -> None:
-        super().__init__({k: v for k, v in given.items() if v is not None})
-
-    def require(self, *names: str) -> None:
-        """Let pass a call in which these arguments stand.
-
-        Raises:
-            SlackError: `invalid_arguments`.
-        """
-        if missing := [name for name in names if self.get(name) in (None, "")]:
-            said = f"missing required field: {', '.join(missing)}"
-            raise SlackError("invalid_arguments", said)
-
-    def text(self, name: str) -> str:
-        """Return a text, empty when absent."""
-        return str(self.get(name) or "")
-
-    def flag(self, name: str) -> bool:
-        """Return a truth value; forms write it as 1 or true."""
-        value = self.get(name, False)
-        return value if isinstance(value, bool) else str(value) in _TRUE
-
-    def number(self, name: str, default: int, *, most: int) -> int:
-        """Return a whole number between 1 and `most`.
-
-        Raises:
-            SlackError: `invalid_limit`.
-        """
-        try:
-            value = int(self.get(name, default))
-        except (TypeError, ValueError):
-            raise SlackError("invalid_limit") from None
-        if not 0 <= value <= most:
-            raise SlackError("invalid_limit")
-        return value or default
-
-    def ids(self, name: str) -> list[str]:
-        """Return several ids, from a list or from text with commas."""
-        value = self.get(name) or []
-        listed = value.split(",") if isinstance(value, str) else value
-        return [item.strip(' []"') for item in listed if item.strip(' []"')]
-
-    def json(self, name: str, *, error: str = "invalid_arguments") -> Any:
-        """Return a structure; forms carry it as a JSON text.
-
-        Raises:
-            SlackError: with `error`.
-        """
-        value = self.get(name)
-        if not isinstance(value, str):
-            return value
-        try:
-            return json.loads(value)
-        except ValueError:
-            raise SlackError(error, f"{name} is not valid JSON") from None
-
-
+_ANSWER = ("text", "blocks", "attachments", "markdown_text")
 _STRUCTURES = {
     "blocks": "invalid_blocks_format",
     "attachments": "invalid_attachments",
@@ -80,22 +16,15 @@ _STRUCTURES = {
 
 def post_message(site: Site, args: Args) -> Json:
     """Post to a channel, or to a person's direct messages by user id."""
-    channel = writable_channel(site, args.text("channel"))
-    content = checked_content(args)
+    channel = _writable(site, args.text("channel"))
+    content = _content(args)
     message = site.workspace.post(
         channel,
-        user=site.workspace.bot.id,
-        bot_id=site.workspace.bot_id,
         thread_ts=_thread(channel, args),
         client_msg_id=args.get("client_msg_id"),
         **content,
     )
-    return {
-        "channel": channel.id,
-        "ts": message.ts,
-        "message": message.to_json(full_metadata=True),
-        **_warnings(content),
-    }
+    return _shown(message) | _warnings(content)
 
 
 def post_ephemeral(site: Site, args: Args) -> Json:
@@ -104,22 +33,16 @@ def post_ephemeral(site: Site, args: Args) -> Json:
     user = args.text("user")
     if channel.archived:
         raise SlackError("is_archived")
-    if site.workspace.bot.id not in channel.members:
-        raise SlackError("channel_not_found" if channel.private else "not_in_channel")
+    need_inside(site, channel)
     if user not in site.workspace.users or user not in channel.members:
         raise SlackError("user_not_in_channel")
-    content = checked_content(args)
+    content = _content(args)
     thread_ts = args.get("thread_ts")
     if thread_ts and all(m.thread_ts != thread_ts for m in channel.messages.values()):
         # In a thread that nobody has begun Slack shows it to nobody, and says ok.
         return {"message_ts": site.workspace.new_ts(), **_warnings(content)}
     message = site.workspace.post(
-        channel,
-        user=site.workspace.bot.id,
-        bot_id=site.workspace.bot_id,
-        ephemeral_to=user,
-        thread_ts=thread_ts,
-        **content,
+        channel, ephemeral_to=user, thread_ts=thread_ts, **content
     )
     return {"message_ts": message.ts, **_warnings(content)}
 
@@ -127,28 +50,22 @@ def post_ephemeral(site: Site, args: Args) -> Json:
 def update(site: Site, args: Args) -> Json:
     """Change one of the bot's own messages."""
     channel = find_channel(site, args.text("channel"))
-    message = _own_message(site, channel, args.text("ts"), error="cant_update_message")
+    message = _message(channel, args.text("ts"))
+    if message.user != site.workspace.bot.id:
+        raise SlackError("cant_update_message")
     if channel.archived:
         raise SlackError("is_inactive")
-    content = checked_content(args, is_change=True)
+    content = _content(args, is_change=True)
     # What is not given stays; blocks go away only by an empty list.
     site.workspace.edit(message, **content)
-    shown = message.to_json(full_metadata=True)
-    return {
-        "channel": channel.id,
-        "ts": message.ts,
-        "text": message.text,
-        "message": shown,
-    }
+    return _shown(message) | {"text": message.text}
 
 
 def get_permalink(site: Site, args: Args) -> Json:
     """Return the address of a message."""
     channel = find_channel(site, args.text("channel"))
-    ts = args.text("message_ts")
-    if ts not in channel.messages:
-        raise SlackError("message_not_found")
-    link = f"{site.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
+    ts = _message(channel, args.text("message_ts")).ts
+    link = f"{site.workspace.base_url}/archives/{channel.id}/p{ts.replace('.', '')}"
     return {"channel": channel.id, "permalink": link}
 
 
@@ -165,12 +82,14 @@ def find_channel(site: Site, given: str) -> Channel:
     return channel
 
 
-def writable_channel(site: Site, given: str) -> Channel:
-    """Return the channel, or the direct message of a user id, to post into.
+def need_inside(site: Site, channel: Channel) -> None:
+    """Refuse unless the bot is a member of the channel."""
+    if site.workspace.bot.id not in channel.members:
+        raise SlackError("not_in_channel")
 
-    Raises:
-        SlackError: `channel_not_found`, `is_archived` or `not_in_channel`.
-    """
+
+def _writable(site: Site, given: str) -> Channel:
+    """Return the channel, or the direct message of a user id, to post into."""
     if given.startswith(("U", "W")):
         if not _is_reachable(site, given):
             raise SlackError("channel_not_found")
@@ -181,18 +100,14 @@ def writable_channel(site: Site, given: str) -> Channel:
     channel = find_channel(site, given)
     if channel.archived:
         raise SlackError("is_archived")
-    public = "chat:write.public" in site.installation.scopes and not channel.private
-    if site.workspace.bot.id not in channel.members and not public:
-        raise SlackError("not_in_channel")
+    if "chat:write.public" not in site.installation.scopes:
+        need_inside(site, channel)
     return channel
 
 
-def checked_content(args: Args, *, is_change: bool = False) -> Json:
+def _content(args: Args, *, is_change: bool = False) -> Json:
     """Return text, blocks, attachments and metadata, or refuse them."""
-    content: dict[str, Any] = {}
-    for name in ("text", "markdown_text"):
-        if name in args:
-            content[name] = args.text(name)
+    content: Json = {n: args.text(n) for n in ("text", "markdown_text") if n in args}
     for name, error in _STRUCTURES.items():
         if name in args:
             content[name] = args.json(name, error=error)
@@ -206,7 +121,7 @@ def _is_reachable(site: Site, user_id: str) -> bool:
     if user is None or user.deleted or user.is_stranger or user.is_bot:
         return False
     space = site.workspace
-    if user.team_id == space.team_id or f"D{user_id[1:]}" in space.channels:
+    if user.team_id == space.team_id or direct_id(user_id) in space.channels:
         return True
     # People of other workspaces only where the bot shares a channel with them.
     both = {user_id, space.bot.id}
@@ -224,13 +139,15 @@ def _thread(channel: Channel, args: Args) -> str | None:
     return parent.thread_ts or parent.ts
 
 
-def _own_message(site: Site, channel: Channel, ts: str, *, error: str) -> Message:
-    message = channel.messages.get(ts)
-    if message is None:
+def _message(channel: Channel, ts: str) -> Message:
+    if ts not in channel.messages:
         raise SlackError("message_not_found")
-    if message.user != site.workspace.bot.id:
-        raise SlackError(error)
-    return message
+    return channel.messages[ts]
+
+
+def _shown(message: Message) -> Json:
+    whole = message.to_json(full_metadata=True)
+    return {"channel": message.channel, "ts": message.ts, "message": whole}
 
 
 def _warnings(content: Json) -> Json:
@@ -238,3 +155,52 @@ def _warnings(content: Json) -> Json:
         return {}
     name = "missing_text_in_message"
     return {"warning": name, "response_metadata": {"warnings": [name]}}
+
+
+def use_response_url(site: Site, key: str, body: Json) -> None:
+    """Show what was posted to a response URL.
+
+    https://docs.slack.dev/interactivity/handling-user-interaction#message_responses
+
+    Raises:
+        SlackError: `used_url`, `expired_url`, or what is wrong with the message.
+    """
+    url = site.response_urls.get(key)
+    if url is None:
+        raise SlackError("invalid_url")
+    if url.uses_left <= 0:
+        raise SlackError("used_url")
+    if site.workspace.now() > url.expires:
+        raise SlackError("expired_url")
+    url.uses_left -= 1
+    show_answer(site, body, channel=url.channel, user=url.user, original=url.original)
+
+
+def show_answer(
+    site: Site, body: Json, *, channel: str, user: str, original: str | None = None
+) -> Message | None:
+    """Post, replace or delete as an answer says; only the person sees it by default.
+
+    Raises:
+        SlackError: what is wrong with the message.
+    """
+    space = site.workspace
+    before = space.find_message(channel, original, reader=user) if original else None
+    if body.get("delete_original"):
+        if before is not None:
+            space.remove(before)
+        return None
+    content = {name: body[name] for name in _ANSWER if body.get(name) is not None}
+    checks.check_message(content)
+    content.setdefault("text", content.pop("markdown_text", ""))
+    if body.get("replace_original") and before is not None:
+        space.edit(before, **{"blocks": [], "attachments": []} | content)
+        return before
+    public = body.get("response_type") == "in_channel"
+    return space.post(
+        space.channels[channel],
+        ephemeral_to=None if public else user,
+        # Only what everybody reads can go into a thread this way.
+        thread_ts=body.get("thread_ts") if public else None,
+        **content,
+    )

@@ -1,51 +1,37 @@
-"""Web API: conversations.*, channels and what was said in them.
+"""Web API: conversations.* and users.*: channels, who is there and what was said.
 
 Pages follow https://docs.slack.dev/apis/web-api/pagination.
 """
 
 import base64
-import binascii
 from collections import Counter
 from collections.abc import Sequence
 from typing import TypeVar
 
-from bot.playground.api.chat import Args, find_channel
-from bot.playground.errors import SlackError
+from bot.playground.api.chat import find_channel, need_inside
+from bot.playground.methods import Args, SlackError
 from bot.playground.records import Channel, Json, Message
 from bot.playground.site import Site
 
+_MOST_PEOPLE = 8  # in one group message, beside the app
 Item = TypeVar("Item")
 
 
-def page(
-    items: Sequence[Item], args: Args, *, default: int = 100
-) -> tuple[list[Item], Json]:
-    """Return one page and the metadata that leads to the next.
+def page(items: Sequence[Item], args: Args) -> tuple[list[Item], str]:
+    """Return one page, and the cursor that leads to the next if there is one.
 
     Raises:
         SlackError: `invalid_cursor` or `invalid_limit`.
     """
-    limit = args.number("limit", default, most=1000)
-    start = _offset(args.text("cursor"))
-    rest = start + limit
-    cursor = _cursor(rest) if rest < len(items) else ""
-    return list(items[start:rest]), {"response_metadata": {"next_cursor": cursor}}
-
-
-def _cursor(offset: int) -> str:
-    return base64.b64encode(f"next:{offset}".encode()).decode()
-
-
-def _offset(cursor: str) -> int:
-    if not cursor:
-        return 0
+    limit = args.number("limit", 100, most=1000)
     try:
-        return int(base64.b64decode(cursor, validate=True).decode().split(":")[1])
-    except (binascii.Error, ValueError, IndexError):
+        asked = base64.b64decode(args.text("cursor"), validate=True).decode()
+        start = int(asked.split(":")[1]) if asked else 0
+    except (ValueError, IndexError):
         raise SlackError("invalid_cursor") from None
-
-
-_MOST_PEOPLE = 8  # in one group message, beside the app
+    rest = start + limit
+    cursor = base64.b64encode(f"next:{rest}".encode()).decode()
+    return list(items[start:rest]), cursor if rest < len(items) else ""
 
 
 def info(site: Site, args: Args) -> Json:
@@ -57,7 +43,7 @@ def info(site: Site, args: Args) -> Json:
 def history(site: Site, args: Args) -> Json:
     """Return a channel's messages, the latest first; replies are not among them."""
     channel = find_channel(site, args.text("channel"))
-    _need_membership(site, channel)
+    need_inside(site, channel)
     own = [m for m in channel.messages.values() if m.thread_ts in (None, m.ts)]
     return _messages(channel, _between(own[::-1], args), args)
 
@@ -65,13 +51,12 @@ def history(site: Site, args: Args) -> Json:
 def replies(site: Site, args: Args) -> Json:
     """Return a thread, its parent first."""
     channel = find_channel(site, args.text("channel"))
-    _need_membership(site, channel)
+    need_inside(site, channel)
     parent = channel.messages.get(args.text("ts"))
     if parent is None:
         raise SlackError("thread_not_found")
     answers = [m for m in channel.messages.values() if m.thread_ts == parent.ts]
-    own = [parent, *(m for m in answers if m is not parent)]
-    return _messages(channel, [parent, *_between(own[1:], args)], args)
+    return _messages(channel, [parent, *_between(answers, args)], args)
 
 
 def open_direct(site: Site, args: Args) -> Json:
@@ -120,11 +105,6 @@ def _need_reachable(site: Site, user_id: str) -> None:
         raise SlackError("user_disabled")
 
 
-def _need_membership(site: Site, channel: Channel) -> None:
-    if site.workspace.bot.id not in channel.members:
-        raise SlackError("not_in_channel")
-
-
 def _between(messages: list[Message], args: Args) -> list[Message]:
     oldest = _moment(args, "oldest", "0")
     latest = _moment(args, "latest", "99999999999")
@@ -141,12 +121,12 @@ def _moment(args: Args, name: str, default: str) -> float:
 
 
 def _messages(channel: Channel, found: list[Message], args: Args) -> Json:
-    shown, more = page(found, args)
+    shown, cursor = page(found, args)
     whole = args.flag("include_all_metadata")
     counts = Counter(m.thread_ts for m in channel.messages.values())
     bodies = [_with_replies(m, counts[m.ts], whole=whole) for m in shown]
-    has_more = bool(more["response_metadata"]["next_cursor"])
-    return {"messages": bodies, "has_more": has_more} | (more if has_more else {})
+    more = {"response_metadata": {"next_cursor": cursor}} if cursor else {}
+    return {"messages": bodies, "has_more": bool(cursor), **more}
 
 
 def _with_replies(message: Message, count: int, *, whole: bool) -> Json:
@@ -159,25 +139,6 @@ def _with_replies(message: Message, count: int, *, whole: bool) -> Json:
 def _shown(site: Site, channel: Channel) -> Json:
     space = site.workspace
     return channel.to_json(member=space.bot.id, team=space.team_id)
-
-
-def auth_test(site: Site, _args: Args) -> Json:
-    """Say whose token this is."""
-    space = site.workspace
-    return {
-        "url": f"https://{space.domain}.slack.com/",
-        "team": space.domain.title(),
-        "user": space.bot.name,
-        "team_id": space.team_id,
-        "user_id": space.bot.id,
-        "bot_id": space.bot_id,
-        "is_enterprise_install": False,
-    }
-
-
-def open_connection(site: Site, _args: Args) -> Json:
-    """Give out a WebSocket address that works once."""
-    return {"url": site.open_socket()}
 
 
 def user_info(site: Site, args: Args) -> Json:

@@ -1,17 +1,15 @@
-"""Web API: uploads in three steps, and looking at files.
+"""Web API: uploads in three steps, looking at files, and canvases.
 
 https://docs.slack.dev/messaging/working-with-files
-
 https://docs.slack.dev/surfaces/canvases
 """
 
-import mimetypes
 import re
 from typing import Any
 
 from bot.playground import checks, schema
-from bot.playground.api.chat import Args, find_channel
-from bot.playground.errors import SlackError
+from bot.playground.api.chat import find_channel, need_inside
+from bot.playground.methods import Args, SlackError
 from bot.playground.records import Channel, File, Json
 from bot.playground.site import Site, Upload
 
@@ -27,13 +25,9 @@ def get_upload_url(site: Site, args: Args) -> Json:
         length = 0
     if length <= 0:
         raise SlackError("missing_argument")
-    space = site.workspace
-    file = File(
-        id=space.new_id("F"), name=name, user=space.bot.id, base_url=site.base_url
-    )
-    file.mimetype = mimetypes.guess_type(name)[0] or file.mimetype
+    file = site.workspace.new_file(name, site.workspace.bot.id)
     site.uploads[file.id] = Upload(file=file, length=length)
-    url = f"{site.base_url}/upload/v1/{file.id}"
+    url = f"{site.workspace.base_url}/upload/v1/{file.id}"
     return {"upload_url": url, "file_id": file.id}
 
 
@@ -42,12 +36,11 @@ def complete_upload(site: Site, args: Args) -> Json:
     wanted = args.json("files")
     if not isinstance(wanted, list) or not wanted:
         raise SlackError("invalid_arguments", "missing required field: files")
-    uploads = [_uploaded(site, item) for item in wanted]
+    files = [_uploaded(site, item) for item in wanted]
     channels = [_shareable(site, given) for given in _targets(args)]
     thread_ts = args.get("thread_ts")
     if thread_ts is not None and len(channels) != 1:
         raise SlackError("invalid_arguments", "thread_ts needs exactly one channel")
-    files = [upload.file for upload in uploads]
     with site.workspace.change():
         for file, item in zip(files, wanted, strict=True):
             file.title = item.get("title") or file.name
@@ -55,7 +48,7 @@ def complete_upload(site: Site, args: Args) -> Json:
             site.workspace.files[file.id] = file
             del site.uploads[file.id]
     for channel in channels:
-        _share(site, files, channel, comment=args.text("initial_comment"), args=args)
+        share(site, files, channel, thread_ts=thread_ts, **_comment(args))
     return {"files": [file.to_json() for file in files]}
 
 
@@ -79,31 +72,20 @@ def share(site: Site, files: list[File], channel: Channel, **message: Any) -> No
         site.emit(event | {"file": {"id": file.id}, "channel_id": channel.id})
 
 
-def _share(
-    site: Site, files: list[File], channel: Channel, *, comment: str, args: Args
-) -> None:
-    space = site.workspace
-    content: Json = {"text": comment}
-    if not comment and "blocks" in args:
-        content["blocks"] = args.json("blocks", error="invalid_blocks_format")
-        checks.check_blocks(content["blocks"])
-    share(
-        site,
-        files,
-        channel,
-        user=space.bot.id,
-        bot_id=space.bot_id,
-        thread_ts=args.get("thread_ts"),
-        **content,
-    )
+def _comment(args: Args) -> Json:
+    if args.text("initial_comment") or "blocks" not in args:
+        return {"text": args.text("initial_comment")}
+    blocks = args.json("blocks", error="invalid_blocks_format")
+    checks.check_blocks(blocks)
+    return {"blocks": blocks}
 
 
-def _uploaded(site: Site, item: object) -> Upload:
+def _uploaded(site: Site, item: object) -> File:
     file_id = item.get("id") if isinstance(item, dict) else None
     upload = site.uploads.get(str(file_id))
     if upload is None or not upload.received:
         raise SlackError("file_not_found")
-    return upload
+    return upload.file
 
 
 def _targets(args: Args) -> list[str]:
@@ -118,11 +100,8 @@ def _targets(args: Args) -> list[str]:
 def _shareable(site: Site, given: str) -> Channel:
     if given.startswith("U") and given in site.workspace.users:
         return site.workspace.direct_channel(given)
-    if given not in site.workspace.channels:
-        raise SlackError("channel_not_found")
     channel = find_channel(site, given)
-    if site.workspace.bot.id not in channel.members:
-        raise SlackError("not_in_channel")
+    need_inside(site, channel)
     if channel.archived:
         raise SlackError("is_archived")
     return channel
@@ -131,7 +110,7 @@ def _shareable(site: Site, given: str) -> Channel:
 _TABLE_CELLS = 300
 _LEVELS = {"read", "write", "owner"}
 _AT_SECTION = {"insert_after", "insert_before", "delete"}
-_WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename"}
+_WITHOUT_SECTION = {"insert_at_start", "insert_at_end", "rename", "replace"}
 
 
 def create(site: Site, args: Args) -> Json:
@@ -142,10 +121,7 @@ def create(site: Site, args: Args) -> Json:
             raise SlackError("free_team_canvas_tab_already_exists")
     elif site.workspace.is_free:
         raise SlackError("free_teams_cannot_create_standalone_canvases")
-    canvas = _new(site, args)
-    if channel is not None:
-        canvas["access"][channel] = "write"
-    return {"canvas_id": canvas["id"]}
+    return {"canvas_id": _new(site, args, channel)}
 
 
 def create_in_channel(site: Site, args: Args) -> Json:
@@ -153,32 +129,32 @@ def create_in_channel(site: Site, args: Args) -> Json:
     channel = find_channel(site, args.text("channel_id"))
     if channel.canvas is not None:
         raise SlackError("channel_canvas_already_exists")
-    if site.workspace.bot.id not in channel.members:
-        raise SlackError("not_in_channel")
-    canvas = _new(site, args)
+    need_inside(site, channel)
     with site.workspace.change():
-        canvas["access"][channel.id] = "write"
-        channel.canvas = canvas["id"]
-    return {"canvas_id": canvas["id"]}
+        channel.canvas = _new(site, args, channel.id)
+    return {"canvas_id": channel.canvas}
 
 
 def edit(site: Site, args: Args) -> Json:
     """Change a canvas by one operation a call."""
     canvas = _canvas(site, args)
     changes = args.json("changes")
-    if not _is_one_change(changes):
+    if not isinstance(changes, list) or [type(c) for c in changes] != [dict]:
         raise SlackError("invalid_arguments", "exactly one change a call")
     change = changes[0]
     operation = change.get("operation")
     if operation in _AT_SECTION:
         # Sections are not kept apart here, so none can be found.
         raise SlackError("canvas_editing_failed", detail="section not found")
-    if operation not in _WITHOUT_SECTION | {"replace"}:
+    if operation not in _WITHOUT_SECTION:
         raise SlackError("invalid_arguments", f"unsupported operation: {operation}")
     name = "title_content" if operation == "rename" else "document_content"
     text = _markdown(change.get(name), error="canvas_editing_failed")
+    before = canvas["markdown"]
+    around = {"insert_at_start": [text, before], "insert_at_end": [before, text]}
+    whole = "\n".join(filter(None, around.get(operation, [text])))
     with site.workspace.change():
-        _apply(canvas, operation, text)
+        canvas["title" if operation == "rename" else "markdown"] = whole
     return {}
 
 
@@ -198,20 +174,16 @@ def set_access(site: Site, args: Args) -> Json:
     return {}
 
 
-def _new(site: Site, args: Args) -> Json:
+def _new(site: Site, args: Args, channel: str | None) -> str:
     document = args.json("document_content")
     text = ""
     if document is not None:
         text = _markdown(document, error="canvas_creation_failed")
-    canvas: Json = {
-        "id": site.workspace.new_id("F"),
-        "title": args.text("title"),
-        "markdown": text,
-        "access": {},
-    }
+    id_, access = site.workspace.new_id("F"), {channel: "write"} if channel else {}
+    canvas = {"id": id_, "title": args.text("title"), "markdown": text}
     with site.workspace.change():
-        site.workspace.canvases[canvas["id"]] = canvas
-    return canvas
+        site.workspace.canvases[id_] = canvas | {"access": access}
+    return id_
 
 
 def _canvas(site: Site, args: Args) -> Json:
@@ -219,22 +191,6 @@ def _canvas(site: Site, args: Args) -> Json:
     if canvas is None:
         raise SlackError("canvas_not_found")
     return canvas
-
-
-def _is_one_change(changes: Any) -> bool:
-    return isinstance(changes, list) and [type(c) for c in changes] == [dict]
-
-
-def _apply(canvas: Json, operation: str, text: str) -> None:
-    if operation == "rename":
-        canvas["title"] = text
-    elif operation == "replace":
-        canvas["markdown"] = text
-    else:
-        parts = [text, canvas["markdown"]]
-        if operation == "insert_at_end":
-            parts.reverse()
-        canvas["markdown"] = "\n".join(filter(None, parts))
 
 
 def _markdown(document: Any, *, error: str) -> str:

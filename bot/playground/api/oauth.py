@@ -1,4 +1,4 @@
-"""Adding the app, and tokens that rotate.
+"""Web API: adding the app, its tokens, and what they open.
 
 https://docs.slack.dev/authentication/installing-with-oauth
 https://docs.slack.dev/authentication/using-token-rotation
@@ -8,8 +8,7 @@ import base64
 import secrets
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
-from bot.playground.api.chat import Args
-from bot.playground.errors import SlackError
+from bot.playground.methods import Args, SlackError
 from bot.playground.records import Json
 from bot.playground.site import Site
 
@@ -50,3 +49,40 @@ def access(site: Site, credentials: str | None, args: Args) -> Json:
         app.expiries[app.bot_token], app.grants[refresh] = space.now() + _SECONDS, ""
         answer |= {"refresh_token": refresh, "expires_in": _SECONDS}
     return answer | {"access_token": app.bot_token, "bot_user_id": space.bot.id}
+
+
+def check_token(site: Site, token: str | None, *, is_app_level: bool) -> None:
+    """Refuse a token that is none, of the wrong kind, or no longer good."""
+    if not token:
+        raise SlackError("not_authed")
+    app = site.installation
+    wanted, other = app.bot_token, app.app_token
+    if is_app_level:
+        wanted, other = other, wanted
+    if token == other:
+        raise SlackError("not_allowed_token_type")
+    if token != wanted and (is_app_level or token not in app.expiries):
+        raise SlackError("invalid_auth")
+    if app.revoked:
+        raise SlackError("account_inactive")
+    if token in app.expiries and app.expiries[token] < site.workspace.now():
+        raise SlackError("token_expired")
+
+
+def auth_test(site: Site, _args: Args) -> Json:
+    """Say whose token this is."""
+    space = site.workspace
+    return {
+        "url": f"https://{space.domain}.slack.com/",
+        "team": space.domain.title(),
+        "user": space.bot.name,
+        "team_id": space.team_id,
+        "user_id": space.bot.id,
+        "bot_id": space.bot_id,
+        "is_enterprise_install": False,
+    }
+
+
+def open_connection(site: Site, _args: Args) -> Json:
+    """Give out a WebSocket address that works once."""
+    return {"url": site.sockets.open_ticket()}

@@ -1,17 +1,19 @@
-"""Web API: views.*, modals and Home tabs."""
+"""Web API: views.*, modals and Home tabs, and what the bot answers to a submission.
+
+https://docs.slack.dev/surfaces/modals#handling_submissions
+"""
 
 from bot.playground import checks
-from bot.playground.api.chat import Args
-from bot.playground.errors import SlackError
+from bot.playground.methods import Args, SlackError
 from bot.playground.records import Json, View
 from bot.playground.site import Site
-from bot.playground.workspace import MODAL_STACK
+
+_STACK = 3  # modals on top of each other
 
 
 def open_view(site: Site, args: Args) -> Json:
     """Open a modal for the person behind a trigger id."""
-    body = _view(args, kind="modal")
-    _refuse_taken_external_id(site, body)
+    body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     view = site.workspace.new_view(trigger.user, body)
     with site.workspace.change():
@@ -21,13 +23,12 @@ def open_view(site: Site, args: Args) -> Json:
 
 def push(site: Site, args: Args) -> Json:
     """Put a modal on top of the one the trigger id comes from."""
-    body = _view(args, kind="modal")
-    _refuse_taken_external_id(site, body)
+    body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     stack = site.workspace.stack(trigger.user)
     if not stack or stack[0].root_view_id != trigger.root_view_id:
         raise SlackError("not_found")
-    return _shown(site, push_on(site, stack, body))
+    return _shown(site, _push_on(site, stack, body))
 
 
 def update(site: Site, args: Args) -> Json:
@@ -39,8 +40,7 @@ def update(site: Site, args: Args) -> Json:
         raise SlackError("invalid_arguments", "`view_id` or `external_id` is needed")
     if view is None:
         raise SlackError("not_found")
-    body = _view(args, kind=view.body["type"])
-    _refuse_taken_external_id(site, body, view)
+    body = _view(site, args, kind=view.body["type"], instead_of=view)
     _compare_hash(view, args)
     site.workspace.show(view, body)
     return _shown(site, view)
@@ -53,28 +53,58 @@ def publish(site: Site, args: Args) -> Json:
         raise SlackError("not_enabled")
     if user not in site.workspace.users:
         raise SlackError("user_not_found")
-    body = _view(args, kind="home")
     home = site.workspace.homes.get(user)
-    _refuse_taken_external_id(site, body, home)
-    if home is None:
-        if args.get("hash"):
-            raise SlackError("hash_conflict")
-        with site.workspace.change():
-            home = site.workspace.new_view(user, body)
-            site.workspace.homes[user] = home
-    else:
-        _compare_hash(home, args)
-        site.workspace.show(home, body)
+    body = _view(site, args, kind="home", instead_of=home)
+    _compare_hash(home, args)
+    with site.workspace.change():
+        if home is None:
+            home = site.workspace.homes[user] = site.workspace.new_view(user, body)
+        else:
+            site.workspace.show(home, body)
     return _shown(site, home)
 
 
-def push_on(site: Site, stack: list[View], body: Json) -> View:
-    """Put a checked view on a stack of modals.
+def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
+    """Close, keep, update or push as the answer says; return the errors to show.
 
     Raises:
-        SlackError: `push_limit_reached`.
+        SlackError: when the answer is none that Slack takes.
     """
-    if len(stack) >= MODAL_STACK:
+    action = answer.get("response_action")
+    if not answer:
+        site.workspace.close(view)
+    elif action == "errors":
+        return _show_errors(site, view, answer.get("errors"))
+    elif action == "clear":
+        with site.workspace.change():
+            site.workspace.stack(view.user).clear()
+    elif action == "update":
+        checks.check_view(answer.get("view"), kind="modal")
+        site.workspace.show(view, answer["view"])
+    elif action == "push":
+        checks.check_view(answer.get("view"), kind="modal")
+        _push_on(site, site.workspace.stack(view.user), answer["view"])
+    else:
+        raise SlackError("invalid_arguments", f"no `response_action` in {answer}")
+    return {}
+
+
+def _show_errors(site: Site, view: View, errors: object) -> dict[str, str]:
+    inputs = {b["block_id"] for b in view.body["blocks"] if b["type"] == "input"}
+    if not isinstance(errors, dict) or not errors:
+        raise SlackError("invalid_arguments", "`errors` must name a block")
+    for block_id, text in errors.items():
+        if block_id not in inputs:
+            raise SlackError("invalid_arguments", f"{block_id!r} is no input block")
+        if not isinstance(text, str) or not text:
+            raise SlackError("invalid_arguments", f"no text for {block_id!r}")
+    with site.workspace.change():
+        view.errors = dict(errors)
+    return dict(errors)
+
+
+def _push_on(site: Site, stack: list[View], body: Json) -> View:
+    if len(stack) >= _STACK:
         raise SlackError("push_limit_reached")
     view = site.workspace.new_view(stack[-1].user, body, under=stack[-1])
     with site.workspace.change():
@@ -82,21 +112,18 @@ def push_on(site: Site, stack: list[View], body: Json) -> View:
     return view
 
 
-def _view(args: Args, *, kind: str) -> Json:
+def _view(site: Site, args: Args, *, kind: str, instead_of: View | None = None) -> Json:
     body: Json = args.json("view")
     checks.check_view(body, kind=kind)
+    external_id = body.get("external_id")
+    taken = external_id and site.workspace.find_view(external_id=external_id)
+    if taken and taken is not instead_of:
+        raise SlackError("duplicate_external_id")
     return body
 
 
-def _refuse_taken_external_id(site: Site, body: Json, own: View | None = None) -> None:
-    external_id = body.get("external_id")
-    taken = external_id and site.workspace.find_view(external_id=external_id)
-    if taken and taken is not own:
-        raise SlackError("duplicate_external_id")
-
-
-def _compare_hash(view: View, args: Args) -> None:
-    if args.get("hash") and args["hash"] != view.hash:
+def _compare_hash(view: View | None, args: Args) -> None:
+    if args.get("hash") and (view is None or args["hash"] != view.hash):
         raise SlackError("hash_conflict")
 
 

@@ -8,27 +8,23 @@ from bot.playground.faults import Faults
 from bot.playground.records import Json
 from bot.playground.wire import Wire
 
-# https://docs.slack.dev/apis/events-api#retries
-RETRY_DELAYS = (0.0, 60.0, 300.0)
-
 
 class Courier:
     """Hands payloads to a carrier and keeps a record of each attempt."""
 
     # How many seconds Slack waits for an acknowledgement.
     timeout = 3.0
+    # https://docs.slack.dev/apis/events-api#retries
+    retry_delays: tuple[float, ...] = (0.0, 60.0, 300.0)
 
     def __init__(
-        self, *, carrier: Carrier, wire: Wire, faults: Faults, timeout: float | None
+        self, carrier: Carrier, wire: Wire, faults: Faults, changed: Callable[[], None]
     ) -> None:
-        if timeout is not None:
-            self.timeout = timeout
-        self.retry_delays: tuple[float, ...] = RETRY_DELAYS
         self.deliveries: list[Delivery] = []
-        self.changed: Callable[[], None] = lambda: None
         self._carrier = carrier
         self._wire = wire
         self._faults = faults
+        self._changed = changed
 
     def interact(self, kind: str, payload: Json) -> Delivery:
         """Deliver a command or interaction from a person's thread; wait for the ack."""
@@ -68,4 +64,4 @@ class Courier:
             self.deliveries.append(twin)
             work.append(self._carrier.carry(twin, self.timeout))
         await asyncio.gather(*work)
-        self.changed()
+        self._changed()

@@ -1,13 +1,12 @@
-"""What Slack sends: commands, interactions and events, field by field.
+"""What Slack sends: commands and interactions, field by field.
 
-https://docs.slack.dev/reference/interaction-payloads and
-https://docs.slack.dev/apis/events-api
+https://docs.slack.dev/reference/interaction-payloads
 """
 
-import secrets
-from typing import Any
+from collections.abc import Iterator
 
 from bot.playground.records import Channel, Json, Message, User, View
+from bot.playground.schema import SLOTS
 from bot.playground.site import Site
 
 
@@ -32,23 +31,12 @@ def command(site: Site, user: User, channel: Channel, *, name: str, text: str) -
 
 def message_action(site: Site, user: User, message: Message, action: Json) -> Json:
     """Return `block_actions` for an element in a message."""
-    space = site.workspace
-    channel = space.channels[message.channel]
-    container: Json = {
-        "type": "message",
-        "message_ts": message.ts,
-        "channel_id": channel.id,
-        "is_ephemeral": message.ephemeral,
-    }
+    container = _container(message)
     if message.thread_ts:
         container["thread_ts"] = message.thread_ts
-    payload = _interaction(site, user, "block_actions") | {
-        "container": container,
-        "trigger_id": site.triggers.issue(user.id),
-        "channel": {"id": channel.id, "name": _channel_name(channel)},
-        "response_url": site.new_response_url(channel.id, user.id, original=message.ts),
-        "actions": [action],
-    }
+    payload = _interaction(site, user, "block_actions")
+    payload |= _at_message(site, user, message, original=message.ts)
+    payload |= {"container": container, "actions": [action]}
     if not message.ephemeral:  # Slack keeps no copy of what only one person saw
         payload["message"] = message.to_json(full_metadata=True)
     return payload
@@ -71,7 +59,7 @@ def view_submission(site: Site, user: User, view: View) -> Json:
     return _interaction(site, user, "view_submission") | {
         "trigger_id": site.triggers.issue(user.id, view.root_view_id),
         "view": _view(site, user, view),
-        "response_urls": _response_urls(site, user, view),
+        "response_urls": list(_response_urls(site, user, view)),
     }
 
 
@@ -92,13 +80,7 @@ def suggestion(
     if isinstance(where, View):
         about = {"type": "view", "view_id": where.id}
         return payload | {"container": about, "view": _view(site, user, where)}
-    container: Json = {
-        "type": "message",
-        "message_ts": where.ts,
-        "channel_id": where.channel,
-        "is_ephemeral": where.ephemeral,
-    }
-    return payload | {"container": container, "message": where.to_json()}
+    return payload | {"container": _container(where), "message": where.to_json()}
 
 
 def shortcut(site: Site, user: User, callback_id: str) -> Json:
@@ -114,43 +96,33 @@ def message_shortcut(
     site: Site, user: User, message: Message, callback_id: str
 ) -> Json:
     """Return a message shortcut."""
-    channel = site.workspace.channels[message.channel]
+    team = {"team": site.workspace.users[message.user].team_id}
     return _interaction(site, user, "message_action") | {
+        **_at_message(site, user, message),
         "action_ts": site.workspace.new_ts(),
         "callback_id": callback_id,
-        "trigger_id": site.triggers.issue(user.id),
-        "response_url": site.new_response_url(channel.id, user.id),
         "message_ts": message.ts,
-        "channel": {"id": channel.id, "name": _channel_name(channel)},
-        "message": message.to_json(full_metadata=True)
-        | {"team": site.workspace.users[message.user].team_id},
+        "message": message.to_json(full_metadata=True) | team,
     }
 
 
-def event(site: Site, body: Json, *, shared: bool = False) -> Json:
-    """Return an event in its outer envelope, with a new `event_id`."""
-    team = site.workspace.team_id
+def _at_message(
+    site: Site, user: User, message: Message, *, original: str | None = None
+) -> Json:
+    channel = site.workspace.channels[message.channel]
     return {
-        "token": site.installation.verification_token,
-        "team_id": team,
-        "context_team_id": team,
-        "context_enterprise_id": None,
-        "api_app_id": site.installation.app_id,
-        "event": body,
-        "type": "event_callback",
-        "event_id": site.workspace.new_id("Ev"),
-        "event_time": int(site.workspace.now()),
-        "authorizations": [
-            {
-                "enterprise_id": None,
-                "team_id": team,
-                "user_id": site.workspace.bot.id,
-                "is_bot": True,
-                "is_enterprise_install": False,
-            }
-        ],
-        "is_ext_shared_channel": shared,
-        "event_context": f"4-{secrets.token_hex(12)}",
+        "trigger_id": site.triggers.issue(user.id),
+        "channel": {"id": channel.id, "name": _channel_name(channel)},
+        "response_url": site.new_response_url(channel.id, user.id, original=original),
+    }
+
+
+def _container(message: Message) -> Json:
+    return {
+        "type": "message",
+        "message_ts": message.ts,
+        "channel_id": message.channel,
+        "is_ephemeral": message.ephemeral,
     }
 
 
@@ -179,24 +151,19 @@ def _view(site: Site, user: User, view: View) -> Json:
     return shown
 
 
-def _response_urls(site: Site, user: User, view: View) -> list[Json]:
-    urls = []
+def _response_urls(site: Site, user: User, view: View) -> Iterator[Json]:
     for block in view.body["blocks"]:
-        element: dict[str, Any] = block.get("element") or {}
+        element = block.get("element") or {}
         if not element.get("response_url_enabled"):
             continue
         value = view.values[block["block_id"]][element["action_id"]]
-        channel = value.get("selected_conversation") or value.get("selected_channel")
-        if channel:
-            urls.append(
-                {
-                    "block_id": block["block_id"],
-                    "action_id": element["action_id"],
-                    "channel_id": channel,
-                    "response_url": site.new_response_url(channel, user.id),
-                }
-            )
-    return urls
+        if channel := value[SLOTS[element["type"]].key]:
+            yield {
+                "block_id": block["block_id"],
+                "action_id": element["action_id"],
+                "channel_id": channel,
+                "response_url": site.new_response_url(channel, user.id),
+            }
 
 
 def _channel_name(channel: Channel, *, in_command: bool = False) -> str:

@@ -1,6 +1,8 @@
 """One thing sent to the bot, and what became of it."""
 
+import asyncio
 import threading
+import time
 import uuid
 from dataclasses import dataclass, field
 from typing import Protocol
@@ -49,6 +51,23 @@ class Delivery:
         self.failure = failure
         self.state = "timed_out" if failure == TIMEOUT else "failed"
         self._settled.set()
+
+    async def expect(self, coming: asyncio.Future[Json | str], seconds: float) -> None:
+        """Wait so long for the bot's answer, or the word for why there is none."""
+        start = time.monotonic()
+        await asyncio.wait({coming}, timeout=seconds)
+        if not coming.done():
+            self.fail(TIMEOUT)
+            coming.add_done_callback(self._note_late)
+        elif isinstance(answer := coming.result(), str):
+            self.fail(answer)
+        else:
+            self.seconds = time.monotonic() - start
+            self.settle(answer)
+
+    def _note_late(self, came: asyncio.Future[Json | str]) -> None:
+        if not came.cancelled() and isinstance(answer := came.result(), dict):
+            self.answer, self.late = answer, True
 
     def wait(self, timeout: float | None = None) -> bool:
         """Wait until this attempt has ended; say whether it was acknowledged."""

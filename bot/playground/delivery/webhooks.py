@@ -4,13 +4,13 @@ https://docs.slack.dev/authentication/verifying-requests-from-slack
 """
 
 import asyncio
-import hashlib
 import hmac
-import http.client
 import json
-import time
 from collections.abc import Callable
-from typing import NamedTuple
+from contextlib import closing, suppress
+from dataclasses import dataclass
+from http import HTTPStatus
+from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlencode, urlsplit
 
 from bot.playground.delivery.records import (
@@ -18,116 +18,69 @@ from bot.playground.delivery.records import (
     CONNECTION,
     EVENT,
     HTTP_ERROR,
-    TIMEOUT,
     Delivery,
 )
 from bot.playground.records import Json
-from bot.playground.site import Site
+from bot.playground.site import Installation
 from bot.playground.wire import Wire
 
 # How long an answer is still listened for, to tell a late one from none.
 _PATIENCE = 30.0
 
 
-class Reply(NamedTuple):
-    """What the bot answered over HTTP."""
-
-    status: int
-    body: bytes
-    headers: dict[str, str]
-
-    def answer(self) -> Json:
-        """Return the body as a payload; plain text is a message's text."""
-        text = self.body.decode()
-        if not text.strip():
-            return {}
-        try:
-            parsed = json.loads(text)
-        except ValueError:
-            return {"text": text}
-        return parsed if isinstance(parsed, dict) else {"text": text}
-
-
+@dataclass(frozen=True, slots=True)
 class Webhooks:
     """Posts every payload to the bot's request URL."""
 
-    def __init__(self, *, url: str, site: Site, wire: Wire) -> None:
-        self.url = url
-        self.late: list[Delivery] = []
-        self.changed: Callable[[], None] = lambda: None
-        self._site = site
-        self._wire = wire
+    url: str
+    wire: Wire
+    app: Installation
+    now: Callable[[], float]
 
     async def carry(self, delivery: Delivery, timeout: float) -> None:  # noqa: ASYNC109 - Slack's limit for every acknowledgement
         """Post a payload and wait for the answer."""
-        start = time.monotonic()
-        body, headers = _encoded(delivery)
         loop = asyncio.get_running_loop()
-        posting = loop.run_in_executor(self._wire.pool, self._post, body, headers)
-        # A failure after the server has stopped is nobody's any more.
-        posting.add_done_callback(lambda it: it.cancelled() or it.exception())
-        done, _waiting = await asyncio.wait({posting}, timeout=timeout)
-        if not done:
-            delivery.fail(TIMEOUT)
-            posting.add_done_callback(lambda reply: self._note_late(delivery, reply))
-            return
-        delivery.seconds = time.monotonic() - start
-        self._settle(delivery, posting)
+        posting = loop.run_in_executor(self.wire.pool, self._post, delivery)
+        await delivery.expect(posting, timeout)
 
     def is_answering(self) -> bool:
         """Ask the URL to echo a challenge, as Slack does before it trusts it."""
-        challenge = "playground-challenge"
-        body = json.dumps({"type": "url_verification", "challenge": challenge})
-        try:
-            reply = self._post(body, {"Content-Type": "application/json"})
-        except (OSError, http.client.HTTPException):
-            return False
-        return reply.status == http.HTTPStatus.OK and challenge.encode() in reply.body
+        asked = {"type": "url_verification", "challenge": "playground-challenge"}
+        answer = self._post(Delivery(kind=EVENT, payload=asked))
+        return asked["challenge"] in str(answer)
 
-    def _settle(self, delivery: Delivery, posting: asyncio.Future[Reply]) -> None:
+    def _post(self, delivery: Delivery) -> Json | str:
+        """Return what the bot answers, or Slack's word for why it does not."""
+        text, headers = _encoded(delivery)
+        body, target = text.encode(), urlsplit(self.url)
+        headers |= self._signed(body)
         try:
-            reply = posting.result()
-        except (OSError, http.client.HTTPException):
-            delivery.fail(CONNECTION)
-            return
-        delivery.retry_unwanted = reply.headers.get("x-slack-no-retry") == "1"
-        if reply.status == http.HTTPStatus.OK:
-            delivery.settle(reply.answer())
-        else:
-            delivery.fail(HTTP_ERROR)
-
-    def _note_late(self, delivery: Delivery, posting: asyncio.Future[Reply]) -> None:
-        if posting.cancelled() or posting.exception() is not None:
-            return
-        delivery.late, delivery.answer = True, posting.result().answer()
-        self.late.append(delivery)
-        self.changed()
-
-    def _post(self, body: str, headers: dict[str, str]) -> Reply:
-        target = urlsplit(self.url)
-        connection = http.client.HTTPConnection(
-            target.hostname or "", target.port, timeout=_PATIENCE
-        )
-        raw = body.encode()
-        try:
-            connection.request(
-                "POST", target.path or "/", raw, headers | self._signed(raw)
-            )
-            response = connection.getresponse()
-            seen = {name.lower(): value for name, value in response.getheaders()}
-            return Reply(response.status, response.read(), seen)
-        finally:
-            connection.close()
+            with closing(HTTPConnection(target.netloc, timeout=_PATIENCE)) as bot:
+                bot.request("POST", target.path or "/", body, headers)
+                reply = bot.getresponse()
+                said = reply.read().decode(errors="replace")
+        except (OSError, HTTPException):
+            return CONNECTION
+        if delivery.state == "pending":
+            delivery.retry_unwanted = reply.getheader("x-slack-no-retry") == "1"
+        return _answer(said) if reply.status == HTTPStatus.OK else HTTP_ERROR
 
     def _signed(self, body: bytes) -> dict[str, str]:
-        timestamp = str(int(self._site.workspace.now()))
+        timestamp = str(int(self.now()))
         base = b"v0:" + timestamp.encode() + b":" + body
-        secret = self._site.installation.signing_secret.encode()
-        digest = hmac.new(secret, base, hashlib.sha256).hexdigest()
+        digest = hmac.digest(self.app.signing_secret.encode(), base, "sha256").hex()
         return {
             "X-Slack-Request-Timestamp": timestamp,
             "X-Slack-Signature": f"v0={digest}",
         }
+
+
+def _answer(said: str) -> Json:
+    """Return a body as a payload; plain text is a message's text."""
+    with suppress(ValueError):
+        if isinstance(parsed := json.loads(said), dict):
+            return parsed
+    return {"text": said} if said.strip() else {}
 
 
 def _encoded(delivery: Delivery) -> tuple[str, dict[str, str]]:

@@ -1,23 +1,17 @@
-"""Block Kit as pieces of a page: one function for each type of block.
+"""Block Kit as pieces of a page: views, and each type of block.
 
 https://docs.slack.dev/reference/block-kit/blocks
 """
 
+import json
 from collections.abc import Callable, Iterable
 
-from bot.playground.page import fields
+from bot.playground.page import fields, text
+from bot.playground.page.reader import Reader
 from bot.playground.page.surface import Entry, Surface
-from bot.playground.page.text import (
-    Child,
-    Element,
-    Tree,
-    el,
-    link,
-    plain,
-    rich_text,
-    text,
-)
+from bot.playground.page.text import Child, Tree, button, el, icon, paragraph, plain
 from bot.playground.records import Json
+from bot.playground.schema import SLOTS
 
 
 def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
@@ -25,15 +19,53 @@ def draw(blocks: Iterable[Json], surface: Surface) -> list[Tree]:
     return [_block(block, surface) for block in blocks]
 
 
+def home(view: Json, reader: Reader) -> Json:
+    """Return a Home tab."""
+    surface = Surface(prefix=view["id"], reader=reader, values=view["state"]["values"])
+    drawn = el("div", draw(view["blocks"], surface), data_target=_target(view))
+    return {"id": view["id"], "tree": drawn}
+
+
+def modal(view: Json, reader: Reader, *, errors: dict[str, str], depth: int) -> Json:
+    """Return the modal on top of `depth - 1` others."""
+    surface = Surface(
+        prefix=view["id"], reader=reader, values=view["state"]["values"], errors=errors
+    )
+    title = el("h2", plain(view["title"]), id="modal-title", tabindex=-1, dir="auto")
+    close = json.dumps({"verb": "close", "all": True})
+    cross = button(icon("✕"), close, aria_label="Close all" if depth > 1 else "Close")
+    drawn = el(
+        "form",
+        el("header", title, cross),
+        el("div", draw(view["blocks"], surface), class_="body"),
+        el("p", class_="error", id="modal-trouble", role="alert"),
+        _foot(view),
+        novalidate=True,
+        data_target=_target(view),
+    )
+    entries = (Entry(b, b.get("element") or {}, surface) for b in view["blocks"])
+    focus = next((e.id for e in entries if e.element.get("focus_on_load")), "")
+    return {"id": view["id"], "tree": drawn, "focus": focus}
+
+
+def _target(view: Json) -> str:
+    return json.dumps({"view": view["id"]})
+
+
+def _foot(view: Json) -> Tree:
+    submit = plain(view["submit"])
+    words = plain(view["close"]) or ("Cancel" if submit else "Close")
+    act = json.dumps({"verb": "close", "all": False})
+    close = button(words, act, class_="button", id="back")
+    style = "button primary"
+    send = el("button", type="submit", class_=style, id="submit", data_words=submit)
+    return el("footer", close, send if submit else None)
+
+
 def menu(label: str, entries: Iterable[Tree], *, id_: str) -> Tree:
     """Return a small menu behind a button with three dots."""
-    dots = el("span", "⋯", aria_hidden="true")
-    return el(
-        "details",
-        el("summary", dots, id=id_, aria_label=label, title=label),
-        el("div", entries, class_="entries"),
-        class_="menu",
-    )
+    dots = el("summary", icon("⋯"), id=id_, aria_label=label, title=label)
+    return el("details", dots, el("div", entries, class_="entries"), class_="menu")
 
 
 def _block(block: Json, surface: Surface) -> Tree:
@@ -48,12 +80,8 @@ def _unknown(kind: str) -> Tree:
     return el("p", shown, class_="unknown")
 
 
-def _words(given: Json, surface: Surface) -> Element:
-    return el("div", text(given, surface.reader), class_="text", dir="auto")
-
-
-def _header(block: Json, _surface: Surface) -> Child:
-    return el("h3", plain(block["text"]), dir="auto")
+def _words(given: Json, surface: Surface) -> Tree:
+    return paragraph(text.text(given, surface.reader))
 
 
 def _section(block: Json, surface: Surface) -> Child:
@@ -74,36 +102,15 @@ def _context(block: Json, surface: Surface) -> Child:
     ]
 
 
-def _divider(_block: Json, _surface: Surface) -> Child:
-    return el("hr")
-
-
-def _actions(block: Json, surface: Surface) -> Child:
-    return [_control(block, element, surface) for element in block["elements"]]
-
-
-def _rich(block: Json, surface: Surface) -> Child:
-    return el("div", rich_text(block, surface.reader), class_="text", dir="auto")
-
-
 def _image(block: Json, surface: Surface) -> Child:
-    title = block.get("title")
-    shown: list[Tree] = [_words(title, surface)] if title else []
-    return [*shown, _picture(block)]
+    title = [_words(block["title"], surface)] if block.get("title") else []
+    return [*title, _picture(block)]
 
 
-def _picture(image: Json) -> Element:
+def _picture(image: Json) -> Tree:
     # Pictures come from strangers' servers, so only their description is shown.
     alt = image["alt_text"]
     return el("span", f"Picture: {alt}", class_="picture", role="img", aria_label=alt)
-
-
-def _markdown(block: Json, _surface: Surface) -> Child:
-    return el("div", block["text"], class_="text", dir="auto")
-
-
-def _alert(block: Json, surface: Surface) -> Child:
-    return _words(block["text"], surface)
 
 
 def _table(block: Json, surface: Surface) -> Child:
@@ -112,7 +119,7 @@ def _table(block: Json, surface: Surface) -> Child:
     def cell(row: int, column: int, value: Json) -> Tree:
         align = (settings[column] or {}).get("align") if column < len(settings) else ""
         rich = value["type"] == "rich_text"
-        shown = rich_text(value, surface.reader) if rich else [str(value["text"])]
+        shown = text.rich_text(value, surface.reader) if rich else str(value["text"])
         scope = None if row else "col"
         return el("td" if row else "th", shown, scope=scope, class_=align, dir="auto")
 
@@ -129,14 +136,11 @@ def _table(block: Json, surface: Surface) -> Child:
 def _input(block: Json, surface: Surface) -> Child:
     """Return label, control, hint and error, tied together."""
     element = block["element"]
-    if not fields.is_drawn(element["type"]):
+    if element["type"] not in SLOTS:
         return _unknown(element["type"])
     entry = Entry(block, element, surface)
     optional = el("span", " (optional)", class_="quiet")
-    name: list[Child] = [
-        plain(block["label"]),
-        optional if block.get("optional") else None,
-    ]
+    name = plain(block["label"]), optional if block.get("optional") else None
     hint, error = block.get("hint"), entry.error
     parts: list[Child] = [
         fields.draw(entry),
@@ -160,7 +164,7 @@ def _control(block: Json, element: Json, surface: Surface) -> Tree:
     entry = Entry(block, element, surface)
     if pressed := _PRESSED.get(entry.kind):
         return pressed(entry)
-    if not fields.is_drawn(entry.kind):
+    if entry.kind not in SLOTS:
         return _unknown(entry.kind)
     if fields.is_group(entry.kind):
         drawn = fields.draw(entry)
@@ -171,11 +175,8 @@ def _control(block: Json, element: Json, surface: Surface) -> Tree:
 def _button(entry: Entry) -> Tree:
     element = entry.element
     url = element.get("url")
-    made = (
-        link(url, plain(element["text"]))
-        if url
-        else el("button", plain(element["text"]))
-    )
+    words = plain(element["text"])
+    made = text.link(url, words) if url else el("button", words)
     more = el(
         made.tag,
         type=None if url else "button",
@@ -189,30 +190,25 @@ def _button(entry: Entry) -> Tree:
 
 
 def _overflow(entry: Entry) -> Tree:
+    ask = fields.confirmation(entry)
     entries = [
-        el(
-            "button",
-            plain(option["text"]),
-            type="button",
-            data_act=entry.act("press", value=option["value"]),
-            data_confirm=fields.confirmation(entry),
-        )
-        for option in entry.element["options"]
+        button(plain(o["text"]), entry.act("press", value=o["value"]), data_confirm=ask)
+        for o in entry.element["options"]
     ]
     return menu(f"More: {entry.name}", entries, id_=entry.id)
 
 
 _PRESSED = {"button": _button, "overflow": _overflow}
 _BLOCKS: dict[str, Callable[[Json, Surface], Child]] = {
-    "header": _header,
+    "header": lambda block, _on: el("h3", plain(block["text"]), dir="auto"),
     "section": _section,
     "context": _context,
-    "divider": _divider,
-    "actions": _actions,
+    "divider": lambda _block, _on: el("hr"),
+    "actions": lambda block, on: [_control(block, e, on) for e in block["elements"]],
     "input": _input,
-    "rich_text": _rich,
+    "rich_text": lambda block, on: paragraph(text.rich_text(block, on.reader)),
     "image": _image,
-    "markdown": _markdown,
-    "alert": _alert,
+    "markdown": lambda block, _on: paragraph(block["text"]),
+    "alert": lambda block, on: _words(block["text"], on),
     "table": _table,
 }

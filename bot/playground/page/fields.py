@@ -1,49 +1,47 @@
 """Form elements as the browser's own controls, and what comes back from them."""
 
+import itertools
 import json
-from collections.abc import Callable, Iterable, Mapping
-from dataclasses import dataclass
+from collections.abc import Callable, Iterable
 from datetime import datetime, tzinfo
-from typing import Any
+from typing import Any, NamedTuple
 
 from bot.playground.page.surface import Attributes, Entry
-from bot.playground.page.text import Child, Tree, el, plain, text
+from bot.playground.page.text import Child, Tree, button, el, icon, plain, text
 from bot.playground.people import CannotError, typing
 from bot.playground.records import Json
-from bot.playground.schema import choices
+from bot.playground.schema import TYPED, choices
 
 _FEW = 8  # longer lists get a field to search in
 _FILES = 10  # that a file_input takes when it says nothing
 _QUERY = 3  # characters before an external menu asks, when it says nothing
+_BY_PLACE = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
+# The browser's own number field would swallow what is no number.
+_INPUTS = {"email_text_input": "email", "url_text_input": "url"}
+_PICKERS = {
+    "datepicker": "date",
+    "timepicker": "time",
+    "datetimepicker": "datetime-local",
+}
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Option:
+class Option(NamedTuple):
     """One thing to choose; `raw` is what the browser sends for it."""
 
     raw: str
     label: str
+    chosen: bool
     shown: Child = None
     more: Child = None
-    chosen: bool = False
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Group:
-    """Options under a heading, or without one."""
-
-    label: str = ""
-    options: list[Option]
+Groups = list[tuple[str, list[Option]]]  # options under a heading, or an empty one
 
 
 def draw(entry: Entry) -> list[Tree]:
     """Return the control of a form element, without its label."""
-    return list(_DRAWN[entry.kind](entry))
-
-
-def is_drawn(kind: str) -> bool:
-    """Whether there is a control for this type of element."""
-    return kind in _DRAWN
+    menu = _checklist if entry.kind.startswith("multi_") else _select
+    return list(_DRAWN.get(entry.kind, menu)(entry))
 
 
 def is_group(kind: str) -> bool:
@@ -69,40 +67,37 @@ def given(element: Json, raw: Any, *, zone: tzinfo) -> Any:
             raise CannotError("there is no such option")
         return options[int(raw)]
     if isinstance(raw, str) and kind == "datetimepicker":
-        return int(_moment(raw, zone).timestamp())
+        try:
+            return int(datetime.fromisoformat(raw).replace(tzinfo=zone).timestamp())
+        except ValueError:
+            raise CannotError("that is no date and time") from None
     return raw
-
-
-_BY_PLACE = {"static_select", "multi_static_select", "radio_buttons", "checkboxes"}
-
-
-def _moment(raw: str, zone: tzinfo) -> datetime:
-    try:
-        return datetime.fromisoformat(raw).replace(tzinfo=zone)
-    except ValueError:
-        raise CannotError("that is no date and time") from None
 
 
 # Text
 
 
-def _typed(entry: Entry, tag: str, **attributes: Any) -> Iterable[Tree]:
+def _typed(entry: Entry) -> Iterable[Tree]:
     longest = entry.element.get("max_length")
     value = entry.value or ""
     counter = f"{entry.id}:count" if longest else None
-    attributes |= _placeholder(entry) | {
+    described = " ".join(filter(None, (entry.described, counter)))
+    common = entry.alone() | {
+        "aria_describedby": described or None,
+        "placeholder": _placeholder(entry),
         "dir": "auto",
         "maxlength": longest,
         "data_live": _typing(entry),
         "data_counter": counter,
         "data_confirm": confirmation(entry),
     }
-    described = " ".join(filter(None, (entry.described, counter)))
-    common = entry.alone() | {"aria_describedby": described or None} | attributes
-    if tag == "textarea":
-        yield el(tag, value, **common)
+    if entry.kind == "number_input":
+        is_decimal = entry.element.get("is_decimal_allowed")
+        common["inputmode"] = "decimal" if is_decimal else "numeric"
+    if entry.element.get("multiline"):
+        yield el("textarea", value, rows=3, **common)
     else:
-        yield el(tag, value=value, **common)
+        yield el("input", type=_INPUTS.get(entry.kind, "text"), value=value, **common)
     if longest:
         length = len(value.encode("utf-16-le")) // 2  # as browsers count
         yield el("span", f"{length}/{longest}", id=counter, class_="counter")
@@ -116,39 +111,24 @@ def _typing(entry: Entry) -> str | None:
     return "character" if "on_character_entered" in when else "enter"
 
 
-def _plain_text(entry: Entry) -> Iterable[Tree]:
-    if entry.element.get("multiline"):
-        return _typed(entry, "textarea", rows=3)
-    return _typed(entry, "input", type="text")
-
-
 def _rich_text(entry: Entry) -> Iterable[Tree]:
     text = typing.shown(entry.value) or None
     return [el("textarea", text, rows=4, dir="auto", **entry.alone())]
 
 
-def _number(entry: Entry) -> Iterable[Tree]:
-    # The browser's own number field would swallow what is no number.
-    mode = "decimal" if entry.element.get("is_decimal_allowed") else "numeric"
-    return _typed(entry, "input", type="text", inputmode=mode)
-
-
 # Menus, dates and times
 
 
-def _select(entry: Entry, groups: list[Group]) -> Iterable[Tree]:
-    nothing = plain(entry.element.get("placeholder")) or "Choose an option"
-    parts: list[Tree] = [el("option", nothing, value="")]
-    for group in groups:
-        made = [
-            el("option", o.label, value=o.raw, selected=o.chosen) for o in group.options
-        ]
-        parts += [el("optgroup", made, label=group.label)] if group.label else made
+def _select(entry: Entry) -> Iterable[Tree]:
+    parts = [el("option", _placeholder(entry) or "Choose an option", value="")]
+    for label, options in _offered(entry):
+        made = [el("option", o.label, value=o.raw, selected=o.chosen) for o in options]
+        parts += [el("optgroup", made, label=label)] if label else made
     yield el("select", parts, **entry.alone(), **_live(entry))
 
 
-def _picker(entry: Entry, kind: str) -> Iterable[Tree]:
-    value = entry.value
+def _picker(entry: Entry) -> Iterable[Tree]:
+    value, kind = entry.value, _PICKERS[entry.kind]
     if value is not None and kind == "datetime-local":
         value = f"{entry.surface.reader.moment(value):%Y-%m-%dT%H:%M}"
     yield el("input", type=kind, value=value, **entry.alone(), **_live(entry))
@@ -164,12 +144,14 @@ def _live(entry: Entry) -> Attributes:
 # Several answers, and radio buttons
 
 
-def _ticks(entry: Entry, options: list[Option], kind: str) -> list[Tree]:
-    def tick(index: int, option: Option) -> Tree:
+def _ticks(entry: Entry) -> Iterable[Tree]:
+    places = itertools.count()
+
+    def tick(option: Option) -> Tree:
         box = el(
             "input",
-            type=kind,
-            id=f"{entry.id}:{index}",
+            type="radio" if entry.kind == "radio_buttons" else "checkbox",
+            id=f"{entry.id}:{next(places)}",
             name=entry.id,
             value=option.raw,
             checked=option.chosen,
@@ -180,78 +162,51 @@ def _ticks(entry: Entry, options: list[Option], kind: str) -> list[Tree]:
         words = el("span", option.shown or option.label, more)
         return el("label", box, words, class_="tick")
 
-    return [tick(index, option) for index, option in enumerate(options)]
+    for label, options in _offered(entry):
+        rows = [tick(option) for option in options]
+        if label:
+            heading = el("p", label, class_="group")
+            rows = [el("div", heading, rows, role="group", aria_label=label)]
+        yield from rows
 
 
-def _boxes(entry: Entry, kind: str) -> Iterable[Tree]:
-    return _ticks(entry, _offered(entry)[0].options, kind)
-
-
-def _checklist(entry: Entry, groups: list[Group]) -> Iterable[Tree]:
-    every = [option for group in groups for option in group.options]
-    rows = _ticks(entry, every, "checkbox")
-    parts: list[Tree] = []
-    if len(every) > _FEW:
-        label = f"Search in {entry.name}"
-        parts.append(el("input", type="search", aria_label=label, placeholder="Search"))
-    for group in groups:
-        mine, rows = rows[: len(group.options)], rows[len(group.options) :]
-        heading = el("p", group.label, class_="group")
-        parts += (
-            [el("div", heading, mine, role="group", aria_label=group.label)]
-            if group.label
-            else mine
-        )
-    nothing = plain(entry.element.get("placeholder")) or "Choose options"
+def _checklist(entry: Entry) -> Iterable[Tree]:
+    is_long = sum(len(options) for _label, options in _offered(entry)) > _FEW
+    label = f"Search in {entry.name}"
+    search = el("input", type="search", aria_label=label, placeholder="Search")
     yield el(
         "details",
         el("summary", id=entry.id, aria_describedby=entry.described),
-        el("div", parts, class_="ticks"),
+        el("div", search if is_long else None, _ticks(entry), class_="ticks"),
         class_="checklist",
         data_most=entry.element.get("max_selected_items"),
-        data_nothing=nothing,
+        data_nothing=_placeholder(entry) or "Choose options",
     )
 
 
-def _offered(entry: Entry) -> list[Group]:
-    """Return a static element's options, numbered throughout."""
+def _offered(entry: Entry) -> Groups:
+    """Return people, channels, or an element's own options, numbered throughout."""
     element, reader = entry.element, entry.surface.reader
-    number = iter(range(len(choices(element))))
-    parts: list[Json] = [{"options": element.get("options") or []}]
-    parts += element.get("option_groups") or []
-    return [
-        Group(
-            label=plain(part.get("label")),
-            options=[
-                Option(
-                    raw=str(next(number)),
-                    label=str(option["text"]["text"]),
-                    shown=text(option["text"], reader),
-                    more=text(option.get("description"), reader),
-                    chosen=option in entry.chosen,
-                )
-                for option in part["options"]
-            ],
+    if entry.kind not in _BY_PLACE:
+        things = {"users": reader.people, "channels": reader.channels}
+        known = things.get(entry.kind.split("_")[-2], reader.places)
+        return [("", [Option(i, name, i in entry.chosen) for i, name in known.items()])]
+    places = itertools.count()
+
+    def option(given: Json) -> Option:
+        return Option(
+            raw=str(next(places)),
+            label=str(given["text"]["text"]),
+            chosen=given in entry.chosen,
+            shown=text(given["text"], reader),
+            more=text(given.get("description"), reader),
         )
-        for part in parts
-        if part["options"]
+
+    return [
+        (plain(part.get("label")), [option(given) for given in part["options"]])
+        for part in [element, *element.get("option_groups", ())]
+        if part.get("options")
     ]
-
-
-def _listed(entry: Entry, known: Mapping[str, str]) -> list[Group]:
-    chosen = entry.chosen
-    options = [
-        Option(raw=id_, label=name, chosen=id_ in chosen) for id_, name in known.items()
-    ]
-    return [Group(options=options)]
-
-
-def _references(entry: Entry) -> list[Group]:
-    reader, kind = entry.surface.reader, entry.kind
-    if kind.endswith("users_select"):
-        return _listed(entry, reader.people)
-    channels = kind.endswith("channels_select")
-    return _listed(entry, reader.channels if channels else reader.places)
 
 
 # Menus that the bot fills, and files
@@ -270,7 +225,8 @@ def _external(entry: Entry) -> Iterable[Tree]:
         autocomplete="off",
         data_query=least,
         data_confirm=confirmation(entry),
-        **(entry.alone() | _placeholder(entry)),
+        placeholder=_placeholder(entry),
+        **entry.alone(),
     )
     hint = f"Type at least {least} characters to search." if least else ""
     yield el("p", hint, id=f"{entry.id}:status", role="status", class_="quiet")
@@ -279,16 +235,11 @@ def _external(entry: Entry) -> Iterable[Tree]:
 
 def suggestions(entry: Entry, options: list[Json]) -> list[Tree]:
     """Return what the bot suggests, as buttons that choose it."""
-    many = entry.kind.startswith("multi_")
+    key = "add" if entry.kind.startswith("multi_") else "value"
+    ask = confirmation(entry)
     return [
-        el(
-            "button",
-            plain(option["text"]),
-            type="button",
-            data_act=entry.act("choose", **{"add" if many else "value": option}),
-            data_confirm=confirmation(entry),
-        )
-        for option in options
+        button(plain(o["text"]), entry.act("choose", **{key: o}), data_confirm=ask)
+        for o in options
     ]
 
 
@@ -325,13 +276,11 @@ def _files(entry: Entry) -> Iterable[Tree]:
 
 
 def _chosen(things: Iterable[tuple[str, str]]) -> Tree:
-    def line(name: str, act: str) -> Tree:
-        label = f"Remove {name}"
-        cross = el("span", "✕", aria_hidden="true")
-        button = el("button", cross, type="button", aria_label=label, data_act=act)
-        return el("li", el("bdi", name), button)
-
-    return el("ul", (line(name, act) for name, act in things), class_="chosen")
+    lines = (
+        el("li", el("bdi", name), button(icon("✕"), act, aria_label=f"Remove {name}"))
+        for name, act in things
+    )
+    return el("ul", lines, class_="chosen")
 
 
 # Parts of all of them
@@ -359,32 +308,18 @@ def confirmation(entry: Entry) -> str | None:
     return json.dumps(form)
 
 
-def _placeholder(entry: Entry) -> Attributes:
-    return {"placeholder": plain(entry.element.get("placeholder")) or None}
+def _placeholder(entry: Entry) -> str | None:
+    return plain(entry.element.get("placeholder")) or None
 
 
-def _kinds() -> dict[str, Callable[[Entry], Iterable[Tree]]]:
-    kinds: dict[str, Callable[[Entry], Iterable[Tree]]] = {
-        "plain_text_input": _plain_text,
-        "rich_text_input": _rich_text,
-        "email_text_input": lambda e: _typed(e, "input", type="email"),
-        "url_text_input": lambda e: _typed(e, "input", type="url"),
-        "number_input": _number,
-        "static_select": lambda e: _select(e, _offered(e)),
-        "multi_static_select": lambda e: _checklist(e, _offered(e)),
-        "external_select": _external,
-        "multi_external_select": _external,
-        "radio_buttons": lambda e: _boxes(e, "radio"),
-        "checkboxes": lambda e: _boxes(e, "checkbox"),
-        "datepicker": lambda e: _picker(e, "date"),
-        "timepicker": lambda e: _picker(e, "time"),
-        "datetimepicker": lambda e: _picker(e, "datetime-local"),
-        "file_input": _files,
-    }
-    for thing in ("users", "channels", "conversations"):
-        kinds[f"{thing}_select"] = lambda e: _select(e, _references(e))
-        kinds[f"multi_{thing}_select"] = lambda e: _checklist(e, _references(e))
-    return kinds
-
-
-_DRAWN = _kinds()
+# All others are menus.
+_DRAWN: dict[str, Callable[[Entry], Iterable[Tree]]] = {
+    **dict.fromkeys(TYPED, _typed),
+    **dict.fromkeys(_PICKERS, _picker),
+    "rich_text_input": _rich_text,
+    "external_select": _external,
+    "multi_external_select": _external,
+    "radio_buttons": _ticks,
+    "checkboxes": _ticks,
+    "file_input": _files,
+}

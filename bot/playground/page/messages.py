@@ -2,7 +2,8 @@
 
 import itertools
 import json
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import PurePath
 from urllib.parse import quote
@@ -10,7 +11,7 @@ from urllib.parse import quote
 from bot.playground.page import blocks, reader
 from bot.playground.page.reader import Reader
 from bot.playground.page.surface import Surface
-from bot.playground.page.text import Child, Tree, el, link, mrkdwn
+from bot.playground.page.text import Tree, button, el, link, mrkdwn, paragraph
 from bot.playground.people import Person
 from bot.playground.records import File, Json, Message
 
@@ -20,52 +21,51 @@ _HUES = 6
 _KILO, _MEGA = 1_000, 1_000_000
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, slots=True)
 class Drawing:
     """Whose messages, in which place, and what can be done with them."""
 
     person: Person
     reader: Reader
     place: str
-    apps: frozenset[str]
-    shortcuts: tuple[Json, ...]
+    shortcuts: list[Json]
 
     def items(self, messages: list[Message], *, last: int) -> list[Json]:
         """Return a channel's last messages by day, without replies."""
-        roots = list(_roots(messages))
+        # A reply whose thread nobody sees would otherwise be lost.
+        known = {message.ts for message in messages}
+        roots = [m for m in messages if m.thread_ts not in known]
+        replies = Counter(message.thread_ts for message in messages)
         if not roots:
             nothing = el("p", "Nothing has been written here yet.", class_="quiet")
             return [_item("empty", nothing)]
         shown = [_item("earlier", _earlier())] if len(roots) > last else []
         for day, group in itertools.groupby(roots[-last:], self._day):
             shown.append(_item(day, el("p", el("span", day), class_="day")))
-            shown += [
-                _item(m.ts, self._message(m, replies=len(_replies(messages, m))))
-                for m in group
-            ]
+            shown += [self._message(m, replies=replies[m.ts]) for m in group]
         return shown
 
     def thread(self, messages: list[Message], ts: str) -> list[Json]:
         """Return a message and its replies; nothing when it is not there."""
-        root = next((m for m in messages if m.ts == ts), None)
-        if root is None:
+        thread = [m for m in messages if ts in (m.ts, m.thread_ts)]
+        if not thread or thread[0].ts != ts:
             return []
-        thread = [root, *_replies(messages, root)]
-        return [_item(m.ts, self._message(m, in_thread=True)) for m in thread]
+        return [self._message(message, in_thread=True) for message in thread]
 
     def _day(self, message: Message) -> str:
         return reader.day(self.reader.moment(float(message.ts)))
 
     def _message(
         self, message: Message, *, replies: int = 0, in_thread: bool = False
-    ) -> Tree:
+    ) -> Json:
         name = self.reader.names.get(message.user, "Somebody")
         there = self.reader.moment(float(message.ts))
         label = f"{name}, {there:%H:%M}"
         private = el("p", "Only visible to you", class_="quiet")
         time = el("time", f"{there:%H:%M}", datetime=there.isoformat())
         menu = None if in_thread else self._menu(message, label)
-        app = el("span", "app", class_="badge") if message.user in self.apps else None
+        is_app = message.user in self.reader.apps
+        app = el("span", "app", class_="badge") if is_app else None
         letter = el("span", name[:1], class_=_avatar(message.user), aria_hidden="true")
         said = el(
             "div",
@@ -75,17 +75,15 @@ class Drawing:
             self._count(message, replies) if replies else None,
             class_="said",
         )
-        style = "message only-me" if message.ephemeral else "message"
-        target = json.dumps({"ts": message.ts})
-        return el(
+        article = el(
             "article",
-            letter,
-            said,
-            class_=style,
+            (letter, said),
+            class_="message only-me" if message.ephemeral else "message",
             aria_label=label,
             tabindex=-1,
-            data_target=target,
+            data_target=json.dumps({"ts": message.ts}),
         )
+        return _item(message.ts, article)
 
     def _content(self, message: Message, letter: str) -> Iterator[Tree]:
         surface = Surface(
@@ -96,9 +94,7 @@ class Drawing:
         if message.blocks:
             yield from blocks.draw(message.blocks, surface)
         elif message.text:
-            yield el(
-                "div", mrkdwn(message.text, self.reader), class_="text", dir="auto"
-            )
+            yield paragraph(mrkdwn(message.text, self.reader))
         if message.edited:
             yield el("p", "(edited)", class_="quiet")
         yield from (self._attachment(part, surface) for part in message.attachments)
@@ -107,12 +103,8 @@ class Drawing:
     def _attachment(self, part: Json, surface: Surface) -> Tree:
         title = part.get("title")
         headline = link(part.get("title_link", ""), el("strong", title or ""))
-        body: Child = mrkdwn(
-            part.get("text") or part.get("fallback") or "", self.reader
-        )
-        if part.get("blocks"):
-            body = blocks.draw(part["blocks"], surface)
-        words = el("div", body, class_="text", dir="auto")
+        body = mrkdwn(part.get("text") or part.get("fallback") or "", self.reader)
+        words = paragraph(blocks.draw(part.get("blocks") or (), surface) or body)
         return el("div", headline if title else None, words, class_="attachment")
 
     def _file(self, file: File) -> Tree:
@@ -135,20 +127,10 @@ class Drawing:
     def _menu(self, message: Message, label: str) -> Tree | None:
         if message.ephemeral:
             return None
-        entries: list[Tree] = [
-            el("a", "Reply in thread", href=self._thread_of(message))
-        ]
-        entries += (
-            el(
-                "button",
-                shortcut["name"],
-                type="button",
-                data_act=json.dumps(
-                    {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
-                ),
-            )
-            for shortcut in self.shortcuts
-        )
+        entries = [el("a", "Reply in thread", href=self._thread_of(message))]
+        for shortcut in self.shortcuts:
+            act = {"verb": "shortcut", "callback_id": shortcut["callback_id"]}
+            entries.append(button(shortcut["name"], json.dumps(act)))
         label = f"More actions for the message of {label}"
         return blocks.menu(label, entries, id_=f"more:{message.ts}")
 
@@ -159,20 +141,8 @@ def _item(key: str, tree: Tree) -> Json:
 
 def _earlier() -> Tree:
     words = "Show earlier messages"
-    button = el("button", words, type="button", class_="button", data_earlier=True)
-    return el("p", button, class_="day")
-
-
-def _roots(messages: list[Message]) -> Iterable[Message]:
-    known = {message.ts for message in messages}
-    for message in messages:
-        # A reply whose thread nobody sees would otherwise be lost.
-        if message.thread_ts in (None, message.ts) or message.thread_ts not in known:
-            yield message
-
-
-def _replies(messages: list[Message], root: Message) -> list[Message]:
-    return [m for m in messages if m.thread_ts == root.ts and m.ts != root.ts]
+    more = el("button", words, type="button", class_="button", data_earlier=True)
+    return el("p", more, class_="day")
 
 
 def _avatar(user: str) -> str:

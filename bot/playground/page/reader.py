@@ -3,12 +3,13 @@
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, timedelta, tzinfo
+from datetime import UTC, datetime, tzinfo
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 Format = Callable[["Reader", datetime], str]
 
 _TOKEN = re.compile(r"\{(\w+)\}")
+_NEAR = {-1: "yesterday", 0: "today", 1: "tomorrow"}
 _UNITS = ((86_400, "day"), (3_600, "hour"), (60, "minute"))
 
 
@@ -20,6 +21,7 @@ class Reader:
     channels: Mapping[str, str] = field(default_factory=dict)
     people: Mapping[str, str] = field(default_factory=dict)
     places: Mapping[str, str] = field(default_factory=dict)
+    apps: tuple[str, ...] = ()
     zone: tzinfo = UTC
     now: float = 0.0
 
@@ -75,12 +77,7 @@ def _short(there: datetime) -> str:
 def _near(show: Callable[[datetime], str]) -> Format:
     def shown(reader: Reader, there: datetime) -> str:
         today = reader.moment(reader.now).date()
-        near = {
-            today - timedelta(days=1): "yesterday",
-            today: "today",
-            today + timedelta(days=1): "tomorrow",
-        }
-        return near.get(there.date()) or show(there)
+        return _NEAR.get((there.date() - today).days) or show(there)
 
     return shown
 

@@ -87,12 +87,8 @@ class Entry:
     @property
     def described(self) -> str | None:
         """The ids of its hint and its error."""
-        ids = []
-        if self.block.get("hint"):
-            ids.append(f"{self.id}:hint")
-        if self.error:
-            ids.append(f"{self.id}:error")
-        return " ".join(ids) or None
+        parts = {"hint": self.block.get("hint"), "error": self.error}
+        return " ".join(f"{self.id}:{part}" for part in parts if parts[part]) or None
 
     def act(self, verb: str, **more: Any) -> str:
         """Return what the page sends when somebody uses it."""

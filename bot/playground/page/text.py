@@ -111,20 +111,28 @@ def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Ele
         for name, value in attributes.items()
         if value is not None and value is not False
     }
-    return Element(tag, given, list(_flat(children)))
+    nested = ([c] if isinstance(c, str | Element) else c or () for c in children)
+    return Element(tag, given, list(itertools.chain.from_iterable(nested)))
+
+
+def icon(symbol: str) -> Element:
+    """Return a sign for the eye alone; what it stands in has a label."""
+    return el("span", symbol, aria_hidden="true")
+
+
+def button(label: Child, act: str, **attributes: str | None) -> Element:
+    """Return a button at which the page sends `act`."""
+    return el("button", label, type="button", data_act=act, **attributes)
+
+
+def paragraph(shown: Child) -> Element:
+    """Return what somebody wrote, in the direction of its script."""
+    return el("div", shown, class_="text", dir="auto")
 
 
 def words(trees: Iterable[Tree]) -> str:
     """Return the text that a reader of the pieces sees."""
     return "".join(t if isinstance(t, str) else words(t.children) for t in trees)
-
-
-def _flat(children: Iterable[Child]) -> Iterable[Tree]:
-    for child in children:
-        if isinstance(child, str | Element):
-            yield child
-        elif child is not None:
-            yield from child
 
 
 _PRE = re.compile(r"```\n?([\s\S]+?)```\n?")

@@ -1,23 +1,21 @@
 """People of the workspace: what they see, type, press and fill in."""
 
-import mimetypes
 import uuid
 
+from bot.playground.api.chat import show_answer
 from bot.playground.api.files import share
 from bot.playground.delivery import payloads
 from bot.playground.delivery.records import COMMAND, Delivery
-from bot.playground.errors import SlackError
-from bot.playground.events import show_answer
+from bot.playground.methods import SlackError
 from bot.playground.people.hands import Hands
 from bot.playground.people.outcome import CannotError, Outcome, outcome
 from bot.playground.people.typing import encoded, rich_text
 from bot.playground.records import Channel, File, Json, Message
+from bot.playground.site import CHANNEL_TYPES
 
 __all__ = ["CannotError", "Outcome", "Person"]
 
 _ANSWER = {"text", "blocks", "attachments", "delete_original"}
-# What `channel_type` of a message event says (https://docs.slack.dev/reference/events).
-_KINDS = {"channels": "channel", "groups": "group", "im": "im", "mpim": "mpim"}
 
 
 class Person(Hands):
@@ -27,7 +25,8 @@ class Person(Hands):
         self, name: str, text: str = "", *, channel: str | None = None
     ) -> Outcome:
         """Type a slash command; `@name` and `#channel` in it become references."""
-        if reason := self._no_command(name):
+        if not self._is_offered(name, self._site.installation.commands):
+            reason = f"{name} is not a valid command."
             return Outcome(ok=False, error="unknown_command", text=reason)
         place = self._place(channel)
         if self._site.installation.escapes_commands:
@@ -88,15 +87,8 @@ class Person(Hands):
 
     def new_file(self, filename: str, data: bytes) -> File:
         """Return an uploaded file for a form's file field."""
-        file = File(
-            id=self._space.new_id("F"),
-            name=filename,
-            user=self.id,
-            base_url=self._space.base_url,
-            data=data,
-            created=int(self._space.now()),
-        )
-        file.mimetype = mimetypes.guess_type(filename)[0] or file.mimetype
+        file = self._space.new_file(filename, self.id)
+        file.data, file.created = data, int(self._space.now())
         with self._space.change():
             self._space.files[file.id] = file
         return file
@@ -104,16 +96,11 @@ class Person(Hands):
     def join(self, channel: str) -> None:
         """Join a channel, or be invited to a private one."""
         place = self._space.channels[channel]
-        with self._space.change():
-            place.members.append(self.id)
-        self._membership("member_joined_channel", place)
+        self._await(self._site.move(self.id, place, is_joining=True))
 
     def leave(self, channel: str) -> None:
         """Leave a channel."""
-        place = self._place(channel)
-        with self._space.change():
-            place.members.remove(self.id)
-        self._membership("member_left_channel", place)
+        self._await(self._site.move(self.id, self._place(channel), is_joining=False))
 
     def _show(self, delivery: Delivery, place: Channel) -> Outcome:
         answer = delivery.answer or {}
@@ -122,27 +109,17 @@ class Person(Hands):
         try:
             shown = show_answer(self._site, answer, channel=place.id, user=self.id)
         except SlackError as error:
-            self._site.complain(f"answer to a command: {error}")
+            self._site.complaints.append(f"answer to a command: {error}")
             return Outcome(ok=False, error=error.error, answer=answer)
         return outcome(delivery, text=shown.text if shown else None)
 
-    def _no_command(self, name: str) -> str | None:
-        registered = self._site.installation.commands
-        # People of other workspaces and single-channel guests have no commands.
-        outsider = self._is_outsider or self.user.is_ultra_restricted
-        if not outsider and (registered is None or name in registered):
-            return None
-        return f"{name} is not a valid command."
-
-    @property
-    def _is_outsider(self) -> bool:
-        return self.user.team_id != self._space.team_id
+    def _is_offered(self, name: str, registered: set[str] | None) -> bool:
+        return self.has_commands and (registered is None or name in registered)
 
     def _refuse_shortcut(self, callback_id: str) -> None:
-        if self._is_outsider or self.user.is_ultra_restricted:
+        if not self.has_commands:
             raise CannotError("shortcuts are for members of the workspace")
-        registered = self._site.installation.shortcuts
-        if registered is not None and callback_id not in registered:
+        if not self._is_offered(callback_id, self._site.installation.shortcuts):
             raise CannotError(f"the app has no shortcut {callback_id}")
 
     def _writable(self, channel: str) -> Channel:
@@ -153,7 +130,7 @@ class Person(Hands):
         return place
 
     def _open_app(self, tab: str) -> Outcome:
-        if self._is_outsider:
+        if self.is_outsider:
             raise CannotError("people of other workspaces have no App Home")
         event: Json = {
             "type": "app_home_opened",
@@ -163,10 +140,9 @@ class Person(Hands):
         }
         if tab == "home" and (home := self.home):
             event["view"] = home
-        return self._emit(event)
+        return self._await(self._site.emit(event))
 
     def _tell(self, message: Message, place: Channel) -> None:
-        kind = _KINDS[place.kind]
         body = message.to_json() | {
             "channel": place.id,
             "event_ts": message.ts,
@@ -174,17 +150,12 @@ class Person(Hands):
         }
         if self._space.bot.id not in place.members:
             return
-        self._emit(body | {"channel_type": kind})
+        kind = CHANNEL_TYPES[place.kind]
+        self._await(self._site.emit(body | {"channel_type": kind}))
         if f"<@{self._space.bot.id}>" in message.text and not place.is_im:
-            self._emit(body | {"type": "app_mention"})
+            self._await(self._site.emit(body | {"type": "app_mention"}))
 
-    def _membership(self, kind: str, place: Channel) -> None:
-        event = {"type": kind, "user": self.id, "channel": place.id}
-        letter = "G" if place.private else "C"
-        self._emit(event | {"channel_type": letter, "team": self._space.team_id})
-
-    def _emit(self, event: Json) -> Outcome:
-        delivery = self._site.emit(event)
+    def _await(self, delivery: Delivery | None) -> Outcome:
         if delivery is None:
             return Outcome(ok=True)
         delivery.wait(self._courier.timeout + 1)

@@ -8,13 +8,12 @@ from typing import Any
 from bot.playground.people.outcome import CannotError
 from bot.playground.people.typing import rich_text
 from bot.playground.records import File, Json, View
-from bot.playground.schema import SLOTS, choices, elements
+from bot.playground.schema import SLOTS, TYPED, choices, elements
 from bot.playground.workspace import Workspace
 
 Name = str | tuple[str, str]  # a label or an id; or block id and action id, exactly
-Suggest = Callable[[Json, Json, Any], list[Json]]
+Suggest = Callable[[Any], list[Json]]  # the bot's options for what somebody wants
 
-_TEXTS = {"plain_text_input", "email_text_input", "url_text_input", "number_input"}
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.[^@\s]+")
 _REQUIRED = "Please complete this required field."
 
@@ -28,28 +27,26 @@ def find_field(blocks: list[Json], name: Name) -> tuple[Json, Json]:
         CannotError: when there is none, or more than one.
     """
     fields = [(b, e) for b, e in elements(blocks) if e["type"] in SLOTS]
-    found = [(b, e) for b, e in fields if name in (b["block_id"], label(b))]
+    found = [(b, e) for b, e in fields if name in (b["block_id"], _label(b))]
     found = found or [
         (b, e)
         for b, e in fields
         if name in (e["action_id"], (b["block_id"], e["action_id"]))
     ]
     if len(found) != 1:
-        known = [label(b) or b["block_id"] for b, _element in fields]
+        known = [_label(b) or b["block_id"] for b, _element in fields]
         problem = "no field" if not found else "more than one field"
         raise CannotError(f"{problem} is called {name!r}; there are {known}")
     return found[0]
 
 
-def label(block: Json) -> str:
+def _label(block: Json) -> str:
     """Return what a person calls a block: its label, or a section's text."""
     text = block.get("label") or block.get("text") or {}
     return str(text.get("text", ""))
 
 
-def entered(
-    space: Workspace, block: Json, element: Json, given: Any, *, suggest: Suggest
-) -> Json:
+def entered(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Json:
     """Return the state of an element after a person entered something.
 
     Raises:
@@ -58,18 +55,19 @@ def entered(
     kind, slot = element["type"], SLOTS[element["type"]]
     if given is None:
         value = slot.empty
-    elif kind in _TEXTS:
+    elif kind in TYPED:
         value = _typed(element, str(given))
     elif kind == "rich_text_input":
         value = given if isinstance(given, dict) else rich_text(space, str(given))
-    elif slot.key.startswith("selected_option"):
-        value = _picked(block, element, given, suggest=suggest)
     elif kind == "file_input":
         value = _attached(element, given)
-    elif kind.endswith(("users_select", "channels_select", "conversations_select")):
-        value = _referenced(space, element, given)
-    else:
+    elif kind.endswith("picker"):
         value = _moment(kind, given)
+    elif slot.empty == []:
+        wanted = _several(element, given)
+        value = [_picked(space, element, one, suggest=suggest) for one in wanted]
+    else:
+        value = _picked(space, element, given, suggest=suggest)
     return {"type": kind, slot.key: value}
 
 
@@ -118,24 +116,18 @@ def _is_number(element: Json, text: str) -> bool:
         return False
     if not element["is_decimal_allowed"] and not number.is_integer():
         return False
-    least, most = element.get("min_value"), element.get("max_value")
-    return (least is None or number >= float(least)) and (
-        most is None or number <= float(most)
-    )
+    least, most = element.get("min_value", number), element.get("max_value", number)
+    return float(least) <= number <= float(most)
 
 
-def _picked(block: Json, element: Json, given: Any, *, suggest: Suggest) -> Any:
-    many = SLOTS[element["type"]].empty == []
-    wanted = _several(element, given) if many else [given]
-    picked = [_option(block, element, one, suggest=suggest) for one in wanted]
-    return picked if many else picked[0]
-
-
-def _option(block: Json, element: Json, given: Any, *, suggest: Suggest) -> Json:
-    if "external" in element["type"]:
-        options = suggest(block, element, given)
-    else:
-        options = choices(element)
+def _picked(space: Workspace, element: Json, given: Any, *, suggest: Suggest) -> Any:
+    """Return one thing of a menu: the id of a person or a channel, or an option."""
+    kind = element["type"]
+    if kind.endswith("users_select"):
+        return _user_id(space, given)
+    if kind.endswith(("channels_select", "conversations_select")):
+        return _channel_id(space, given)
+    options = suggest(given) if "external" in kind else choices(element)
     for option in options:
         if given in (option.get("value"), option["text"]["text"], option):
             return option
@@ -149,14 +141,6 @@ def _several(element: Json, given: Any) -> list[Any]:
     if len(wanted) > most:
         raise CannotError(f"only {most} can be chosen, not {len(wanted)}")
     return wanted
-
-
-def _referenced(space: Workspace, element: Json, given: Any) -> Any:
-    many = element["type"].startswith("multi_")
-    wanted = _several(element, given) if many else [given]
-    users = element["type"].endswith("users_select")
-    ids = [_user_id(space, g) if users else _channel_id(space, g) for g in wanted]
-    return ids if many else ids[0]
 
 
 def _user_id(space: Workspace, given: str) -> str:

@@ -1,18 +1,15 @@
-"""What somebody does with buttons, menus, forms and modals.
-
-https://docs.slack.dev/surfaces/modals#handling_submissions
-"""
+"""What somebody does with buttons, menus, forms and modals."""
 
 import copy
 from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any
 
 from bot.playground import checks
-from bot.playground.api.views import push_on
+from bot.playground.api.views import apply_answer
 from bot.playground.delivery import payloads
-from bot.playground.delivery.courier import Courier
 from bot.playground.delivery.records import INTERACTIVE
-from bot.playground.errors import SlackError
+from bot.playground.methods import SlackError
 from bot.playground.people import forms
 from bot.playground.people.outcome import TROUBLE, CannotError, Outcome, outcome
 from bot.playground.records import Channel, File, Json, Message, User, View
@@ -20,66 +17,29 @@ from bot.playground.schema import SLOTS, choices, elements, state_of
 from bot.playground.site import Site
 
 
-def apply_answer(site: Site, view: View, answer: Json) -> dict[str, str]:
-    """Close, keep, update or push as the answer says; return the errors to show.
-
-    Raises:
-        SlackError: when the answer is none that Slack takes.
-    """
-    action = answer.get("response_action")
-    if not answer:
-        close(site, view)
-    elif action == "errors":
-        return _show_errors(site, view, answer.get("errors"))
-    elif action == "clear":
-        with site.workspace.change():
-            site.workspace.stack(view.user).clear()
-    elif action == "update":
-        checks.check_view(answer.get("view"), kind="modal")
-        site.workspace.show(view, answer["view"])
-    elif action == "push":
-        checks.check_view(answer.get("view"), kind="modal")
-        push_on(site, site.workspace.stack(view.user), answer["view"])
-    else:
-        raise SlackError("invalid_arguments", f"no `response_action` in {answer}")
-    return {}
-
-
-def close(site: Site, view: View) -> None:
-    """Take a modal off its stack."""
-    stack = site.workspace.stack(view.user)
-    with site.workspace.change():
-        if view in stack:
-            stack.remove(view)
-
-
-def _show_errors(site: Site, view: View, errors: object) -> dict[str, str]:
-    inputs = {b["block_id"] for b in view.body["blocks"] if b["type"] == "input"}
-    if not isinstance(errors, dict) or not errors:
-        raise SlackError("invalid_arguments", "`errors` must name a block")
-    for block_id, text in errors.items():
-        if block_id not in inputs:
-            raise SlackError("invalid_arguments", f"{block_id!r} is no input block")
-        if not isinstance(text, str) or not text:
-            raise SlackError("invalid_arguments", f"no text for {block_id!r}")
-    with site.workspace.change():
-        view.errors = dict(errors)
-    return dict(errors)
-
-
 class Viewer:
     """One person's screen."""
 
-    def __init__(self, user_id: str, site: Site, courier: Courier) -> None:
+    def __init__(self, user_id: str, site: Site) -> None:
         self.id = user_id
         self._site = site
         self._space = site.workspace
-        self._courier = courier
+        self._courier = site.courier
 
     @property
     def user(self) -> User:
         """Return who this is."""
         return self._space.users[self.id]
+
+    @property
+    def is_outsider(self) -> bool:
+        """Whether they belong to another workspace than the app."""
+        return self.user.team_id != self._space.team_id
+
+    @property
+    def has_commands(self) -> bool:
+        """Whether they have commands and shortcuts; a guest in one channel has none."""
+        return not self.is_outsider and not self.user.is_ultra_restricted
 
     def messages(self, channel: str) -> list[Message]:
         """Return what this person sees in a channel, in time order."""
@@ -163,8 +123,8 @@ class Hands(Viewer):
     What Slack's client would not let a person do raises `CannotError`.
     """
 
-    def __init__(self, user_id: str, site: Site, courier: Courier) -> None:
-        super().__init__(user_id, site, courier)
+    def __init__(self, user_id: str, site: Site) -> None:
+        super().__init__(user_id, site)
         # What is chosen in messages; modals and Home tabs keep theirs themselves.
         self._chosen: dict[str, dict[str, dict[str, Json]]] = {}
         # What the bot suggested for a menu, by block id and action id.
@@ -206,12 +166,17 @@ class Hands(Viewer):
 
     def choose(self, target: Target, what: forms.Name, value: Any) -> Outcome:
         """Change a menu, date or other element of a message, modal or Home tab."""
-        block, element = forms.find_field(_blocks(target), what)
-        return self._enter(target, block, element, value)
+        block, element = forms.find_field(blocks_of(target), what)
+        state = self._keep(target, block, element, value)
+        if block["type"] == "input" and not block.get("dispatch_action"):
+            return Outcome(ok=True)
+        return self._act(target, block, {"action_id": element["action_id"], **state})
 
-    def chosen(self, message: Message) -> dict[str, dict[str, Json]]:
-        """Return what this person has chosen in a message, by block and action id."""
-        return copy.deepcopy(self._state(message))
+    def chosen(self, target: Target) -> dict[str, dict[str, Json]]:
+        """Return what this person has chosen or typed, by block and action id."""
+        if isinstance(target, Message):
+            return copy.deepcopy(self._state(target))
+        return dict(target["state"]["values"])
 
     def enter(self, target: Target, what: forms.Name, value: Any) -> None:
         """Enter a value of which the bot hears only with the next press or submit.
@@ -219,7 +184,7 @@ class Hands(Viewer):
         So does Slack with what is typed while the cursor is still in its field. An
         option that the bot suggested before can be given whole.
         """
-        block, element = forms.find_field(_blocks(target), what)
+        block, element = forms.find_field(blocks_of(target), what)
         self._keep(target, block, element, value)
 
     def fill(self, values: Mapping[str, Any], *, target: Target | None = None) -> None:
@@ -230,16 +195,14 @@ class Hands(Viewer):
         """
         for name, value in values.items():
             # Looked up anew each time: the bot may change the modal after a choice.
-            where = self._modal() if target is None else target
-            block, element = forms.find_field(_blocks(where), name)
-            self._enter(where, block, element, value)
+            self.choose(self._modal() if target is None else target, name, value)
 
     def options(
         self, block_id: forms.Name, query: str, *, target: Target | None = None
     ) -> list[Json]:
         """Return what the bot suggests while this person types into a menu."""
         where = self._modal() if target is None else target
-        block, element = forms.find_field(_blocks(where), block_id)
+        block, element = forms.find_field(blocks_of(where), block_id)
         return self._suggest(where, block, element, query)
 
     def submit(self) -> Outcome:
@@ -259,7 +222,7 @@ class Hands(Viewer):
         try:
             errors = apply_answer(self._site, view, delivery.answer or {})
         except SlackError as error:
-            self._site.complain(f"view_submission: {error}")
+            self._site.complaints.append(f"view_submission: {error}")
             return Outcome(ok=False, error=error.error, text=TROUBLE)
         return outcome(delivery, errors=errors)
 
@@ -270,13 +233,10 @@ class Hands(Viewer):
         closing = self._space.stack(self.id)[::-1] if everything else [top]
         result = Outcome(ok=True)
         for view in closing:
-            close(self._site, view)
+            self._space.close(view)
             if view.body.get("notify_on_close"):
-                result = self._interact(
-                    payloads.view_closed(
-                        self._site, self.user, view, is_cleared=everything
-                    )
-                )
+                closed = partial(payloads.view_closed, self._site, self.user)
+                result = self._interact(closed(view, is_cleared=everything))
         return result
 
     def _interact(self, payload: Json) -> Outcome:
@@ -294,22 +254,10 @@ class Hands(Viewer):
             payload = payloads.view_action(self._site, self.user, view, action)
         return self._interact(payload)
 
-    def _enter(self, target: Target, block: Json, element: Json, given: Any) -> Outcome:
-        state = self._keep(target, block, element, given)
-        if block["type"] == "input" and not block.get("dispatch_action"):
-            return Outcome(ok=True)
-        action = {"action_id": element["action_id"], **state}
-        return self._act(target, block, action)
-
     def _keep(self, target: Target, block: Json, element: Json, given: Any) -> Json:
         block_id, action_id = block["block_id"], element["action_id"]
-        state = forms.entered(
-            self._space,
-            block,
-            element,
-            given,
-            suggest=lambda b, e, wanted: self._on_offer(target, b, e, wanted),
-        )
+        suggest = partial(self._on_offer, target, block, element)
+        state = forms.entered(self._space, element, given, suggest=suggest)
         with self._space.change():
             if isinstance(target, Message):
                 self._state(target)[block_id][action_id] = state
@@ -344,7 +292,7 @@ class Hands(Viewer):
         try:
             options = checks.check_options(delivery.answer)
         except SlackError as error:
-            self._site.complain(f"block_suggestion: {error}")
+            self._site.complaints.append(f"block_suggestion: {error}")
             return []
         self._suggested[ids] = [*self._suggested.get(ids, ()), *options]
         return options
@@ -376,12 +324,13 @@ class Hands(Viewer):
         return view
 
 
-def _blocks(target: Target) -> list[Json]:
+def blocks_of(target: Target) -> list[Json]:
+    """Return the blocks of a message or a view."""
     return target.blocks if isinstance(target, Message) else target["blocks"]
 
 
 def _pressable(target: Target) -> Iterator[Pressable]:
-    for block, element in elements(_blocks(target)):
+    for block, element in elements(blocks_of(target)):
         if element["type"] == "overflow":
             yield from ((block, element, option) for option in choices(element))
         elif element["type"] not in SLOTS:

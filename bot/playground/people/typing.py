@@ -8,13 +8,14 @@ around words style them: the signs that Slack's editor takes too
 (https://slack.com/help/articles/202288908-Format-your-messages).
 """
 
+import html
 import re
 from collections.abc import Iterable, Iterator
+from itertools import takewhile
 
 from bot.playground.records import Json
 from bot.playground.workspace import Workspace
 
-_ENTITIES = (("&", "&amp;"), ("<", "&lt;"), (">", "&gt;"))
 _REFERENCE = (
     r"(?P<url>https?://[^\s<>|]+)|@(?P<user>{names}[\w.-]*\w)|#(?P<channel>[\w-]+)"
 )
@@ -23,9 +24,7 @@ _BROADCASTS = {"here", "channel", "everyone"}
 
 def escaped(text: str) -> str:
     """Return text with the three characters that Slack escapes."""
-    for character, entity in _ENTITIES:
-        text = text.replace(character, entity)
-    return text
+    return html.escape(text, quote=False)
 
 
 def encoded(space: Workspace, text: str, *, labels: bool = False) -> str:
@@ -33,62 +32,54 @@ def encoded(space: Workspace, text: str, *, labels: bool = False) -> str:
 
     Slash commands carry the names too (`labels`), messages only the ids.
     """
-    parts = []
-    for piece, found in _pieces(space, text):
-        reference = found and _reference(space, found, labels=labels)
-        parts.append(reference or escaped(piece))
-    return "".join(parts)
+    return "".join(_code(space, e, labels=labels) for e in _pieces(space, text))
 
 
 def rich_text(space: Workspace, text: str) -> Json:
     """Return typed text as the `rich_text` block that Slack makes of it."""
-    inline = [_element(space, piece, found) for piece, found in _pieces(space, text)]
-    section = {"type": "rich_text_section", "elements": inline}
-    return {"type": "rich_text", "elements": [section] if inline else []}
+    inline = _pieces(space, text)
+    return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
-def _pieces(space: Workspace, text: str) -> list[tuple[str, re.Match[str] | None]]:
+def _pieces(space: Workspace, text: str) -> list[Json]:
     """Take a text apart; people are mentioned by the names that others see, too."""
-    pieces: list[tuple[str, re.Match[str] | None]] = []
+    pieces = []
     end = 0
     seen = sorted((each.real_name for each in space.users.values()), key=len)
     names = "".join(rf"{re.escape(name)}\b|" for name in reversed(seen) if name)
     for found in re.finditer(_REFERENCE.format(names=names), text):
-        if found.start() > end:
-            pieces.append((text[end : found.start()], None))
-        pieces.append((found.group(), found))
+        pieces += [*_words(text[end : found.start()]), _referred(space, found)]
         end = found.end()
-    if end < len(text):
-        pieces.append((text[end:], None))
-    return pieces
+    return pieces + _words(text[end:])
 
 
-def _reference(space: Workspace, found: re.Match[str], *, labels: bool) -> str | None:
+def _words(text: str) -> list[Json]:
+    return [{"type": "text", "text": text}] if text else []
+
+
+def _referred(space: Workspace, found: re.Match[str]) -> Json:
     if found["url"]:
-        return f"<{found['url'].replace('&', '&amp;')}>"
-    if found["user"]:
-        if found["user"] in _BROADCASTS:
-            return f"<!{found['user']}>"
-        user = space.user_named(found["user"])
-        label = f"|{user.name}" if user and labels else ""
-        return f"<@{user.id}{label}>" if user else None
-    channel = space.channel_named(found["channel"])
-    label = f"|{channel.name}" if channel else ""
-    return f"<#{channel.id}{label}>" if channel else None
-
-
-def _element(space: Workspace, piece: str, found: re.Match[str] | None) -> Json:
-    if found and found["url"]:
         return {"type": "link", "url": found["url"]}
-    if found and found["user"] in _BROADCASTS:
+    if found["user"] in _BROADCASTS:
         return {"type": "broadcast", "range": found["user"]}
-    if found and found["user"] and (user := space.user_named(found["user"])):
+    if found["user"] and (user := space.user_named(found["user"])):
         return {"type": "user", "user_id": user.id}
-    if found and found["channel"]:
-        channel = space.channel_named(found["channel"])
-        if channel:
-            return {"type": "channel", "channel_id": channel.id}
-    return {"type": "text", "text": piece}
+    if found["channel"] and (channel := space.channel_named(found["channel"])):
+        return {"type": "channel", "channel_id": channel.id}
+    return {"type": "text", "text": found[0]}
+
+
+def _code(space: Workspace, piece: Json, *, labels: bool) -> str:
+    match piece:
+        case {"url": url}:
+            return f"<{escaped(url)}>"
+        case {"range": everybody}:
+            return f"<!{everybody}>"
+        case {"user_id": user}:
+            return f"<@{user}|{space.users[user].name}>" if labels else f"<@{user}>"
+        case {"channel_id": channel}:
+            return f"<#{channel}|{space.channels[channel].name}>"
+    return escaped(piece["text"])
 
 
 _SIGNS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
@@ -120,7 +111,7 @@ def written(space: Workspace, text: str) -> Json:
             parts.append(_listed(space, item))
         else:
             _go_on(parts, "rich_text_section", _styled(space, line))
-    return {"type": "rich_text", "elements": [part for part in parts if _says(part)]}
+    return _part("rich_text", [part for part in parts if part["elements"]])
 
 
 def _lines(part: Json) -> Iterator[str]:
@@ -176,11 +167,7 @@ def _listed(space: Workspace, item: re.Match[str]) -> Json:
 
 
 def _fenced(lines: Iterator[str]) -> list[Json]:
-    code = []
-    for line in lines:
-        if line.startswith(_FENCE):
-            break
-        code.append(line)
+    code = list(takewhile(lambda line: not line.startswith(_FENCE), lines))
     return [{"type": "text", "text": "\n".join(code)}] if code else []
 
 
@@ -188,17 +175,8 @@ def _styled(space: Workspace, line: str) -> list[Json]:
     pieces: list[Json] = []
     end = 0
     for found in _STYLED.finditer(line):
-        pieces += _plain(space, line[end : found.start()])
+        pieces += _pieces(space, line[end : found.start()])
         style = {"style": {_STYLES[found[1]]: True}}
-        pieces += [piece | style for piece in _plain(space, found[2])]
+        pieces += [piece | style for piece in _pieces(space, found[2])]
         end = found.end()
-    return pieces + _plain(space, line[end:])
-
-
-def _plain(space: Workspace, text: str) -> list[Json]:
-    parts = rich_text(space, text)["elements"]
-    return [piece for part in parts for piece in part["elements"]]
-
-
-def _says(part: Json) -> bool:
-    return bool(part["elements"])
+    return pieces + _pieces(space, line[end:])
