@@ -5,8 +5,9 @@ for each change: by it a doubtful upload is looked up where it belongs, before i
 repeated (https://docs.slack.dev/messaging/working-with-files).
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from slack_sdk.errors import SlackApiError
 
@@ -16,27 +17,13 @@ from bot.domain.clock import Clock
 from bot.domain.outbox import Message, MessageKind
 from bot.services import calls, outbox
 from bot.services.calendars import enclosing
-from bot.workspaces import Workspace, Workspaces
+from bot.workspaces import Workspaces
 from storage.database import Database
 from templates.calendars.invitations import file_of
 from templates.calls import files as call_files
 from templates.reports import File
 
 _DOUBTFUL = "I cannot find out whether the file was uploaded"
-
-
-@dataclass(frozen=True, slots=True)
-class _Place:
-    """Where files go: into the thread of a message, or below it."""
-
-    workspace: Workspace
-    channel: str
-    notice_ts: str
-    is_below: bool
-
-    @property
-    def thread_ts(self) -> str | None:
-        return None if self.is_below else self.notice_ts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -62,12 +49,19 @@ class FileCarrier:
             return None
         # In a direct message there is no thread to look for a file in; a picture is
         # for everybody to see.
-        is_picture = message.kind is MessageKind.CALL_FILES
-        place = _Place(
-            workspace, *thread, is_below=is_picture or thread[0].startswith("D")
+        channel, notice_ts = thread
+        is_below = message.kind is MessageKind.CALL_FILES or channel.startswith("D")
+        thread_ts = None if is_below else notice_ts
+        if message.is_uncertain:
+            there = history(workspace.client, channel, thread_ts, notice_ts)
+            if found := _find(there, files[0].name, workspace.bot_user_id):
+                return found
+        answer = workspace.client.files_upload_v2(
+            file_uploads=[each.upload for each in files],
+            channel=channel,
+            thread_ts=thread_ts,
         )
-        found = self._find(place, files[0].name) if message.is_uncertain else None
-        return found or self._upload(place, files)
+        return str(answer["files"][0]["id"])
 
     def _files(self, message: Message) -> Sequence[File]:
         """Make the files that a message stands for, from what is true now."""
@@ -81,26 +75,15 @@ class FileCarrier:
         name = found.file_name
         return (File(name=name, title=name, content=content, description=""),)
 
-    def _upload(self, place: _Place, files: Sequence[File]) -> str:
-        answer = place.workspace.client.files_upload_v2(
-            file_uploads=[each.upload for each in files],
-            channel=place.channel,
-            thread_ts=place.thread_ts,
-        )
-        return str(answer["files"][0]["id"])
 
-    def _find(self, place: _Place, name: str) -> str | None:
-        """Return the id of the file of this name that the bot put there."""
-        client, mine = place.workspace.client, place.workspace.bot_user_id
-        try:
-            for entry in history(
-                client, place.channel, place.thread_ts, place.notice_ts
-            ):
-                for file in entry.get("files") or ():
-                    if file.get("name") == name and mine in {None, file.get("user")}:
-                        return str(file["id"])
-        except SlackApiError as error:
-            if refusals.read(error).cannot_look:
-                raise RefusedError(_DOUBTFUL) from None
-            raise
-        return None
+def _find(there: Iterable[Mapping[str, Any]], name: str, bot: str | None) -> str | None:
+    """Return the id of the file of this name that the bot put there."""
+    try:
+        for file in (file for entry in there for file in entry.get("files") or ()):
+            if file.get("name") == name and bot in {None, file.get("user")}:
+                return str(file["id"])
+    except SlackApiError as error:
+        if refusals.read(error).cannot_look:
+            raise RefusedError(_DOUBTFUL) from None
+        raise
+    return None

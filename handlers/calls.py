@@ -27,30 +27,25 @@ def register(on: Asking) -> None:
     on.action(cards.SHOW, then=_show)
     on.action(*_LEADS, then=_lead)
     on.action(cards.EXTEND, then=_open_day)
-    on.action(
-        *pages.turns(cards.FEATURE),
-        then=lambda ask: _list(ask, offset=int(ask.value), instead=True),
-    )
+    on.action(*pages.turns(cards.FEATURE), then=_turn)
 
 
 def _typed(ask: Ask, text: str) -> None:
     if text.lower() == "list":
-        _list(ask)
+        ask.tell(cards.listing(ask.read(calls.listed)))
         return
     about = Form(sig_id=ask.who.sig.id, nonce=ask.new().nonce)
     ask.open(form.new(about, ask.read(calls.begun, text=text)))
 
 
-def _list(ask: Ask, *, offset: int = 0, instead: bool = False) -> None:
-    ask.tell(cards.listing(ask.read(calls.listed), offset=offset), instead=instead)
+def _turn(ask: Ask) -> None:
+    ask.tell(cards.listing(ask.read(calls.listed), offset=int(ask.value)), instead=True)
 
 
 def _take_new(ask: Ask) -> View:
     """Show what will be sent, above the form, which keeps what was typed."""
-    typed = ask.typed
-    draft = ask.read(calls.draft, values=typed)
-    about = replace(form.read(ask.view), **typed)
-    return form.preview(about, draft)
+    draft = ask.read(calls.draft, values=ask.typed)
+    return form.preview(replace(form.read(ask.view), **ask.typed), draft)
 
 
 def _send(ask: Ask) -> Post:
@@ -59,9 +54,9 @@ def _send(ask: Ask) -> Post:
 
 
 def _open_answer(ask: Ask) -> None:
-    ask, call_id = _pressed(ask)
-    found = ask.read(calls.sheet, call_id=call_id)
-    ask.open(form.answer(_about(ask, call_id), found))
+    call_id, sig_id = ask.numbers
+    found = ask.of(sig_id).read(calls.sheet, call_id=call_id)
+    ask.open(form.answer(Form(sig_id=sig_id, call_id=call_id), found))
 
 
 def _take_answer(ask: Ask) -> Post:
@@ -70,38 +65,28 @@ def _take_answer(ask: Ask) -> Post:
 
 
 def _say_nothing(ask: Ask) -> None:
-    ask, call_id = _pressed(ask)
-    found = ask.save(calls.answer, call_id=call_id, values={})
+    call_id, sig_id = ask.numbers
+    found = ask.of(sig_id).save(calls.answer, call_id=call_id, values={})
     ask.tell(cards.answered(found), instead=ask.is_private)
 
 
 def _show(ask: Ask) -> None:
-    ask, call_id = _pressed(ask)
-    ask.tell(cards.card(ask.read(calls.shown, call_id=call_id)))
+    call_id, sig_id = ask.numbers
+    ask.tell(cards.card(ask.of(sig_id).read(calls.shown, call_id=call_id)))
 
 
 def _lead(ask: Ask) -> None:
-    does = _LEADS[ask.pressed]
-    ask, call_id = _pressed(ask)
-    ask.tell(cards.card(ask.save(does, call_id=call_id)), instead=ask.is_private)
+    call_id, sig_id = ask.numbers
+    found = ask.of(sig_id).save(_LEADS[ask.pressed], call_id=call_id)
+    ask.tell(cards.card(found), instead=ask.is_private)
 
 
 def _open_day(ask: Ask) -> None:
-    ask, call_id = _pressed(ask)
-    found = ask.read(calls.shown, call_id=call_id)
-    ask.open(form.more_time(_about(ask, call_id), found))
+    call_id, sig_id = ask.numbers
+    found = ask.of(sig_id).read(calls.shown, call_id=call_id)
+    ask.open(form.more_time(Form(sig_id=sig_id, call_id=call_id), found))
 
 
 def _take_day(ask: Ask) -> Post:
     call_id = form.read(ask.view).call_id
     return cards.card(ask.save(calls.extend, call_id=call_id, values=ask.typed))
-
-
-def _pressed(ask: Ask) -> tuple[Ask, int]:
-    """Return the request of the call's group, and the id of the call."""
-    call_id, sig_id = cards.read_value(ask.value)
-    return ask.of(sig_id), call_id
-
-
-def _about(ask: Ask, call_id: int) -> Form:
-    return Form(sig_id=ask.who.sig.id, call_id=call_id)

@@ -39,10 +39,10 @@ def _form(ask: Ask) -> View:
 
 
 def _take(ask: Ask) -> Post:
-    return views.invited(ask.save(guests.invite, typed=views.read(ask.view)))
+    return views.invited(ask.save(guests.invite, typed=ask.typed))
 
 
 def _end(ask: Ask) -> None:
-    sig_id, person_id = views.read_end(ask.value)
+    sig_id, person_id = ask.numbers
     guest = ask.of(sig_id).save(guests.end, person_id=person_id)
     ask.tell(views.ended(guest), instead=ask.is_private)

@@ -1,6 +1,5 @@
 """`/meeting list`, `show`, `schedule`, `move`, `cancel`, `reopen`, and their series."""
 
-import uuid
 from collections.abc import Callable
 from dataclasses import replace
 
@@ -16,7 +15,7 @@ from bot.services.meetings import changing, listing, reshaping, scheduling
 from handlers.asking import Ask, Asking
 from templates import help as helps
 from templates.actions.cards import with_actions
-from templates.meetings import cards, form, lists, notices, previews
+from templates.meetings import cards, form, notices, previews
 from templates.meetings.form import Form
 from templates.messages import Post
 
@@ -27,24 +26,27 @@ _WORDS = {"": Which.COMING, **{which.value: which for which in Which}}
 def register(on: Asking) -> None:
     """Bind what reads, schedules and changes meetings."""
     on.word(COMMAND, "list", then=_list)
-    on.action(*lists.FILTERS, lists.BEFORE, lists.AFTER, then=_turn)
-    on.word(COMMAND, "show", "next", then=_show)
-    on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
-    on.word(COMMAND, "schedule", then=lambda ask, _: _schedule(ask))
-    on.action(lists.NEW, then=_schedule)
+    on.action(*cards.FILTERS.values(), *cards.PAGES, then=_turn)
+    _named(on, cards.SHOW, "show", "next", then=_show)
+    _named(on, cards.NEW, "schedule", then=_schedule)
     on.form(form.SCHEDULE, take=_preview, above=True, whole=_whole(form.schedule))
     on.form(previews.PREVIEW, take=_take_schedule, closes_all=True)
-    on.word(COMMAND, "move", "change", then=_move)
-    on.action(cards.MOVE, then=lambda ask: _move(ask, ask.value))
+    _named(on, cards.MOVE, "move", "change", then=_move)
     on.form(form.CHANGE, take=_take_change, whole=_whole_change)
     on.form(form.RULE, take=_preview_rule, above=True, whole=_whole(form.rule))
     on.form(previews.RULE_PREVIEW, take=_take_rule, closes_all=True)
-    on.word(COMMAND, "cancel", then=_cancel)
-    on.action(cards.CANCEL, then=lambda ask: _cancel(ask, ask.value))
+    _named(on, cards.CANCEL, "cancel", then=_cancel)
     on.form(form.CALL_OFF, take=_take_cancel)
-    on.word(COMMAND, "reopen", then=_reopen)
-    on.action(cards.REOPEN, then=lambda ask: _reopen(ask, ask.value))
+    _named(on, cards.REOPEN, "reopen", then=_reopen)
     on.action(*notices.CHOICES, then=_decide_on_holiday)
+
+
+def _named(
+    on: Asking, action: str, *words: str, then: Callable[[Ask, str], None]
+) -> None:
+    """Bind a button, and the words that do the same with a meeting that is named."""
+    on.word(COMMAND, *words, then=then)
+    on.action(action, then=lambda ask: then(ask, ask.value))
 
 
 def _whole(shown: Callable[[Form], View]) -> Callable[[Ask], View]:
@@ -65,13 +67,13 @@ def _list(ask: Ask, rest: str) -> None:
 
 
 def _turn(ask: Ask) -> None:
-    which, offset = lists.read_place(ask.value)
+    which, offset = cards.read_place(ask.value)
     ask.tell(_listing(ask, which, offset=offset), instead=True)
 
 
 def _listing(ask: Ask, which: Which, *, offset: int = 0) -> Post:
     found = ask.read(listing.listed, which=which)
-    return lists.listing(found, offset=offset, reader=ask.zone)
+    return cards.listing(found, offset=offset, reader=ask.zone)
 
 
 def _show(ask: Ask, text: str) -> None:
@@ -81,13 +83,9 @@ def _show(ask: Ask, text: str) -> None:
     ask.tell(with_actions(cards.post(shown, reader=ask.zone), around))
 
 
-def _schedule(ask: Ask) -> None:
-    about = Form(
-        sig_id=ask.who.sig.id,
-        nonce=uuid.uuid4().hex,
-        typed=ask.read(scheduling.blank),
-    )
-    ask.open(form.schedule(about))
+def _schedule(ask: Ask, _: str) -> None:
+    typed, nonce = ask.read(scheduling.blank), ask.new().nonce
+    ask.open(form.schedule(Form(sig_id=ask.who.sig.id, nonce=nonce, typed=typed)))
 
 
 def _preview(ask: Ask) -> View:
@@ -161,17 +159,14 @@ def _cancel(ask: Ask, text: str) -> None:
 def _take_cancel(ask: Ask) -> Post | View:
     """Call off one meeting, or all from it on."""
     about = form.read(ask.view)
-    number, version, typed = about.number, about.seen.meeting, about.typed
-    if about.scope is Scope.THIS:
-        done = ask.save(changing.cancel, number=number, version=version, typed=typed)
-        if not done.is_stale:
-            return notices.saved(done, reader=ask.zone)
-    else:
-        over = ask.save(reshaping.end, number=number, version=version, typed=typed)
-        if not over.is_stale:
-            return notices.ended(over, reader=ask.zone)
-        done = Changed(meeting=over.meeting, is_stale=True)
-    return form.call_off(_seen(about, done), done, reader=ask.zone)
+    is_alone = about.scope is Scope.THIS
+    does = changing.cancel if is_alone else reshaping.end
+    done = ask.save(
+        does, number=about.number, version=about.seen.meeting, typed=about.typed
+    )
+    if done.is_stale:
+        return form.call_off(_seen(about, done), done, reader=ask.zone)
+    return (notices.saved if is_alone else notices.ended)(done, reader=ask.zone)
 
 
 def _reopen(ask: Ask, text: str) -> None:
@@ -179,17 +174,17 @@ def _reopen(ask: Ask, text: str) -> None:
 
 
 def _decide_on_holiday(ask: Ask) -> None:
-    sig_id, number = notices.read_question(ask.value)
+    sig_id, number = ask.numbers
     choice = notices.CHOICES[ask.pressed]
     decided = ask.of(sig_id).save(changing.decide, number=number, choice=choice)
-    ask.tell(notices.decided(decided), instead=True)
+    ask.tell(notices.decided(decided.meeting), instead=True)
 
 
 def _about(ask: Ask, found: Changed) -> Form:
     series = found.series.version if found.series else 1
     return Form(
         sig_id=ask.who.sig.id,
-        nonce=uuid.uuid4().hex,
+        nonce=ask.new().nonce,
         number=found.meeting.number,
         seen=Versions(meeting=found.meeting.version, series=series),
     )

@@ -15,8 +15,7 @@ def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "rsvp", then=_typed)
     on.word(COMMAND, "remind", then=_remind)
-    on.action(views.YES, views.MAYBE, views.NO, then=_answer)
-    on.action(views.REPRESENTED, then=_ask_who)
+    on.action(*views.ANSWERS, then=_answer)
     on.form(views.WHO, take=_take_who)
     on.action(views.PEOPLE, *pages.turns(views.FEATURE), then=_people)
 
@@ -31,14 +30,13 @@ def _remind(ask: Ask, text: str) -> None:
 
 
 def _answer(ask: Ask) -> None:
-    said = views.ANSWERS[ask.pressed]
-    found = ask.save(rsvps.answer, meeting_id=int(ask.value), said=said)
-    ask.tell(views.answered(found), instead=ask.is_private)
-
-
-def _ask_who(ask: Ask) -> None:
-    found = ask.read(rsvps.answerable, meeting_id=int(ask.value))
-    ask.open(views.who(ask.new(found.meeting.id), found))
+    said, meeting_id = views.ANSWERS[ask.pressed], int(ask.value)
+    if said is Rsvp.REPRESENTED:
+        found = ask.read(rsvps.answerable, meeting_id=meeting_id)
+        ask.open(views.who(ask.new(meeting_id), found))
+    else:
+        found = ask.save(rsvps.answer, meeting_id=meeting_id, said=said)
+        ask.tell(views.answered(found), instead=ask.is_private)
 
 
 def _take_who(ask: Ask) -> Post:
@@ -58,7 +56,7 @@ def _take_who(ask: Ask) -> Post:
 
 
 def _people(ask: Ask) -> None:
-    meeting_id, offset = views.read_page(ask.value)
+    meeting_id, offset = pages.read_page(ask.value)
     found = ask.read(rsvps.people, meeting_id=meeting_id)
     post = views.people(found, offset=offset)
     ask.tell(post, instead=ask.pressed != views.PEOPLE)

@@ -14,7 +14,7 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState
 from storage import mailboxes, members
 from storage.conditions import Not
-from storage.queries import column, pairs
+from storage.queries import Row, column, columns, pairs
 from storage.statements import delete_rows, insert_new, update_rows
 from storage.tables import (
     AgendaItemRow,
@@ -135,8 +135,8 @@ def remove(session: Session, sig_id: int, person_id: int) -> bool:
     return delete_rows(session, CalendarFeedRow, sig_id=sig_id, person_id=person_id) > 0
 
 
-def find(session: Session, token: str) -> tuple[int, int, str] | None:
+def find(session: Session, token: str) -> Row | None:
     """Return whose secret has this hash: the ids of group and person, and the hash."""
-    query = select(CalendarFeedRow).where(CalendarFeedRow.token_sha256 == token)
-    row = session.exec(query.execution_options(populate_existing=True)).first()
-    return (row.sig_id, row.person_id, row.token_sha256) if row else None
+    whose = CalendarFeedRow.sig_id, CalendarFeedRow.person_id
+    found = columns(session, *whose, CalendarFeedRow.token_sha256, token_sha256=token)
+    return next(iter(found), None)

@@ -41,19 +41,21 @@ def add(session: Session, sig_id: int, call: Call) -> Call:
     return get(session, sig_id, insert_record(session, CallRow, call, sig_id=sig_id))
 
 
-def by_nonce(session: Session, sig_id: int, nonce: str) -> Call | None:
-    """Return the call that a form has made already."""
-    return next(iter(_load(session, sig_id, nonce=nonce)), None)
-
-
-def calls(session: Session, sig_id: int) -> tuple[Call, ...]:
-    """Return the calls of a group, the newest first."""
-    return _load(session, sig_id)
+def calls(session: Session, sig_id: int, **where: Any) -> tuple[Call, ...]:
+    """Return the calls of a group, or some, the newest first."""
+    found = _CALLS.all(session, sig_id=sig_id, **where)
+    ids = [each.id for each in found]
+    answers = _ANSWERS.by(session, "call_id", call_id=ids)
+    brought = _practices(session, ids) if ids else {}
+    return tuple(
+        replace(each, answers=answers[each.id], practices=tuple(brought[each.id]))
+        for each in found
+    )
 
 
 def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Call, ...]:
     """Return those that take answers, the newest first."""
-    return _load(session, sig_id, closes_at=After(now), is_withdrawn=False)
+    return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
 
 
 def get(session: Session, sig_id: int, call_id: int) -> Call:
@@ -62,7 +64,7 @@ def get(session: Session, sig_id: int, call_id: int) -> Call:
     Raises:
         NotFoundError: the group has none with this id.
     """
-    return only(_load(session, sig_id, id=call_id), _NONE)
+    return only(calls(session, sig_id, id=call_id), _NONE)
 
 
 def lock(session: Session, sig_id: int, call_id: int) -> Call:
@@ -100,18 +102,7 @@ def bring(session: Session, sig_id: int, call_id: int | None, practice_id: int) 
 def of_practice(session: Session, sig_id: int, practice_id: int) -> tuple[Call, ...]:
     """Return the calls for which a practice was written."""
     asked = column(session, CallPracticeRow.call_id, practice_id=practice_id)
-    return _load(session, sig_id, id=asked)
-
-
-def _load(session: Session, sig_id: int, **where: Any) -> tuple[Call, ...]:
-    found = _CALLS.all(session, sig_id=sig_id, **where)
-    ids = [each.id for each in found]
-    answers = _ANSWERS.by(session, "call_id", call_id=ids)
-    brought = _practices(session, ids) if ids else {}
-    return tuple(
-        replace(each, answers=answers[each.id], practices=tuple(brought[each.id]))
-        for each in found
-    )
+    return calls(session, sig_id, id=asked)
 
 
 def _practices(

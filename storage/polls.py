@@ -1,15 +1,13 @@
 """Polls, their times, what people answered, and the messages planned about them."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.outbox import Message, MessageKind
 from bot.domain.polls import Ballot, Poll, PollAnswer, Slot
 from bot.domain.sigs import PersonState
-from storage import outbox
 from storage.directory import CLUSTERS, KEY
 from storage.mapping import record_of, values_of
 from storage.members import MEMBERS
@@ -22,12 +20,7 @@ from storage.statements import (
     lock_rows,
     update_rows,
 )
-from storage.tables import (
-    MeetingRow,
-    PollAnswerRow,
-    PollRow,
-    PollSlotRow,
-)
+from storage.tables import MeetingRow, PollAnswerRow, PollRow, PollSlotRow
 
 _NONE = "There is no such poll in this group. /meeting poll list shows all."
 _POLLS = Query(
@@ -53,35 +46,23 @@ def add(session: Session, sig_id: int, poll: Poll, *, source: str) -> Poll:
     poll_id = insert_record(session, PollRow, poll, **names)
     for slot in poll.slots:
         insert_record(session, PollSlotRow, slot, poll_id=poll_id)
-    return get(session, sig_id, poll_id)
+    return get(session, sig_id, id=poll_id)
 
 
-def by_source(session: Session, sig_id: int, source: str) -> Poll | None:
-    """Return the poll that a form has made already."""
-    return next(iter(_load(session, sig_id, source=source)), None)
+def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
+    """Return the polls of a group, or some, the newest first."""
+    rows = _POLLS.rows(session, sig_id=sig_id, **where)
+    slots = _SLOTS.by(session, "poll_id", poll_id=[row.id for row in rows])
+    return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)
 
 
-def polls(session: Session, sig_id: int) -> tuple[Poll, ...]:
-    """Return the polls of a group, the newest first."""
-    return _load(session, sig_id)
-
-
-def find(session: Session, sig_id: int, number: int) -> Poll:
-    """Return a poll by the number that people say.
+def get(session: Session, sig_id: int, **where: int) -> Poll:
+    """Return a poll of the group: by its ``id``, or the ``number`` that people say.
 
     Raises:
-        NotFoundError: the group has none with this number.
+        NotFoundError: the group has no such.
     """
-    return only(_load(session, sig_id, number=number), _NONE)
-
-
-def get(session: Session, sig_id: int, poll_id: int) -> Poll:
-    """Return a poll of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return only(_load(session, sig_id, id=poll_id), _NONE)
+    return only(polls(session, sig_id, **where), _NONE)
 
 
 def lock(session: Session, sig_id: int, poll_id: int) -> Poll:
@@ -93,28 +74,22 @@ def lock(session: Session, sig_id: int, poll_id: int) -> Poll:
         NotFoundError: the group has none with this id.
     """
     lock_rows(session, PollRow, sig_id=sig_id, id=poll_id)
-    return get(session, sig_id, poll_id)
+    return get(session, sig_id, id=poll_id)
 
 
-def save(session: Session, poll: Poll) -> Poll:
+def save(session: Session, poll: Poll, **links: int) -> Poll:
     """Store what was changed about a poll and its times; return its new version.
+
+    ``links`` are ids in other columns, as that of the meeting which it has made.
 
     Raises:
         StaleVersionError: somebody saved it since it was read.
     """
-    stale = (
-        f"{poll.ref} was changed by somebody else in the meantime. Look at it "
-        f"with /meeting poll {poll.number}, then change it again."
-    )
-    advance(session, PollRow, poll, stale=stale, **values_of(poll, PollRow))
+    values = values_of(poll, PollRow) | links
+    advance(session, PollRow, poll, stale=poll.stale, **values)
     for slot in poll.slots:
         update_rows(session, PollSlotRow, {"starts_at": slot.starts_at}, id=slot.id)
     return replace(poll, version=poll.version + 1)
-
-
-def set_meeting(session: Session, poll_id: int, meeting_id: int) -> None:
-    """Note which meeting a poll has made."""
-    update_rows(session, PollRow, {"meeting_id": meeting_id}, id=poll_id)
 
 
 def ballots(session: Session, sig_id: int, poll_id: int) -> tuple[Ballot, ...]:
@@ -153,16 +128,3 @@ def answer(
 def answerers(session: Session, poll_id: int) -> frozenset[int]:
     """Return the ids of the people who have answered."""
     return frozenset(row.person_id for row in _ANSWERS.rows(session, poll_id=poll_id))
-
-
-def messages(
-    session: Session, poll_id: int, kinds: Collection[MessageKind]
-) -> tuple[Message, ...]:
-    """Return the messages about a poll, the oldest first."""
-    return outbox.MESSAGES.all(session, object_id=poll_id, kind=kinds)
-
-
-def _load(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
-    rows = _POLLS.rows(session, sig_id=sig_id, **where)
-    slots = _SLOTS.by(session, "poll_id", poll_id=[row.id for row in rows])
-    return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)

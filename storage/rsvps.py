@@ -2,7 +2,6 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import datetime
 
 from sqlmodel import Session
 
@@ -16,22 +15,20 @@ from storage.tables import OutboxRow, RsvpRow
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reply:
-    """What a person answered, and since when."""
+    """What a person answered."""
 
     person_id: int
     cluster_id: int | None
     answer: Rsvp
     represented_by: str = ""
-    since: datetime | None = None
 
 
-_REPLIES = Query(Reply, RsvpRow, "created_at", since=[RsvpRow.updated_at])
+_REPLIES = Query(Reply, RsvpRow, "created_at")
 
 
 def answer(session: Session, meeting_id: int, reply: Reply) -> bool:
     """Store what a person answered, and say whether it is another answer."""
-    known = of_person(session, meeting_id, reply.person_id)
-    if known is not None and _said(known) == _said(reply):
+    if of_person(session, meeting_id, reply.person_id) == reply:
         return False
     key = {"meeting_id": meeting_id, "person_id": reply.person_id}
     put(session, RsvpRow, key, values_of(reply, RsvpRow, leave=key))
@@ -49,17 +46,9 @@ def of_meeting(session: Session, meeting_id: int) -> tuple[Reply, ...]:
 
 
 def shown_in(
-    session: Session,
-    sig_id: int,
-    meeting_id: int,
-    *,
-    kinds: Collection[MessageKind],
+    session: Session, sig_id: int, meeting_id: int, *, kinds: Collection[MessageKind]
 ) -> dict[str, str]:
     """Return the messages about a meeting that are out: their places by their keys."""
     where = {"sig_id": sig_id, "object_id": meeting_id, "kind": kinds}
     states = MessageState.SENT, MessageState.CLAIMED
     return pairs(session, OutboxRow.key, OutboxRow.recipient, state=states, **where)
-
-
-def _said(reply: Reply) -> tuple[int | None, Rsvp, str]:
-    return (reply.cluster_id, reply.answer, reply.represented_by)

@@ -1,6 +1,6 @@
 """Answers to invitations in Slack: buttons, forms, who comes."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 
 from slack_sdk.models.blocks import ActionsBlock, Block
 from slack_sdk.models.views import View
@@ -15,54 +15,34 @@ from templates.messages import Post, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
 YES = "rsvp_yes"
-MAYBE = "rsvp_maybe"
-NO = "rsvp_no"
-REPRESENTED = "rsvp_represented"
 WHO = "rsvp_who"
-ANSWERS = {
-    YES: Rsvp.YES,
-    MAYBE: Rsvp.MAYBE,
-    NO: Rsvp.NO,
-    REPRESENTED: Rsvp.REPRESENTED,
+FEATURE = "rsvps"
+PEOPLE = "rsvp_people"
+ANSWERS = {f"rsvp_{answer}": answer for answer in Rsvp}
+# Each answer on its button, as one is told it oneself, and as others read it.
+_WORDS = {
+    Rsvp.YES: ("Yes", "you come", "comes"),
+    Rsvp.MAYBE: ("Maybe", "you may come", "may come"),
+    Rsvp.NO: ("No", "you do not come", "does not come"),
+    Rsvp.REPRESENTED: ("Somebody else goes", "{} goes for you", "{} goes for them"),
 }
-WORDS = {
-    Rsvp.YES: "Yes",
-    Rsvp.MAYBE: "Maybe",
-    Rsvp.NO: "No",
-    Rsvp.REPRESENTED: "Somebody else goes",
-}
+_LIST = 600
+_TEXT = 3500
+_LINE = 400
 
 
 def buttons(meeting: Meeting) -> ActionsBlock:
     """Return the buttons with which everybody answers for themselves."""
     value = str(meeting.id)
-    return ActionsBlock(
-        block_id=f"rsvp_{meeting.id}",
-        elements=[
-            button(WORDS[answer], action, value) for action, answer in ANSWERS.items()
-        ],
-    )
-
-
-_LIST = 600
-ANSWERED: Mapping[Rsvp, str] = {
-    Rsvp.YES: "you come",
-    Rsvp.MAYBE: "you may come",
-    Rsvp.NO: "you do not come",
-    Rsvp.REPRESENTED: "{} goes for you",
-}
-
-
-def clusters(number: int) -> str:
-    """Return a number of clusters in words."""
-    return "1 cluster" if number == 1 else f"{number} clusters"
+    each = [button(_WORDS[said][0], action, value) for action, said in ANSWERS.items()]
+    return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=each)
 
 
 def counts(forecast: Forecast) -> str:
     """Return how many clusters come, in a line of mrkdwn for the channel."""
     if not forecast.seats:
         return "The group has no clusters yet, so there is no quorum to reach."
-    said = f"*Going: {len(forecast.coming)} of {clusters(forecast.seats)}*"
+    said = f"*Going: {len(forecast.coming)} of {count(forecast.seats, 'cluster')}*"
     if forecast.maybe:
         said += f", {len(forecast.maybe)} maybe"
     return f"{said}. {_quorum(forecast)}"
@@ -72,55 +52,45 @@ def _quorum(forecast: Forecast) -> str:
     if forecast.is_met:
         return f"Enough for the quorum of {forecast.needed}."
     if forecast.is_possible:
-        more = f"{forecast.missing} more needed"
-        return f"The quorum is {forecast.needed}: {more}."
+        return f"The quorum is {forecast.needed}: {forecast.missing} more needed."
     return (
         f"The quorum is {forecast.needed}, and too many have said no to reach it. The "
         "chair can move the meeting, or go on without decisions."
     )
 
 
-def expected(forecast: Forecast, names: Mapping[str, str]) -> str:
-    """Return which clusters come, in lines of mrkdwn; nobody is named."""
-    groups = (
+def _expected(forecast: Forecast, names: Mapping[str, str]) -> Iterator[str]:
+    """Yield which clusters come, in lines of mrkdwn; nobody is named."""
+    for title, keys in (
         ("Going", forecast.coming),
         ("Maybe", forecast.maybe),
         ("Not going", forecast.declined),
         ("No answer yet", forecast.silent),
-    )
-    return "\n".join(
-        f"*{title}:* {series(names.get(key, key) for key in keys)}"
-        for title, keys in groups
-        if keys
-    )
-
-
-def series(names: Iterable[str]) -> str:
-    """Return names in a row, sorted and escaped."""
-    return cut(mrkdwn(", ".join(sorted(names, key=str.casefold))), _LIST)
+    ):
+        if named := sorted((names.get(key, key) for key in keys), key=str.casefold):
+            yield f"*{title}:* {cut(mrkdwn(', '.join(named)), _LIST)}"
 
 
 def own(answer: Rsvp | None, represented_by: str) -> str:
     """Return what somebody answered, as they are told."""
     if answer is None:
         return "You have not answered yet."
-    said = ANSWERED[answer].format(stand_in(represented_by))
-    return f"Your answer: {said}."
+    return f"Your answer: {_WORDS[answer][1].format(_stand_in(represented_by))}."
 
 
-def stand_in(represented_by: str) -> str:
+def _stand_in(represented_by: str) -> str:
     """Return who goes instead, escaped."""
     account = account_of(represented_by)
     return f"<@{account}>" if account else mrkdwn(represented_by) or "somebody else"
 
 
-def quorum_of(count: Count) -> str:
+def quorum_of(found: Count) -> str:
     """Return how many clusters were there, and whether that was enough."""
-    if not count.seats:
+    if not found.seats:
         return "The group has no clusters yet, so there was no quorum to reach."
-    there = f"{len(count.present)} of {clusters(count.seats)} were there"
-    met = "the quorum" if count.is_met else "too few for the quorum"
-    return f"{there}: {met} of {count.needed}{' was met' if count.is_met else ''}."
+    there = f"{len(found.present)} of {count(found.seats, 'cluster')} were there"
+    met = "the quorum" if found.is_met else "too few for the quorum"
+    return f"{there}: {met} of {found.needed}{' was met' if found.is_met else ''}."
 
 
 def who(about: About, replies: Replies) -> View:
@@ -146,24 +116,11 @@ def who(about: About, replies: Replies) -> View:
     return forms.modal(WHO, about, blocks, title="Somebody else goes", submit="Save")
 
 
-FEATURE = "rsvps"
-PEOPLE = "rsvp_people"
-_TEXT = 3500
-_LINE = 400
-_SAID = {
-    Rsvp.YES: "comes",
-    Rsvp.MAYBE: "may come",
-    Rsvp.NO: "does not come",
-    Rsvp.REPRESENTED: "{} goes for them",
-}
-
-
 def answered(replies: Replies) -> Post:
     """Confirm an answer to whoever gave it."""
     said = own(replies.own, replies.own_represented_by)
-    head = f"Thank you. {said}"
     until = "You can change it until the meeting begins."
-    return _shown(f"{head} {until}", replies)
+    return _shown(f"Thank you. {said} {until}", replies)
 
 
 def shown(replies: Replies) -> Post:
@@ -176,23 +133,12 @@ def people(replies: Replies, *, offset: int = 0) -> Post:
     guests, meeting = replies.guests, replies.meeting
     title = f"*Answers to {meeting.ref} {mrkdwn(meeting.title)}*"
     if not guests:
-        return _post(f"{title}\nNobody has answered yet.", [])
+        return paragraph(f"{title}\nNobody has answered yet.")
     head = f"{title}{pages.shown(len(guests), offset)}"
     lines = [_line(each) for each in pages.page_of(guests, offset)]
     blocks: list[Block] = [section(head), section("\n".join(lines))]
-    blocks += pager(meeting.id, len(guests), offset)
+    blocks += pages.pager_of(FEATURE, meeting.id, len(guests), offset=offset)
     return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
-
-
-def pager(meeting_id: int, total: int, offset: int) -> list[Block]:
-    """Return the buttons to the other pages; each remembers the meeting."""
-    return pages.pager_of(FEATURE, meeting_id, total, offset=offset)
-
-
-def read_page(value: str) -> tuple[int, int]:
-    """Read which meeting a button is about, and where its page begins."""
-    meeting_id, _, offset = value.partition(":")
-    return int(meeting_id), int(offset or 0)
 
 
 def _shown(said: str, replies: Replies) -> Post:
@@ -201,26 +147,21 @@ def _shown(said: str, replies: Replies) -> Post:
     if replies.is_open or replies.guests:
         parts.append(counts(replies.forecast))
     if replies.names:
-        parts.append(expected(replies.forecast, replies.names))
+        parts += _expected(replies.forecast, replies.names)
     if replies.others:
         parts.append(f"And {replies.others} who speak for no cluster.")
     rest: list[Block] = [buttons(meeting)] if replies.is_open else []
     if replies.may_see_people and replies.guests:
-        value = f"{meeting.id}:0"
-        see = button("Who answered what", PEOPLE, value)
-        rest += row(see)
-    return _post("\n".join(filter(None, parts)), rest)
+        rest += row(button("Who answered what", PEOPLE, f"{meeting.id}:0"))
+    text = "\n".join(parts)
+    return Post(text=cut(text, _TEXT), blocks=[section(text), *rest])
 
 
 def _line(guest: Guest) -> str:
     name = f"<@{guest.user_id}>" if guest.user_id else mrkdwn(guest.role)
     place = mrkdwn(guest.cluster or guest.role)
-    said = _SAID[guest.answer].format(stand_in(guest.represented_by))
+    said = _WORDS[guest.answer][2].format(_stand_in(guest.represented_by))
     return cut(f"• {name} ({place}) {said}", _LINE)
-
-
-def _post(text: str, rest: Sequence[Block]) -> Post:
-    return Post(text=cut(text, _TEXT), blocks=[section(text), *rest])
 
 
 def reminded(number: int) -> Post:

@@ -10,7 +10,7 @@ from datetime import UTC, date, datetime
 from enum import StrEnum
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import AgendaState, Meeting, MeetingStatus
+from bot.domain.meetings import AgendaState, Meeting
 from bot.domain.sigs import Sig
 from bot.domain.text import normalise_line
 
@@ -20,7 +20,6 @@ _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")
 _NOWHERE = "convenor.invalid"
 # Changes are counted in seconds from here on: it fits 32 bits until 2088.
 _FIRST_CHANGE = datetime(2020, 1, 1, tzinfo=UTC)
-_COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
 _ADDRESS = re.compile(
     r"[A-Za-z0-9.!#$%&'*+/=?^_{|}~-]{1,64}@"
     r"(?=.{1,253}$)[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?"
@@ -61,7 +60,7 @@ class Invitation:
     @property
     def method(self) -> Method:
         """What calendars are to do: a request is only for whom it names."""
-        if self.meeting.status is MeetingStatus.CANCELLED:
+        if self.meeting.is_cancelled:
             return Method.CANCEL
         return Method.REQUEST if self.attendee else Method.PUBLISH
 
@@ -155,8 +154,7 @@ def uid_of(sig: Sig, meeting: Meeting) -> str:
 
 def is_told(meeting: Meeting, *, now: datetime) -> bool:
     """Say whether calendars still have to hear of a meeting: it has not begun."""
-    is_open = meeting.status in _COMING or meeting.status is MeetingStatus.CANCELLED
-    return is_open and meeting.starts_at > now
+    return (meeting.is_coming or meeting.is_cancelled) and meeting.starts_at > now
 
 
 def organiser_of(sig: Sig, mail_from: str | None) -> str:

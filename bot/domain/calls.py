@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 from bot.domain import dates
 from bot.domain.dates import Now, Understood
 from bot.domain.errors import InvalidTransitionError
+from bot.domain.public_holidays import next_working_day
 from bot.domain.records import (
     CLUSTER,
     KEY,
@@ -32,7 +33,6 @@ TEXT_LIMIT = 300
 ANSWER_LIMIT = 1000
 LONGEST = timedelta(days=366)
 _USUAL = timedelta(days=14)
-_SATURDAY = 5
 _REMINDED_BEFORE = timedelta(days=2)
 # Of a short time the first two thirds belong to those who need no reminder.
 _PART = 3
@@ -163,9 +163,20 @@ class Standing:
         return len(self.said) + len(self.silent)
 
     @property
-    def wordings(self) -> tuple[Wording, ...]:
-        """What was said, the same words together, what most said first."""
-        return worded(self.said)
+    def wordings(self) -> list[Wording]:
+        """What was said, the same words together, what most said first.
+
+        They are the same whatever their capitals and the dot at the end.
+        """
+        found: dict[str, list[Answer]] = {}
+        for each in self.said:
+            plain = " ".join(each.text.casefold().split()).rstrip(" .!")
+            found.setdefault(plain, []).append(each)
+        wordings = (
+            Wording(text=same[0].text, clusters=tuple(each.cluster for each in same))
+            for same in found.values()
+        )
+        return sorted(wordings, key=lambda each: (not each.text, -len(each.clusters)))
 
     def percent(self, clusters: int) -> int:
         """Return how many of those who answered so many are."""
@@ -208,29 +219,12 @@ def count(
     return tuple(last.values()), tuple(sorted(silent))
 
 
-def worded(answers: Iterable[Answer]) -> tuple[Wording, ...]:
-    """Put the same words together, whatever their capitals and the dot at the end."""
-    found: dict[str, list[Answer]] = {}
-    for each in answers:
-        plain = " ".join(each.text.casefold().split()).rstrip(" .!")
-        found.setdefault(plain, []).append(each)
-    wordings = [
-        Wording(text=same[0].text, clusters=tuple(each.cluster for each in same))
-        for same in found.values()
-    ]
-    return tuple(
-        sorted(wordings, key=lambda each: (not each.text, -len(each.clusters)))
-    )
-
-
 def begun(text: str, today: date) -> Beginning:
     """Read what somebody typed: ``practices about home care until 15 January``.
 
     Without a day that is to come it is in two weeks, and no weekend.
     """
-    day = today + _USUAL
-    while day.weekday() >= _SATURDAY:
-        day += timedelta(days=1)
+    day = next_working_day(today + _USUAL - timedelta(days=1), ())
     ends = _UNTIL.fullmatch(text)
     meant = dates.read(ends[2], Now(day=today)) if ends else None
     if ends and isinstance(meant, Understood) and meant.day > today:

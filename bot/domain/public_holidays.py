@@ -7,8 +7,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import cache, lru_cache
-
-import holidays
+from types import ModuleType
 
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 
@@ -57,17 +56,16 @@ class Holiday:
 @cache
 def countries() -> frozenset[str]:
     """Return the countries whose holidays are known."""
-    return frozenset(holidays.list_supported_countries(include_aliases=False))
+    # ``list_supported_countries`` loads the rules of them all, for half a second.
+    codes = _library().registry.EntityLoader.get_country_codes(include_aliases=False)
+    return frozenset(codes)
 
 
 def places(among: Iterable[str], regions: Iterable[str | None] = ()) -> tuple[str, ...]:
     """Return countries with those parts of them in which NUTS ``regions`` lie."""
-    countries_ = tuple(among)
+    whole = tuple(among)
     parts = {_part_of(region) for region in regions if region}
-    return (
-        *countries_,
-        *sorted(part for part in parts if part and part[:2] in countries_),
-    )
+    return (*whole, *sorted(part for part in parts if part and part[:2] in whole))
 
 
 def on(day: date, among: Collection[str]) -> tuple[Holiday, ...]:
@@ -104,19 +102,21 @@ def _part_of(nuts: str) -> str | None:
     return next((_PARTS[code] for code in codes if code in _PARTS), None)
 
 
+def _library() -> ModuleType:
+    import holidays.registry  # noqa: PLC0415 - only now: the start stays quick
+
+    return holidays
+
+
 @lru_cache(maxsize=2048)
 def _year(place: str, year: int) -> Mapping[date, str]:
     country, _, part = place.partition("-")
-    found: Mapping[date, str] = dict(
-        holidays.country_holidays(
-            country, subdiv=part or None, years=year, language="en_US"
-        )
-    )
-    return found
+    which = {"subdiv": part or None, "years": year, "language": "en_US"}
+    return dict(_library().country_holidays(country, **which))
 
 
 @cache
 def _name(country: str, part: str) -> str:
     """Return what a part of a country is called: the longest of its names."""
-    names = holidays.country_holidays(country).subdivisions_aliases.items()
+    names = _library().country_holidays(country).subdivisions_aliases.items()
     return max((name for name, code in names if code == part), key=len, default=part)

@@ -11,7 +11,6 @@ from bot.domain.text import normalise_line
 
 REPRESENTED_LIMIT = 120
 _MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^<>]*)?>")
-_COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
 _WHO = "Write who goes instead, or choose the person above."
 _ONE = "Choose a person or write a name, not both."
 _YOU = "That is you. Press Yes instead if you come yourself."
@@ -53,7 +52,7 @@ class Replies:
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:
     """Whether people can still answer: until it begins."""
-    return meeting.status in _COMING and now < meeting.starts_at
+    return meeting.is_coming and now < meeting.starts_at
 
 
 def require_open(meeting: Meeting, *, now: datetime) -> None:
@@ -65,7 +64,7 @@ def require_open(meeting: Meeting, *, now: datetime) -> None:
     """
     if is_open(meeting, now=now):
         return
-    if meeting.status is MeetingStatus.CANCELLED:
+    if meeting.is_cancelled:
         raise InvalidTransitionError(
             f"{meeting.ref} was cancelled, so nobody needs to answer. /meeting next "
             "shows the next one."
@@ -89,8 +88,7 @@ def stand_in(text: str, *, person: str | None, own: str | None) -> str:
     words = normalise_line(text)
     if person and words:
         raise InvalidInputError({"represented_by": _ONE})
-    named = _MENTION.fullmatch(words)
-    account = person or (named[1] if named else None)
+    account = person or account_of(words)
     if account is not None and account == own:
         raise InvalidInputError({"person" if person else "represented_by": _YOU})
     if account is not None:

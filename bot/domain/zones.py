@@ -4,7 +4,8 @@ The names are those of the IANA time zone database; a name it gave up is read as
 one that took its place.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from bisect import bisect_left
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from enum import StrEnum
@@ -158,11 +159,16 @@ def clock_change_note(
     """
     if not is_known(zone):
         return ""
-    sentences = [
-        *_own_change(zone, starts_local),
-        *_other_changes(zone, starts_local, others=others),
-    ]
-    return " ".join(sentences)
+    own = _own_change(zone, starts_local)
+    return " ".join((*own, *_other_changes(zone, starts_local, others=others)))
+
+
+def first_second(
+    is_so: Callable[[datetime], bool], low: datetime, high: datetime
+) -> datetime:
+    """Return from when on something holds that is so at ``high`` and not at ``low``."""
+    seconds, second = range(int((high - low).total_seconds())), timedelta(seconds=1)
+    return low + second * bisect_left(seconds, 1, key=lambda n: is_so(low + second * n))
 
 
 def _names(name: str) -> Iterable[str]:
@@ -175,12 +181,13 @@ def _names(name: str) -> Iterable[str]:
 
 
 def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
-    now = resolve(starts_local, zone)
-    before = resolve(starts_local - _WEEK, zone)
-    change = _offset(now.starts_at, zone) - _offset(before.starts_at, zone)
-    if change:
+    now = resolve(starts_local, zone).starts_at
+    before = resolve(starts_local - _WEEK, zone).starts_at
+    old = _offset(before, zone)
+    if change := _offset(now, zone) - old:
         way = "forward" if change > timedelta() else "back"
-        day = _change_day(zone, before.starts_at, now.starts_at)
+        then = first_second(lambda each: _offset(each, zone) != old, before, now)
+        day = then.astimezone(zone_of(zone))
         yield (
             f"The clocks in {place_of(zone)} went {way} by {_length(change)} on "
             f"{day:%A %-d %B}; the meeting stays at {starts_local:%H:%M} there."
@@ -192,9 +199,7 @@ def _other_changes(
 ) -> Iterable[str]:
     now = resolve(starts_local, zone).starts_at
     before = resolve(starts_local - _FOUR_WEEKS, zone).starts_at
-    for other in sorted(set(others) - {zone}):
-        if not is_known(other):
-            continue
+    for other in filter(is_known, sorted(set(others) - {zone})):
         local = now.astimezone(zone_of(other))
         change = (_offset(now, other) - _offset(now, zone)) - (
             _offset(before, other) - _offset(before, zone)
@@ -209,18 +214,6 @@ def _other_changes(
 
 def _offset(moment: datetime, zone: str) -> timedelta:
     return moment.astimezone(zone_of(zone)).utcoffset() or timedelta()
-
-
-def _change_day(zone: str, low: datetime, high: datetime) -> datetime:
-    """Return when the offset changed between two instants, to the minute."""
-    before = _offset(low, zone)
-    while high - low > timedelta(minutes=1):
-        middle = low + (high - low) / 2
-        if _offset(middle, zone) == before:
-            low = middle
-        else:
-            high = middle
-    return high.astimezone(zone_of(zone))
 
 
 def _length(change: timedelta) -> str:

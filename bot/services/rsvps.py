@@ -5,7 +5,6 @@ from datetime import timedelta
 from sqlmodel import Session
 
 from bot.domain import rsvps as rules
-from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
@@ -13,14 +12,12 @@ from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.quorum import Answer, Forecast, forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.domain.sigs import Person, Sig
-from bot.services.meetings.common import asked, numbered, told
+from bot.services.meetings.common import Seats, asked, seats_of, told, with_id
 from bot.services.told import earlier
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
-from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import rsvps as rows
-from storage import successions
 from storage.rsvps import Reply
 
 # The messages that show how many come, and so are brought up to date.
@@ -42,7 +39,7 @@ def answer(
     work: Asked, *, meeting_id: int, said: Rsvp, represented_by: str = ""
 ) -> Replies:
     """Store what the caller answers, in place of what they said before."""
-    meeting, caller = _invited(work, meeting_id), work.caller
+    meeting, caller = with_id(work, meeting_id, missing=_GONE), work.caller
     rules.require_open(meeting, now=work.now)
     is_voice = caller.actor.role in CLUSTER_VOICES
     reply = Reply(
@@ -60,7 +57,7 @@ def answer(
 @reads(Permission.ANSWER_MEETING)
 def answerable(work: Asked, *, meeting_id: int) -> Replies:
     """Return a meeting that the caller can answer now, for a form that asks more."""
-    meeting = _invited(work, meeting_id)
+    meeting = with_id(work, meeting_id, missing=_GONE)
     rules.require_open(meeting, now=work.now)
     return _replies(work, meeting)
 
@@ -74,7 +71,7 @@ def shown(work: Asked, *, text: str) -> Replies:
 @reads(Permission.READ_RSVP)
 def people(work: Asked, *, meeting_id: int) -> Replies:
     """Return who answered what, by person."""
-    return _replies(work, _invited(work, meeting_id))
+    return _replies(work, with_id(work, meeting_id, missing=_GONE))
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
@@ -111,7 +108,7 @@ def _silent(work: Work, meeting: Meeting) -> list[Person]:
 
 def forecast_of(session: Session, sig: Sig, meeting: Meeting) -> Forecast:
     """Return how many clusters are to be expected, one voice each."""
-    return _forecast(session, sig, rows.of_meeting(session, meeting.id))
+    return _forecast(sig, seats_of(session, sig), _given(session, sig, meeting))
 
 
 def _refresh(work: Work, meeting: Meeting) -> None:
@@ -135,75 +132,51 @@ def _refresh(work: Work, meeting: Meeting) -> None:
 earlier_of = earlier(lambda message: message.key.partition(_REFRESH)[0])
 
 
-def _invited(work: Asked, meeting_id: int) -> Meeting:
-    """Return a meeting of the caller's group to which they are invited."""
-    found = meeting_rows.find_by_id(work.session, meeting_id)
-    if found is None or found[0] != work.sig.id:
-        raise NotFoundError(_GONE)
-    return numbered(work, found[1].number)
+def _given(session: Session, sig: Sig, meeting: Meeting) -> list[tuple[Member, Reply]]:
+    """Return the answers of those who are in the group, the first given first."""
+    roster = {each.person.id: each for each in member_rows.roster(session, sig.id)}
+    given = rows.of_meeting(session, meeting.id)
+    return [(roster[e.person_id], e) for e in given if e.person_id in roster]
 
 
-def _forecast(session: Session, sig: Sig, replies: tuple[Reply, ...]) -> Forecast:
+def _forecast(sig: Sig, seats: Seats, given: list[tuple[Member, Reply]]) -> Forecast:
     """Count the answers of those who speak for a cluster now, wherever they did."""
-    known = cluster_rows.clusters(session, sig.id)
-    keys = {each.id: each.key for each in known}
-    seats = {
-        member.person.id: keys.get(member.place.cluster_id or 0)
-        for member in member_rows.roster(session, sig.id)
+    said = (
+        Answer(cluster=seats.key_of(member.place.cluster_id), answer=reply.answer)
+        for member, reply in given
         if member.is_active and member.place.role in CLUSTER_VOICES
-    }
-    return forecast(
-        (
-            Answer(cluster=seats.get(each.person_id), answer=each.answer)
-            for each in replies
-        ),
-        clusters=[each.key for each in cluster_rows.active(session, sig.id)],
-        lineage=successions.lineage(session, sig.id),
-        percent=sig.quorum_percent,
     )
+    percent = sig.quorum_percent
+    return forecast(said, clusters=seats.active, lineage=seats.lineage, percent=percent)
 
 
 def _replies(work: Asked, meeting: Meeting) -> Replies:
-    session, sig, person_id = work.session, work.sig, work.caller.person.id
-    given = rows.of_meeting(session, meeting.id)
-    own = next((each for each in given if each.person_id == person_id), None)
-    expected = _forecast(session, sig, given)
-    may_see = work.may(Permission.READ_RSVP)
-    lineage = successions.lineage(session, sig.id)
-    known = cluster_rows.clusters(session, sig.id) if may_see else ()
-    roster = {each.person.id: each for each in member_rows.roster(session, sig.id)}
-    names = {each.id: each.name for each in known}
-    guests = [
-        _guest(each, roster[each.person_id], names)
-        for each in given
-        if each.person_id in roster
-    ]
-    coming = {Rsvp.YES, Rsvp.REPRESENTED}
+    session, sig, may_see = work.session, work.sig, work.may(Permission.READ_RSVP)
+    seats, given = seats_of(session, sig), _given(session, sig, meeting)
+    own = next((each for _, each in given if each.person_id == work.actor_id), None)
+    known = seats.clusters if may_see else ()
+    names: dict[int | None, str] = {each.id: each.name for each in known}
+    guests = (
+        Guest(
+            user_id=member.person.user_id,
+            role=member.place.role.replace("_", " "),
+            cluster=names.get(member.place.cluster_id)
+            if member.place.role in CLUSTER_VOICES
+            else None,
+            answer=reply.answer,
+            represented_by=reply.represented_by,
+        )
+        for member, reply in given
+    )
+    others = (e for member, e in given if member.place.role not in CLUSTER_VOICES)
     return Replies(
         meeting=meeting,
-        forecast=expected,
-        names={each.key: lineage.name(each.key) for each in known},
+        forecast=_forecast(sig, seats, given),
+        names={each.key: seats.lineage.name(each.key) for each in known},
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
         guests=tuple(guests) if may_see else (),
-        others=sum(
-            each.answer in coming
-            for each in given
-            if each.person_id in roster
-            and roster[each.person_id].place.role not in CLUSTER_VOICES
-        ),
+        others=sum(each.answer in {Rsvp.YES, Rsvp.REPRESENTED} for each in others),
         is_open=rules.is_open(meeting, now=work.now),
         may_see_people=may_see,
-    )
-
-
-def _guest(reply: Reply, member: Member, names: dict[int, str]) -> Guest:
-    is_voice = member.place.role in CLUSTER_VOICES
-    cluster_id = member.place.cluster_id if is_voice else None
-    return Guest(
-        user_id=member.person.user_id,
-        role=member.place.role.replace("_", " "),
-        cluster=names.get(cluster_id) if cluster_id is not None else None,
-        answer=reply.answer,
-        represented_by=reply.represented_by,
     )

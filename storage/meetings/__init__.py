@@ -15,11 +15,10 @@ from storage.conditions import After
 from storage.directory import Directory, directory
 from storage.mapping import record_of, values_of
 from storage.meetings.parts import (
-    Place,
-    network_ids,
     write_agenda,
     write_attendance,
     write_decisions,
+    write_numbered,
 )
 from storage.queries import Query, Row, column, pairs
 from storage.sigs import next_number
@@ -45,29 +44,41 @@ _ATTENDANCE = Query(lambda row: row, AttendanceRow, "position")
 
 
 def all_meetings(
-    session: Session, sig_id: int, *, who: Directory | None = None
+    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
 ) -> tuple[Meeting, ...]:
-    """Return the group's meetings with everything in them, by number."""
-    return _load(session, sig_id, who)
+    """Return the group's meetings, or some, with everything in them, by number."""
+    rows = MEETINGS.rows(session, sig_id=sig_id, **where)
+    ids = [row.id for row in rows]
+    items = _ITEMS.by(session, "meeting_id", meeting_id=ids)
+    decisions = DECISIONS.by(session, "meeting_id", sig_id=sig_id, meeting_id=ids)
+    attendance = _ATTENDANCE.by(session, "meeting_id", meeting_id=ids)
+    if who is None:
+        is_needed = items or attendance
+        who = directory(session, sig_id) if is_needed else Directory({}, {}, {}, {})
+    return tuple(
+        record_of(
+            Meeting,
+            row,
+            agenda=tuple(_item(each, who) for each in items[row.id]),
+            decisions=decisions[row.id],
+            attendance=_to_attendance(attendance[row.id], who),
+        )
+        for row in rows
+    )
 
 
 def find(session: Session, sig_id: int, number: int) -> Meeting | None:
     """Return a meeting with everything in it; None when the group has no such."""
-    return next(iter(_load(session, sig_id, None, number=number)), None)
+    return next(iter(all_meetings(session, sig_id, number=number)), None)
 
 
 def between(
     session: Session, sig_id: int, after: datetime, until: datetime
 ) -> tuple[Meeting, ...]:
     """Return the meetings that begin between two moments."""
-    starts = pairs(
-        session,
-        MeetingRow.id,
-        MeetingRow.starts_at,
-        sig_id=sig_id,
-        starts_at=After(after),
-    )
-    return _load(session, sig_id, None, id=[e for e in starts if starts[e] <= until])
+    later = {"sig_id": sig_id, "starts_at": After(after)}
+    starts = pairs(session, MeetingRow.id, MeetingRow.starts_at, **later)
+    return all_meetings(session, sig_id, id=[e for e in starts if starts[e] <= until])
 
 
 def last(session: Session, sig_id: int) -> Meeting | None:
@@ -79,35 +90,9 @@ def last(session: Session, sig_id: int) -> Meeting | None:
 def find_by_id(session: Session, meeting_id: int) -> tuple[int, Meeting] | None:
     """Return the id of its group and a meeting, for messages that know only its id."""
     for sig_id in column(session, MeetingRow.sig_id, id=meeting_id):
-        for meeting in _load(session, sig_id, None, id=meeting_id):
+        for meeting in all_meetings(session, sig_id, id=meeting_id):
             return sig_id, meeting
     return None
-
-
-def _load(
-    session: Session, sig_id: int, who: Directory | None, **where: Any
-) -> tuple[Meeting, ...]:
-    rows = MEETINGS.rows(session, sig_id=sig_id, **where)
-    ids = [row.id for row in rows]
-    items = _ITEMS.by(session, "meeting_id", meeting_id=ids)
-    decisions = DECISIONS.by(session, "meeting_id", sig_id=sig_id, meeting_id=ids)
-    attendance = _ATTENDANCE.by(session, "meeting_id", meeting_id=ids)
-    if who is None:
-        who = (
-            directory(session, sig_id)
-            if items or attendance
-            else Directory({}, {}, {}, {})
-        )
-    return tuple(
-        record_of(
-            Meeting,
-            row,
-            agenda=tuple(_item(each, who) for each in items[row.id]),
-            decisions=decisions[row.id],
-            attendance=_to_attendance(attendance[row.id], who),
-        )
-        for row in rows
-    )
 
 
 def save(
@@ -128,28 +113,18 @@ def save(
     """
     changed = list(changed)
     who, practices = directory(session, sig_id), practice_ids(session, sig_id)
-    networks = network_ids(session, sig_id)
-    rows = _saved_rows(session, sig_id, changed)
-    for meeting in changed:
-        meeting_id = rows[meeting.number].id
-        write_agenda(
-            session,
-            meeting_id,
-            items=meeting.agenda,
-            who=who,
-            practices=practices,
-            networks=networks,
-        )
-        write_attendance(session, meeting_id, meeting.attendance, who=who)
-    held: list[tuple[Decision, Place]] = [
-        (decision, {"meeting_id": rows[meeting.number].id, "position": position})
-        for meeting in changed
-        for position, decision in enumerate(meeting.decisions)
-    ]
+    networks = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
+    here = {"series_id", "thread_channel_id", "thread_ts"}  # no file knows them
+    said = [values_of(each, MeetingRow, leave=here) for each in changed]
+    rows = write_numbered(session, MeetingRow, sig_id, said)
+    held: list[tuple[Decision, int | None, int]] = []
+    for each in changed:
+        meeting = replace(each, id=rows[each.number].id)
+        write_agenda(session, meeting, who=who, practices=practices, networks=networks)
+        write_attendance(session, meeting, who=who)
+        held += [(e, meeting.id, at) for at, e in enumerate(meeting.decisions)]
     # Those outside of meetings are in the order of their numbers.
-    alone: Place = {"meeting_id": None, "position": 0}
-    held += [(decision, alone) for decision in outside]
-    write_decisions(session, sig_id, held)
+    write_decisions(session, sig_id, [*held, *((each, None, 0) for each in outside)])
 
 
 def decision_ids(session: Session, sig_id: int) -> dict[int, int]:
@@ -165,23 +140,6 @@ def meeting_ids(session: Session, sig_id: int) -> dict[int, int]:
 def practice_ids(session: Session, sig_id: int) -> dict[int, int]:
     """Return the ids of the group's practices by number."""
     return pairs(session, PracticeRow.number, PracticeRow.id, sig_id=sig_id)
-
-
-def _saved_rows(
-    session: Session, sig_id: int, changed: Iterable[Meeting]
-) -> dict[int, MeetingRow]:
-    query = select(MeetingRow).where(MeetingRow.sig_id == sig_id)
-    rows = {row.number: row for row in session.exec(query)}
-    here = {"series_id", "thread_channel_id", "thread_ts"}  # no file knows them
-    for meeting in changed:
-        values = values_of(meeting, MeetingRow, leave=here)
-        if row := rows.get(meeting.number):
-            row.sqlmodel_update(values | {"version": row.version + 1})
-        else:
-            rows[meeting.number] = MeetingRow(sig_id=sig_id, **values)
-            session.add(rows[meeting.number])
-    session.flush()
-    return rows
 
 
 def _item(row: Row, who: Directory) -> AgendaItem:

@@ -1,26 +1,45 @@
 """What belongs to a meeting, stored in place of the rows that are there."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Any, TypeVar
 
 from sqlmodel import Session, select
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import AgendaItem, Attendance, Decision
+from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting
 from storage.directory import Directory
 from storage.mapping import values_of
-from storage.queries import pairs
-from storage.tables import AgendaItemRow, AttendanceRow, DecisionRow, NetworkRow
+from storage.tables import (
+    AgendaItemRow,
+    AttendanceRow,
+    DecisionRow,
+    MeetingRow,
+)
 
-Place = Mapping[str, int | None]
+R = TypeVar("R", MeetingRow, DecisionRow)
+
+
+def write_numbered(
+    session: Session, table: type[R], sig_id: int, said: Iterable[dict[str, Any]]
+) -> dict[int, R]:
+    """Store rows, new or in place of those with their numbers; return all by number."""
+    same = select(table).where(table.sig_id == sig_id)
+    rows = {row.number: row for row in session.exec(same)}
+    for values in said:
+        if row := rows.get(values["number"]):
+            row.sqlmodel_update(values | {"version": row.version + 1})
+        else:
+            rows[values["number"]] = row = table(sig_id=sig_id, **values)
+            session.add(row)
+    session.flush()
+    return rows
 
 
 def write_agenda(
     session: Session,
-    meeting_id: int,
+    meeting: Meeting,
     *,
-    items: Sequence[AgendaItem],
     who: Directory,
     practices: Mapping[int, int],
     networks: Mapping[str, int],
@@ -32,44 +51,42 @@ def write_agenda(
     Raises:
         InvalidInputError: one names somebody or something the group does not know.
     """
-    same = select(AgendaItemRow).where(AgendaItemRow.meeting_id == meeting_id)
+    same = select(AgendaItemRow).where(AgendaItemRow.meeting_id == meeting.id)
     by_id = {row.id: row for row in session.exec(same)}
-    placed = _placed(items, by_id)
+    placed = _placed(meeting.agenda, by_id)
     kept = {row.id for _, row in placed if row is not None}
     for row_id, surplus in by_id.items():
         if row_id not in kept:
             session.delete(surplus)
     for item, row in placed:
         values = _values(item, row, who=who)
-        values["practice_id"] = _known(practices, item.practice, "P-{}")
-        values["network_id"] = _known(networks, item.network, "{}")
+        values["practice_id"] = _known(practices, item.practice, "practice P-{}")
+        values["network_id"] = _known(networks, item.network, "network {}")
         if row is None:
             values["proposed_by"] = item.proposed_by
             values["carried_from_id"] = item.carried_from_id
-            session.add(AgendaItemRow(meeting_id=meeting_id, **values))
+            session.add(AgendaItemRow(meeting_id=meeting.id, **values))
         elif any(getattr(row, name) != value for name, value in values.items()):
             row.sqlmodel_update(values | {"version": row.version + 1})
     session.flush()
 
 
-def write_attendance(
-    session: Session, meeting_id: int, attendance: Attendance, *, who: Directory
-) -> None:
+def write_attendance(session: Session, meeting: Meeting, *, who: Directory) -> None:
     """Store who was there.
 
     Of people who are not known any more nothing can be said, so it stays.
     """
-    same = select(AttendanceRow).where(AttendanceRow.meeting_id == meeting_id)
+    same = select(AttendanceRow).where(AttendanceRow.meeting_id == meeting.id)
     left = {
         (row.person_id, row.cluster_id): row
         for row in session.exec(same)
         if who.key_of(row.person_id, row.cluster_id)
     }
-    for (person_id, cluster_id), values in attendance_values(attendance, who):
+    for (person_id, cluster_id), values in attendance_values(meeting.attendance, who):
         row = left.pop((person_id, cluster_id), None)
         if row is None:
             values |= {"person_id": person_id, "cluster_id": cluster_id}
-            session.add(AttendanceRow(meeting_id=meeting_id, **values))
+            session.add(AttendanceRow(meeting_id=meeting.id, **values))
         else:
             row.sqlmodel_update(values)
     for row in left.values():
@@ -78,35 +95,24 @@ def write_attendance(
 
 
 def write_decisions(
-    session: Session, sig_id: int, held: Sequence[tuple[Decision, Place]]
+    session: Session, sig_id: int, held: Sequence[tuple[Decision, int | None, int]]
 ) -> None:
-    """Store decisions by number, each with its place.
+    """Store decisions by number, each with the id of its meeting and its position.
 
     Raises:
         InvalidInputError: one takes the place of a decision that nobody knows.
     """
-    query = select(DecisionRow).where(DecisionRow.sig_id == sig_id)
-    known = {row.number: row for row in session.exec(query)}
-    for decision, place in held:
-        values = {**decision_values(decision), **place}
-        if row := known.get(decision.number):
-            row.sqlmodel_update(values | {"version": row.version + 1})
-        else:
-            known[decision.number] = DecisionRow(sig_id=sig_id, **values)
-            session.add(known[decision.number])
-    session.flush()
-    for decision, _ in held:
+    said = (
+        decision_values(decision) | {"meeting_id": meeting_id, "position": position}
+        for decision, meeting_id, position in held
+    )
+    known = write_numbered(session, DecisionRow, sig_id, said)
+    for decision, *_ in held:
         old = decision.supersedes
         if old is not None and old not in known:
-            message = f"There is no decision D-{old}."
-            raise InvalidInputError({"supersedes": message})
+            raise InvalidInputError({"supersedes": f"There is no decision D-{old}."})
         known[decision.number].supersedes_id = known[old].id if old else None
     session.flush()
-
-
-def network_ids(session: Session, sig_id: int) -> dict[str, int]:
-    """Return the ids of the group's networks by short name."""
-    return pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
 
 
 def _placed(
@@ -131,27 +137,19 @@ def _values(
     item: AgendaItem, row: AgendaItemRow | None, *, who: Directory
 ) -> dict[str, Any]:
     person_id, cluster_id = who.ids_of(item.presenter)
-    if row is not None and item.presenter is None and not _is_known(row, who):
-        person_id, cluster_id = row.presenter_person_id, row.presenter_cluster_id
+    if row is not None and item.presenter is None:
+        before = row.presenter_person_id, row.presenter_cluster_id
+        if who.key_of(*before) is None:  # nobody whom a file can name
+            person_id, cluster_id = before
     said = values_of(item, AgendaItemRow, leave={"proposed_by", "carried_from_id"})
     links = {"presenter_person_id": person_id, "presenter_cluster_id": cluster_id}
     return said | links
 
 
-def _is_known(row: AgendaItemRow, who: Directory) -> bool:
-    """Whether the presenter, if there is one, is somebody a file can name."""
-    ids = row.presenter_person_id, row.presenter_cluster_id
-    return ids == (None, None) or who.key_of(*ids) is not None
-
-
 def _known(ids: Mapping[Any, int], key: Any, shown: str) -> int | None:
-    if key is None:
-        return None
-    if key not in ids:
-        what = "practice" if isinstance(key, int) else "network"
-        message = f"There is no {what} {shown.format(key)}."
-        raise InvalidInputError({"agenda": message})
-    return ids[key]
+    if key is not None and key not in ids:
+        raise InvalidInputError({"agenda": f"There is no {shown.format(key)}."})
+    return ids.get(key)
 
 
 def attendance_values(

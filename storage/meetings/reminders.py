@@ -1,6 +1,6 @@
-"""What is planned about meetings: read, compared with what is wanted, put right."""
+"""The meetings that reminders are planned for, and what waits about them."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -11,7 +11,6 @@ from bot.domain.outbox import Message, MessageKind, MessageState
 from storage import outbox
 from storage.conditions import After
 from storage.mapping import record_of
-from storage.planning import Plan, changes, compared, still_waiting
 from storage.queries import Query, column
 from storage.tables import MeetingRow, MeetingSeriesRow
 
@@ -54,22 +53,6 @@ def occasions(
         )
         for row in _MEETINGS.rows(session, sig_id=sig_id, **which)
     )
-
-
-def plan(
-    session: Session,
-    sig_id: int,
-    wanted: Iterable[Message],
-    *,
-    about: Collection[int],
-    now: datetime,
-) -> Plan:
-    """Compare what is wanted about these meetings with what is planned.
-
-    What was begun stays as it is.
-    """
-    planned = still_waiting(session, sig_id, KINDS, about)
-    return compared(session, wanted, planned, change=changes, now=now)
 
 
 def waiting(session: Session, sig_id: int) -> tuple[Message, ...]:

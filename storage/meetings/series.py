@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings import COMING, MeetingStatus
 from bot.domain.meetings.recurrence import Series
 from storage import clusters
 from storage.conditions import After
@@ -25,28 +25,19 @@ _SERIES = Query(Series, MeetingSeriesRow)
 def add(session: Session, sig_id: int, series: Series, *, source: str) -> Series:
     """Store a new series; ``source`` is unique for the form it came from."""
     new = insert_record(session, MeetingSeriesRow, series, sig_id=sig_id, source=source)
-    return _load(session, id=new)[0]
+    return of_group(session, sig_id, id=new)[0]
 
 
-def find(session: Session, sig_id: int, series_id: int) -> Series | None:
-    """Return a series of the group."""
-    return next(iter(_load(session, sig_id=sig_id, id=series_id)), None)
+def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
+    """Return the series of the group, or some, the oldest first."""
+    rows = _SERIES.rows(session, sig_id=sig_id, **where)
+    regions = clusters.regions(session, sig_id) if rows else ()
+    return tuple(record_of(Series, row, regions=regions) for row in rows)
 
 
-def find_by_id(session: Session, series_id: int) -> tuple[int, Series] | None:
-    """Return the id of its group and a series, for messages that know only its id."""
-    owner = column(session, MeetingSeriesRow.sig_id, id=series_id)
-    return next(zip(owner, _load(session, id=series_id), strict=False), None)
-
-
-def by_source(session: Session, source: str) -> Series | None:
-    """Return the series that came of a form."""
-    return next(iter(_load(session, source=source)), None)
-
-
-def of_group(session: Session, sig_id: int) -> tuple[Series, ...]:
-    """Return all series of the group, the oldest first."""
-    return _load(session, sig_id=sig_id)
+def find(session: Session, sig_id: int, **where: Any) -> Series | None:
+    """Return a series of the group: by its ``id``, or the ``source`` it came from."""
+    return next(iter(of_group(session, sig_id, **where)), None)
 
 
 def lock(session: Session, sig_id: int, series_id: int) -> Series:
@@ -56,11 +47,11 @@ def lock(session: Session, sig_id: int, series_id: int) -> Series:
         NotFoundError: the group has no such series.
     """
     lock_rows(session, MeetingSeriesRow, sig_id=sig_id, id=series_id)
-    found = _load(session, sig_id=sig_id, id=series_id)
+    found = of_group(session, sig_id, id=series_id)
     return only(found, "There is no such series of meetings in this group.")
 
 
-def change(session: Session, sig_id: int, series: Series) -> Series:
+def change(session: Session, series: Series) -> None:
     """Store what was changed about a series; ``version`` is the one that was read.
 
     Raises:
@@ -68,24 +59,12 @@ def change(session: Session, sig_id: int, series: Series) -> Series:
     """
     values = values_of(series, MeetingSeriesRow)
     advance(session, MeetingSeriesRow, series, stale=_STALE, **values)
-    found = find(session, sig_id, series.id)
-    return found or series
 
 
 def days(session: Session, sig_id: int, series_id: int) -> Mapping[date, MeetingStatus]:
     """Return on which days of its rule a series has meetings, and how they stand."""
     where = {"sig_id": sig_id, "series_id": series_id}
     return pairs(session, MeetingRow.occurs_on, MeetingRow.status, **where)
-
-
-def _load(session: Session, **where: Any) -> tuple[Series, ...]:
-    return tuple(
-        record_of(Series, row, regions=clusters.regions(session, row.sig_id))
-        for row in _SERIES.rows(session, **where)
-    )
-
-
-_COMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED)
 
 
 def zones(session: Session, sig_id: int) -> tuple[str, ...]:
@@ -106,5 +85,5 @@ def coming(
 ) -> tuple[tuple[int, datetime, str, datetime], ...]:
     """Return number, wall time, zone and instant of the meetings to come."""
     when = MeetingRow.starts_local, MeetingRow.zone, MeetingRow.starts_at
-    where = {"sig_id": sig_id, "status": _COMING, "starts_at": After(now)}
+    where = {"sig_id": sig_id, "status": sorted(COMING), "starts_at": After(now)}
     return tuple(columns(session, MeetingRow.number, *when, **where))

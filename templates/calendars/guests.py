@@ -1,9 +1,8 @@
 """Externals without Slack: the list of those invited by e-mail, and the form."""
 
-from collections.abc import Mapping
-from typing import Any
+from functools import partial
 
-from slack_sdk.models.blocks import ActionsBlock, Block
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.calendars import EMAIL_LIMIT, NAME_LIMIT, Guests, MailGuest
@@ -30,6 +29,13 @@ _OFF = (
     "settings CONVENOR_SMTP_URL and CONVENOR_MAIL_FROM. Somebody who can join this "
     "Slack is invited with `/sig members invite`."
 )
+_END = Sure(
+    "End it?",
+    "They get no e-mails any more, and I forget their address.",
+    "End it",
+    "Keep it",
+    is_danger=True,
+)
 _INTRO = (
     "They get each meeting by e-mail, with a file for their calendar; also when it is "
     "moved or cancelled. Please ask them before you write their address here."
@@ -51,7 +57,9 @@ def listed(found: Guests) -> Post:
         text = f"Nobody is invited by e-mail to {group} yet."
     blocks: list[Block] = [section(text)]
     for guest in found.guests[:_SHOWN]:
-        blocks += [section(_line(guest)), _buttons(found, guest)]
+        value = f"{found.sig.id}:{guest.person_id}"
+        end = button("End the invitation", END, value, sure=_END)
+        blocks += section(_line(guest)), *row(end, block_id=f"guest_{guest.person_id}")
     if total > _SHOWN:
         blocks.append(section(f"_{total - _SHOWN} more are not shown here._"))
     invite = button("Invite by e-mail", INVITE, str(found.sig.id), style="primary")
@@ -62,81 +70,45 @@ def form(about: About, offered: InvitationForm) -> View:
     """Ask whom to invite by e-mail, and what for."""
     clusters = {str(each.id): each.name for each in offered.sponsors}
     only = next(iter(clusters)) if len(clusters) == 1 else None
+    needed = partial(forms.text, value=None, required=True)
+    seen = "Only you, the chair and the secretariat see it."
+    role = "For example: head of the hospital pharmacy."
+    latest = f"Until {long_date(offered.latest_end)} at most."
+    some = "For example M-4, M-7. Leave it empty for all of them."
     blocks: list[Block] = [
         section(_INTRO),
-        forms.text(
-            "email",
-            "Their e-mail address",
-            None,
-            limit=EMAIL_LIMIT,
-            hint="Only you, the chair and the secretariat see it.",
-            required=True,
-        ),
-        forms.text(
-            "name",
-            "Their name or role",
-            None,
-            limit=NAME_LIMIT,
-            hint="For example: head of the hospital pharmacy.",
-            required=True,
-        ),
-        forms.text(
-            "organisation",
-            "Their organisation",
-            None,
-            limit=ORGANISATION_LIMIT,
-            required=True,
-        ),
+        needed("email", "Their e-mail address", limit=EMAIL_LIMIT, hint=seen),
+        needed("name", "Their name or role", limit=NAME_LIMIT, hint=role),
+        needed("organisation", "Their organisation", limit=ORGANISATION_LIMIT),
         forms.menu(
             "sponsor", "Which cluster invites them?", clusters, only, required=True
         ),
-        forms.text(
-            "purpose",
-            "What do they take part for?",
-            None,
-            limit=PURPOSE_LIMIT,
-            required=True,
-        ),
+        needed("purpose", "What do they take part for?", limit=PURPOSE_LIMIT),
         forms.day(
-            "expires_on",
-            "Last day",
-            offered.usual_end,
-            hint=f"Until {long_date(offered.latest_end)} at most.",
-            required=True,
+            "expires_on", "Last day", offered.usual_end, hint=latest, required=True
         ),
         forms.text(
-            "meetings",
-            "Only these meetings",
-            None,
-            limit=_MEETINGS_LIMIT,
-            hint="For example M-4, M-7. Leave it empty for all of them.",
+            "meetings", "Only these meetings", None, limit=_MEETINGS_LIMIT, hint=some
         ),
     ]
     view = forms.modal(FORM, about, blocks, title="Invite by e-mail", submit="Invite")
     return Growing(view, Terms)
 
 
-def read(view: Mapping[str, Any]) -> dict[str, Any]:
-    """Read what was typed into the form."""
-    return dict(forms.read_typed(view))
-
-
 def invited(guest: MailGuest) -> Post:
     """Say that the invitation stands, and what they get."""
-    text = (
+    return paragraph(
         f"{mrkdwn(guest.name)} is invited. The meetings that are announced already go "
         f"to {mrkdwn(guest.email)} now, the others when they are announced."
     )
-    return paragraph(text)
 
 
 def ended(guest: MailGuest) -> Post:
     """Say that somebody gets no e-mails any more."""
-    text = (
+    return paragraph(
         f"The invitation of {mrkdwn(guest.name)} is over, and I forgot their address. "
         "What is in their calendar stays there."
     )
-    return paragraph(text)
 
 
 def _line(guest: MailGuest) -> str:
@@ -146,25 +118,3 @@ def _line(guest: MailGuest) -> str:
     said = [until, f"only {only}" if only else "", mrkdwn(guest.purpose)]
     head = ", ".join(part for part in parts if part)
     return f"{head} · {mrkdwn(guest.email)}\n" + " · ".join(filter(None, said))
-
-
-def _buttons(found: Guests, guest: MailGuest) -> Block:
-    end = button(
-        "End the invitation",
-        END,
-        f"{found.sig.id}:{guest.person_id}",
-        sure=Sure(
-            "End it?",
-            "They get no e-mails any more, and I forget their address.",
-            "End it",
-            "Keep it",
-            is_danger=True,
-        ),
-    )
-    return ActionsBlock(block_id=f"guest_{guest.person_id}", elements=[end])
-
-
-def read_end(value: str) -> tuple[int, int]:
-    """Read which guest of which group a button is about."""
-    sig_id, _, person_id = value.partition(":")
-    return int(sig_id), int(person_id)

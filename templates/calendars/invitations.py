@@ -1,172 +1,103 @@
-"""Invitations and calendars as text (RFC 5545), for files, e-mails and the feed.
+"""What invitations and calendars say (RFC 5545), for files, e-mails and the feed.
 
-The library folds lines at 75 octets, never inside a character, ends them with CRLF,
-and escapes text. What it does not do is done here: nothing but one line of clean text
-reaches a property that is not text, and no control character reaches any.
+Nothing but one line of clean text reaches a property that is not text, and no control
+character reaches any: the library does not see to that.
 """
 
-from collections.abc import Iterable, Sequence
-from datetime import UTC, datetime, timedelta
+from collections.abc import Sequence
+from datetime import UTC, datetime
 from typing import Any
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
-import icalendar
-from icalendar import vCalAddress, vDuration, vText
-
-from bot.domain.calendars import (
-    Calendar,
-    Invitation,
-    Method,
-    organiser_of,
-)
+from bot.domain.calendars import Calendar, Invitation, Method, organiser_of
 from bot.domain.meetings import AgendaState, Meeting, MeetingStatus
 from bot.domain.text import normalise, normalise_line
-from templates.calendars.timezones import vtimezone
 from templates.text import link
 
-_PRODUCT = "-//Convenor//Meetings//EN"
-_REFRESH = timedelta(hours=1)
-_ANY_YEAR = 2026
+# A calendar holds at least one component (RFC 5545, 3.4): a zone, in any year.
+_EMPTY = {"UTC": [2026]}
 _SHOWN = {AgendaState.ACCEPTED, AgendaState.DONE}
-_STATUS = {
-    MeetingStatus.PLANNED: "TENTATIVE",
-    MeetingStatus.CANCELLED: "CANCELLED",
-}
+_STATUS = {MeetingStatus.PLANNED: "TENTATIVE", MeetingStatus.CANCELLED: "CANCELLED"}
+_INVITED = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALSE"}
 
 
 def file_of(invitation: Invitation, *, mail_from: str | None = None) -> bytes:
     """Return the file of one meeting, with its method."""
-    found = _calendar(invitation.method)
-    found.add_component(_event(invitation, mail_from))
-    return _written(found, [invitation.meeting])
+    return _written(invitation.method, [invitation], mail_from)
 
 
 def feed(calendar: Calendar, *, mail_from: str | None = None) -> bytes:
     """Return a calendar to subscribe to: the same entries, the same bytes."""
-    found = _calendar(Method.PUBLISH)
-    # The library does not know that these are text, which has to be escaped.
-    name = vText(normalise_line(calendar.sig.name))
-    found.add("name", name)
-    found.add("x-wr-calname", name)
-    found.add("refresh-interval", _REFRESH, parameters={"value": "DURATION"})
-    found.add("x-published-ttl", vDuration(_REFRESH))
-    for entry in calendar.entries:
-        found.add_component(_event(entry, mail_from))
-    if not calendar.entries:
-        # A calendar holds at least one component (RFC 5545, 3.4).
-        found.add_component(vtimezone("UTC", _ANY_YEAR, _ANY_YEAR))
-    return _written(found, [entry.meeting for entry in calendar.entries])
+    name = normalise_line(calendar.sig.name)
+    return _written(Method.PUBLISH, calendar.entries, mail_from, name)
 
 
-def _calendar(method: Method) -> icalendar.Calendar:
-    found = icalendar.Calendar()
-    found.add("prodid", _PRODUCT)
-    found.add("version", "2.0")
-    found.add("calscale", "GREGORIAN")
-    found.add("method", method.value)
-    return found
-
-
-def _written(found: icalendar.Calendar, meetings: Iterable[Meeting]) -> bytes:
+def _written(
+    method: Method,
+    entries: Sequence[Invitation],
+    mail_from: str | None,
+    name: str | None = None,
+) -> bytes:
     """Write it down, with a description of each zone that it names."""
-    years: dict[str, list[int]] = {}
-    for each in meetings:
-        if _is_wall_time(each):
-            years.setdefault(each.zone, []).append(each.starts_local.year)
-    zones = [
-        vtimezone(zone, min(years[zone]), max(years[zone])) for zone in sorted(years)
-    ]
-    found.subcomponents = [*zones, *found.subcomponents]
-    data: bytes = found.to_ical()
-    return data
+    from templates.calendars import ical  # noqa: PLC0415 - only now: the start stays quick
+
+    years: dict[str, list[int]] = {} if entries else _EMPTY
+    for meeting in (each.meeting for each in entries if _wall_zone(each.meeting)):
+        years.setdefault(meeting.zone, []).append(meeting.starts_local.year)
+    events = [_event(each, mail_from) for each in entries]
+    return ical.written(method.value, events, years=years, name=name)
 
 
-def _event(invitation: Invitation, mail_from: str | None) -> icalendar.Event:
-    meeting, event = invitation.meeting, icalendar.Event()
-    event.add("uid", normalise_line(invitation.uid))
-    event.add("sequence", invitation.sequence)
-    event.add("dtstamp", _second(invitation.made_at))
-    event.add("last-modified", _second(invitation.changed_at))
-    for name, moment in (("dtstart", meeting.starts_at), ("dtend", meeting.ends_at)):
-        event.add(name, _moment(meeting, moment))
-    event.add("summary", normalise_line(meeting.title) or meeting.ref)
-    event.add("status", _STATUS.get(meeting.status, "CONFIRMED"))
-    event.add("transp", _transparency(meeting))
+def _event(invitation: Invitation, mail_from: str | None) -> dict[str, Any]:
+    """Return an entry; nobody's answer is expected, that is given in Slack.
+
+    What is published names no attendee (RFC 5546, 3.2.1), nor does the cancellation
+    of it (4.1.3); a request names one (3.2.2), and so does its cancellation (3.2.5).
+    """
+    meeting, sig, attendee = invitation.meeting, invitation.sig, invitation.attendee
+    zone, address = _wall_zone(meeting) or UTC, _address(meeting.join_url)
+    # Parameters have no escape for a double quote (RFC 5545, 3.2).
+    name = normalise_line(sig.name).replace('"', "'")
     optional = {
-        "location": _location(meeting),
-        "url": _address(meeting.join_url),
+        "location": " / ".join(filter(None, (normalise_line(meeting.place), address))),
+        "url": address,
         "description": normalise(_description(invitation)),
+        "attendee": attendee and (f"mailto:{attendee}", _INVITED),
     }
-    for name, value in optional.items():
-        if value:
-            event.add(name, value)
-    _add_people(event, invitation, mail_from)
-    return event
+    return {
+        "uid": normalise_line(invitation.uid),
+        "sequence": invitation.sequence,
+        "dtstamp": _second(invitation.made_at),
+        "last-modified": _second(invitation.changed_at),
+        "dtstart": meeting.starts_at.astimezone(zone),
+        "dtend": meeting.ends_at.astimezone(zone),
+        "summary": normalise_line(meeting.title) or meeting.ref,
+        "status": _STATUS.get(meeting.status, "CONFIRMED"),
+        "transp": "TRANSPARENT" if meeting.is_cancelled else "OPAQUE",
+        "organizer": (f"mailto:{organiser_of(sig, mail_from)}", {"cn": name}),
+    } | {name: value for name, value in optional.items() if value}
 
 
 def _second(moment: datetime) -> datetime:
     return moment.astimezone(UTC).replace(microsecond=0)
 
 
-def _transparency(meeting: Meeting) -> str:
-    is_off = meeting.status is MeetingStatus.CANCELLED
-    return "TRANSPARENT" if is_off else "OPAQUE"
+def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
+    """Return the zone, where its wall time tells both ends for certain.
 
-
-def _add_people(
-    event: icalendar.Event, invitation: Invitation, mail_from: str | None
-) -> None:
-    """Say who invites whom; nobody's answer is expected, that is given in Slack.
-
-    What is published names no attendee (RFC 5546, 3.2.1), nor does the cancellation
-    of it (4.1.3); a request names one (3.2.2), and so does its cancellation (3.2.5).
+    This machine has to know it, and it has to give the stored moment. Calendars
+    disagree about the hours that clocks skip or show twice.
     """
-    sig = invitation.sig
-    name = normalise_line(sig.name)
-    event.add("organizer", _person(organiser_of(sig, mail_from), cn=name))
-    if invitation.attendee:
-        role = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALSE"}
-        event.add("attendee", _person(invitation.attendee, **role))
-
-
-def _person(address: str, **parameters: str) -> vCalAddress:
-    found = vCalAddress(f"mailto:{address}")
-    for name, value in parameters.items():
-        # Parameters have no escape for a double quote (RFC 5545, 3.2).
-        found.params[name] = vText(value.replace('"', "'"))
-    return found
-
-
-def _is_wall_time(meeting: Meeting) -> bool:
-    """Say whether the zone's wall time tells both ends for certain.
-
-    Calendars disagree about the hours that clocks skip or show twice.
-    """
-    zone = _zone(meeting)
-    return zone is not None and all(
-        _is_plain(moment.astimezone(zone))
-        for moment in (meeting.starts_at, meeting.ends_at)
-    )
-
-
-def _zone(meeting: Meeting) -> ZoneInfo | None:
-    """Return the zone, where this machine knows it and it gives the stored moment."""
     try:
         zone = ZoneInfo(meeting.zone)
     except (ZoneInfoNotFoundError, ValueError, OSError):
         return None
-    local = meeting.starts_at.astimezone(zone).replace(tzinfo=None)
-    return zone if local == meeting.starts_local else None
-
-
-def _is_plain(local: datetime) -> bool:
-    return local.replace(fold=0).utcoffset() == local.replace(fold=1).utcoffset()
-
-
-def _moment(meeting: Meeting, moment: datetime) -> datetime:
-    if not _is_wall_time(meeting):
-        return moment.astimezone(UTC)
-    return moment.astimezone(ZoneInfo(meeting.zone))
+    ends = meeting.starts_at.astimezone(zone), meeting.ends_at.astimezone(zone)
+    is_plain = all(
+        e.utcoffset() == e.replace(fold=1 - e.fold).utcoffset() for e in ends
+    )
+    is_stored = ends[0].replace(tzinfo=None) == meeting.starts_local
+    return zone if is_plain and is_stored else None
 
 
 def _address(url: str) -> str:
@@ -175,27 +106,16 @@ def _address(url: str) -> str:
     return "" if found.startswith("mailto:") else found
 
 
-def _location(meeting: Meeting) -> str:
-    parts = (normalise_line(meeting.place), _address(meeting.join_url))
-    return " / ".join(part for part in parts if part)
-
-
 def _description(invitation: Invitation) -> str:
     meeting = invitation.meeting
     parts = [f"{meeting.ref} of {normalise_line(invitation.sig.name)}"]
-    if meeting.status is MeetingStatus.CANCELLED:
-        reason = normalise(meeting.cancelled_reason)
-        parts.append(f"Cancelled. {reason}".strip())
+    if meeting.is_cancelled:
+        parts.append(f"Cancelled. {normalise(meeting.cancelled_reason)}".strip())
     elif address := _address(meeting.join_url):
         parts.append(f"Join: {address}")
-    if agenda := _agenda(meeting):
-        parts.append("Agenda\n" + "\n".join(agenda))
+    shown = enumerate((each for each in meeting.agenda if each.state in _SHOWN), 1)
+    if agenda := [
+        f"{n}. {normalise_line(e.title)} ({e.minutes} min)" for n, e in shown
+    ]:
+        parts.append("\n".join(("Agenda", *agenda)))
     return "\n\n".join(parts)
-
-
-def _agenda(meeting: Meeting) -> Sequence[str]:
-    shown: list[Any] = [each for each in meeting.agenda if each.state in _SHOWN]
-    return [
-        f"{number}. {normalise_line(each.title)} ({each.minutes} min)"
-        for number, each in enumerate(shown, 1)
-    ]

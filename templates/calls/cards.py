@@ -57,11 +57,12 @@ def read_value(carried: str) -> tuple[int, int]:
 
 def question(found: Standing) -> Post:
     """Ask somebody, in private, for their cluster."""
+    effort = _EFFORT[found.call.is_for_practices]
     text = (
         f"*The group asks your cluster:*\n{_quoted(found)}\n"
-        f"{_EFFORT[_seeks(found)]} You can answer until {until(found)}."
+        f"{effort} You can answer until {until(found)}."
     )
-    return _asking(text, found)
+    return paragraph(text, _answer(found), _nothing(found))
 
 
 def reminder(found: Standing) -> Post:
@@ -70,14 +71,13 @@ def reminder(found: Standing) -> Post:
         f"*Your cluster has not answered yet:*\n{_quoted(found)}\n"
         f"There is time until {until(found)}, and I do not ask again."
     )
-    return _asking(text, found)
+    return paragraph(text, _answer(found), _nothing(found))
 
 
 def announcement(found: Standing) -> Post:
     """Return what stands in the channel: how many answered, never who is silent."""
     text = f"*The clusters are asked:* {named(found)}\n{standing(found)}"
-    answers = [_answer(found)] if found.is_open else []
-    return Post(text=text, blocks=[section(text), *row(*answers)])
+    return paragraph(text, _answer(found)) if found.is_open else paragraph(text)
 
 
 def result(found: Standing) -> Post:
@@ -90,7 +90,7 @@ def card(found: Standing) -> Post:
     """Show a call to one reader; what came in is for all once it is over."""
     head = f"{named(found)}\n{standing(found)}"
     blocks: list[Block] = [section(head)]
-    if found.may_lead or not found.is_open or _seeks(found):
+    if found.may_lead or not found.is_open or found.call.is_for_practices:
         blocks += _said(found)
     elif found.own is not None:
         blocks.append(section(f"Your cluster: {_own(found)}"))
@@ -141,7 +141,7 @@ def progress(found: Standing) -> Block:
 def named(found: Standing) -> str:
     """Return what is asked, escaped."""
     text = cut(mrkdwn(found.call.text), _QUESTION)
-    return f"Practices about {text}" if _seeks(found) else f"“{text}”"
+    return f"Practices about {text}" if found.call.is_for_practices else f"“{text}”"
 
 
 def until(found: Standing) -> str:
@@ -165,15 +165,11 @@ def taking_part(found: Standing) -> str:
 
 def _quoted(found: Standing) -> str:
     text = cut(mrkdwn(found.call.text), _QUESTION)
-    return f">Who has a practice about {text}?" if _seeks(found) else f">{text}"
-
-
-def _seeks(found: Standing) -> bool:
-    return found.call.is_for_practices
-
-
-def _asking(text: str, found: Standing) -> Post:
-    return paragraph(text, _answer(found), _nothing(found))
+    return (
+        f">Who has a practice about {text}?"
+        if found.call.is_for_practices
+        else f">{text}"
+    )
 
 
 def _nothing(found: Standing) -> ButtonElement:
@@ -182,7 +178,7 @@ def _nothing(found: Standing) -> ButtonElement:
 
 def _answer(found: Standing) -> ButtonElement:
     """Return the button that opens the form: that of a practice, or of an answer."""
-    if _seeks(found):
+    if found.call.is_for_practices:
         return button("Share a practice", SHARE, value(found), style="primary")
     if found.own is not None:
         return button("Change your answer", ANSWER, value(found))
@@ -196,11 +192,13 @@ def _own(found: Standing) -> str:
 
 def _said(found: Standing) -> list[Block]:
     """Return the answers: counted where clusters could say the same, else listed."""
-    lines = [_counted(found, each) for each in found.wordings if each.is_short]
-    listed = [_listed(found, each) for each in found.wordings if not each.is_short]
+    lines = [_line(found, each) for each in found.wordings if each.is_short]
+    listed = [_line(found, each) for each in found.wordings if not each.is_short]
     if lines and listed:
         lines.append("*In more words*")
-    texts = packed(_brought(found) if _seeks(found) else [*lines, *listed])
+    texts = packed(
+        _brought(found) if found.call.is_for_practices else [*lines, *listed]
+    )
     return [section(each) for each in texts[:_BLOCKS]]
 
 
@@ -215,19 +213,14 @@ def _brought(found: Standing) -> Iterator[str]:
         yield f"_{NOTHING_SAID}:_ {', '.join(_speakers(found, others))}"
 
 
-def _counted(found: Standing, said: Wording) -> str:
-    share = f"*{found.percent(len(said.clusters))} %*"
-    text = mrkdwn(_in_line(said.text)) or f"_{NOTHING_SAID}_"
-    return f"{share} {text} ({_who(found, said)})"
-
-
-def _listed(found: Standing, said: Wording) -> str:
-    return f"• {cut(mrkdwn(_in_line(said.text)), _ANSWER)} ({_who(found, said)})"
-
-
-def _who(found: Standing, said: Wording) -> str:
-    """Name the clusters, and the people who agreed to it."""
-    return cut(", ".join(_speakers(found, said.clusters)), _NAMES)
+def _line(found: Standing, said: Wording) -> str:
+    """Return an answer with its clusters, and the people who agreed to be named."""
+    text = mrkdwn(" ".join(said.text.split()))
+    who = cut(", ".join(_speakers(found, said.clusters)), _NAMES)
+    if not said.is_short:
+        return f"• {cut(text, _ANSWER)} ({who})"
+    share = found.percent(len(said.clusters))
+    return f"*{share} %* {text or f'_{NOTHING_SAID}_'} ({who})"
 
 
 def _speakers(found: Standing, clusters: Iterable[str]) -> Iterator[str]:
@@ -236,10 +229,6 @@ def _speakers(found: Standing, clusters: Iterable[str]) -> Iterator[str]:
         account = found.named.get(people[key] or 0)
         by = f": <@{account}>" if account else ""
         yield f"{mrkdwn(found.names.get(key, key))}{by}"
-
-
-def _in_line(text: str) -> str:
-    return " ".join(text.split())
 
 
 def _buttons(found: Standing) -> Iterator[ButtonElement]:

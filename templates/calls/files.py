@@ -4,7 +4,7 @@ import csv
 import io
 from collections.abc import Sequence
 
-from bot.domain.calls import Standing, Wording
+from bot.domain.calls import Standing
 from bot.domain.errors import UnavailableError
 from bot.domain.exchange.tables import cell
 from templates import charts
@@ -94,9 +94,6 @@ def _shares(found: Standing) -> Sequence[tuple[str, int]]:
     counted = [each for each in found.wordings if each.is_short]
     shown, others = counted[:_ROWS], counted[_ROWS:]
     others += [each for each in found.wordings if not each.is_short]
-    named = [(each.text or NOTHING_SAID, _number([each])) for each in shown]
-    return [*named, (_IN_MORE_WORDS, _number(others))] if others else named
-
-
-def _number(wordings: Sequence[Wording]) -> int:
-    return sum(len(each.clusters) for each in wordings)
+    named = [(each.text or NOTHING_SAID, len(each.clusters)) for each in shown]
+    rest = sum(len(each.clusters) for each in others)
+    return [*named, (_IN_MORE_WORDS, rest)] if others else named

@@ -8,16 +8,8 @@ from typing import Any
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.calls import (
-    ANSWER_LIMIT,
-    NAMED,
-    PRACTICES,
-    QUESTION,
-    TEXT_LIMIT,
-    Beginning,
-    Draft,
-    Standing,
-)
+from bot.domain import calls as rules
+from bot.domain.calls import NAMED, PRACTICES, QUESTION, Beginning, Draft, Standing
 from bot.domain.registers.typed import Values
 from templates import forms
 from templates.calls import cards
@@ -78,19 +70,14 @@ def read(view: Mapping[str, Any]) -> Form:
 
 def new(about: Form, begun: Beginning) -> View:
     """Return the form for a new call."""
+    kind = PRACTICES if begun.is_for_practices else QUESTION
     blocks = [
-        forms.radios(
-            "kind",
-            "What do you ask for?",
-            _KINDS,
-            PRACTICES if begun.is_for_practices else QUESTION,
-            required=True,
-        ),
+        forms.radios("kind", "What do you ask for?", _KINDS, kind, required=True),
         forms.text(
             "text",
             "Your question, or the theme",
             begun.text,
-            limit=TEXT_LIMIT,
+            limit=rules.TEXT_LIMIT,
             placeholder=_EXAMPLE,
             required=True,
         ),
@@ -101,17 +88,10 @@ def new(about: Form, begun: Beginning) -> View:
 
 def preview(about: Form, draft: Draft) -> View:
     """Show what will be sent, and to whom, before it is."""
-    lost = [
-        name
-        for name, account in draft.asked.items()
-        if account is None and name not in draft.by_mail
-    ]
-    asked = [
-        f"• {mrkdwn(cut(name, _NAME))}: <@{account}>"
-        for name, account in draft.asked.items()
-        if account is not None
-    ]
-    asked += [f"• {mrkdwn(cut(name, _NAME))}: by e-mail" for name in draft.by_mail]
+    ways = [(name, f"<@{account}>") for name, account in draft.asked.items() if account]
+    ways += [(name, "by e-mail") for name in draft.by_mail]
+    asked = [f"• {mrkdwn(cut(name, _NAME))}: {way}" for name, way in ways]
+    lost = [name for name in draft.asked if name not in dict(ways)]
     until = long_date(draft.last_day)
     head = f"One private message each, to answer until {until}:"
     asks = "Practices about " if draft.call.is_for_practices else ""
@@ -130,23 +110,18 @@ def preview(about: Form, draft: Draft) -> View:
 
 def answer(about: Form, found: Standing) -> View:
     """Return the form in which somebody answers for their cluster."""
-    own = found.own
+    own, named = found.own, {NAMED: "It may stand beside the answer"}
     blocks: list[Block] = [
         section(f"*{mrkdwn(found.call.text)}*"),
         forms.text(
             "text",
             "The answer of your cluster",
             own.text if own else "",
-            limit=ANSWER_LIMIT,
+            limit=rules.ANSWER_LIMIT,
             lines=True,
             hint="A few words can be counted. Nothing this time? Leave it empty.",
         ),
-        forms.ticks(
-            "name",
-            "Your name",
-            {NAMED: "It may stand beside the answer"},
-            [NAMED] if own and own.is_named else [],
-        ),
+        forms.ticks("name", "Your name", named, named if own and own.is_named else ()),
         forms.note(
             "The group reads the answer with the name of your cluster. You can change "
             f"it until {cards.until(found)}; the last one counts."

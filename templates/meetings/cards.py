@@ -1,4 +1,4 @@
-"""The card of a meeting: when it is for the reader, where, and who comes."""
+"""The card of a meeting (when for the reader, where, who comes), and their lists."""
 
 from collections.abc import Iterable
 
@@ -6,9 +6,10 @@ from slack_sdk.models.blocks import Block
 
 from bot.domain.agendas import listed
 from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.meetings.views import Shown
+from bot.domain.meetings.views import Listed, Shown, Which
 from bot.domain.zones import is_known
-from templates import calendars, rsvps
+from templates import calendars, pages, rsvps
+from templates.documents.words import count
 from templates.forms import note
 from templates.meetings import words
 from templates.messages import Post, button, row, section
@@ -18,35 +19,38 @@ MOVE = "meeting_move"
 CANCEL = "meeting_cancel"
 REOPEN = "meeting_reopen"
 SHOW = "meeting_show"
-_COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
+NEW = "meeting_new"
+PAGES = ("meeting_page_before", "meeting_page_after")
+FILTERS = {which: f"meeting_list_{which}" for which in Which}
+_HEADS = {
+    Which.COMING: "Meetings to come",
+    Which.PAST: "Past meetings, the latest first",
+    Which.CANCELLED: "Cancelled meetings, the latest first",
+}
+_TITLE = 300
 _TEXT = 3000
 
 
-def card(shown: Shown, *, lead: str = "", reader: str | None = None) -> list[Block]:
+def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
     """Return the card; ``lead`` is mrkdwn, already escaped, that stands on top.
 
     ``reader`` is the zone of the one person who reads it: where the clocks agree the
     time stands once. Under it are the buttons with which people answer, while there is
     time.
     """
-    meeting = shown.meeting
-    said = "\n".join((*([lead] if lead else []), *_lines(shown, reader)))
+    meeting, value = shown.meeting, str(shown.meeting.number)
+    said = "\n".join(filter(None, (lead, *_lines(shown, reader))))
     blocks: list[Block] = [section(said)]
-    facts = " · ".join(_facts(shown))
-    if facts:
+    if facts := " · ".join(_facts(shown)):
         blocks.append(note(facts))
-    if meeting.status in _COMING and not shown.is_over:
+    if meeting.is_coming and not shown.is_over:
         blocks += [rsvps.buttons(meeting), calendars.block(meeting)]
-    if shown.may_change:
-        blocks += _changing(shown)
-    return blocks
-
-
-def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
-    """Return the card as a message."""
-    said = (*([lead] if lead else []), *_lines(shown, reader))
-    blocks = card(shown, lead=lead, reader=reader)
-    return Post(text=cut("\n".join(said), _TEXT), blocks=blocks)
+    if shown.may_change and meeting.is_coming:
+        move = button("Move or change", MOVE, value)
+        blocks += row(move, button("Cancel it", CANCEL, value))
+    elif shown.may_change and meeting.is_cancelled and not shown.is_over:
+        blocks += row(button("Re-open", REOPEN, value))
+    return Post(text=cut(said, _TEXT), blocks=blocks)
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
@@ -55,12 +59,34 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     return "\n".join((words.named(meeting), when, words.where(meeting)))
 
 
+def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Post:
+    """Return one page of the list; ``reader`` is the zone of who reads it."""
+    total, which = len(found.meetings), found.which
+    head = f"*{_HEADS[which]}:* {total}{pages.shown(total, offset)}"
+    lines = [
+        pages.row(_line(each, reader), SHOW, each.number)
+        for each in pages.page_of(found.meetings, offset)
+    ] or [section(_nothing(found))]
+    first, names = pages.start_of(total, offset), ("Back", "More")
+    buttons = pages.turning(
+        PAGES, first, total, value=lambda at: f"{which}:{at}", names=names
+    )
+    buttons += [button(e.word, FILTERS[e], f"{e}:0") for e in Which if e is not which]
+    if found.may_schedule:
+        buttons.append(button("Schedule", NEW, "new", style="primary"))
+    return Post(text=head, blocks=[section(head), *lines, *row(*buttons)])
+
+
+def read_place(value: str) -> tuple[Which, int]:
+    """Read which list a button leads to, and where it begins."""
+    which, _, offset = value.partition(":")
+    return Which(which), int(offset or 0)
+
+
 def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
     meeting = shown.meeting
-    yield words.named(meeting)
-    yield words.when(meeting, reader=reader)
-    yield words.where(meeting)
-    if meeting.status is MeetingStatus.CANCELLED:
+    yield summary(meeting, reader=reader)
+    if meeting.is_cancelled:
         yield f":x: *Cancelled.* {mrkdwn(meeting.cancelled_reason)}".rstrip()
     elif meeting.moved_from and meeting.moved_from != meeting.starts_local.date():
         yield f"Moved from {words.day(meeting.moved_from)}."
@@ -77,25 +103,27 @@ def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
 
 def _facts(shown: Shown) -> Iterable[str]:
     meeting = shown.meeting
-    if meeting.status not in _COMING:
-        yield words.STATES[meeting.status].capitalize()
-    agenda = listed(meeting)
-    if agenda:
-        points = "1 point" if len(agenda) == 1 else f"{len(agenda)} points"
+    if not meeting.is_coming:
+        yield words.state(meeting)
+    if agenda := listed(meeting):
         planned = words.length(sum(item.minutes for item in agenda))
-        yield f"Agenda: {points}, {planned or '0 min'}"
-    if meeting.status in _COMING and shown.forecast.seats:
+        yield f"Agenda: {count(len(agenda), 'point')}, {planned or '0 min'}"
+    if meeting.is_coming and shown.forecast.seats:
         yield rsvps.counts(shown.forecast)
 
 
-def _changing(shown: Shown) -> list[Block]:
-    meeting, value = shown.meeting, str(shown.meeting.number)
-    elements = []
-    if meeting.status in _COMING:
-        elements = [
-            button("Move or change", MOVE, value),
-            button("Cancel it", CANCEL, value),
-        ]
-    elif meeting.status is MeetingStatus.CANCELLED and not shown.is_over:
-        elements = [button("Re-open", REOPEN, value)]
-    return row(*elements)
+def _line(meeting: Meeting, reader: str | None) -> str:
+    when = words.when(meeting, reader=reader, both="{0} ({1})")
+    line = f"*{meeting.ref}* {cut(mrkdwn(meeting.title), _TITLE)}\n{when}"
+    if meeting.is_cancelled and meeting.cancelled_reason:
+        return f"{line}\nCancelled: {mrkdwn(meeting.cancelled_reason)}"
+    is_usual = meeting.status in {MeetingStatus.SCHEDULED, MeetingStatus.HELD}
+    return line if is_usual else f"{line}\n{words.state(meeting)}"
+
+
+def _nothing(found: Listed) -> str:
+    if found.which is not Which.COMING:
+        return "There are none."
+    if found.may_schedule:
+        return "None is planned. `/meeting schedule` plans one, or a whole series."
+    return "None is planned. Ask your chair when you meet next."

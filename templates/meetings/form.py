@@ -1,26 +1,42 @@
 """The forms of meetings: schedule, change one or its series, cancel."""
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Any
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
+from bot.domain import public_holidays
+from bot.domain.countries import CONTINENTS, COUNTRIES
 from bot.domain.meetings import Meeting
-from bot.domain.meetings.recurrence import Series
-from bot.domain.meetings.schedules import Scope
+from bot.domain.meetings import schedules as rules
+from bot.domain.meetings.recurrence import OnHoliday, Series
+from bot.domain.meetings.reminders import LADDER
+from bot.domain.meetings.schedules import Mode, Repeats, Scope
 from bot.domain.meetings.views import Changed, Versions
-from bot.domain.registers.typed import Values
+from bot.domain.records import Worded
+from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
 from templates import forms
 from templates.growing import Growing
-from templates.meetings import cards, inputs
+from templates.meetings import cards, words
 from templates.messages import section
+from templates.sigs.inputs import zone
 
 SCHEDULE = "meeting_schedule"
 CHANGE = "meeting_change"
 RULE = "meeting_rule"
 CALL_OFF = "meeting_call_off"
+_LINK = "An address that starts with https://. It can come later."
+_ZONE = (
+    "The meeting keeps its time on the clocks of this place, in summer and in winter. "
+    "Everybody else sees it in their own time."
+)
+_REPEATS = (
+    "Read from the day above: if it is the second Tuesday of its month, the others are "
+    "second Tuesdays too."
+)
+_ENDS = "Leave it empty if it goes on until you end it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,6 +55,16 @@ class Form:
     scope: Scope = Scope.THIS
     typed: Values = field(default_factory=dict)
 
+    def remembered(self, kept: Collection[str] = ()) -> dict[str, Any]:
+        """Return it as a view remembers it; of what was typed only what is ``kept``."""
+        # Nothing chosen in a menu of several says something, an empty text does not.
+        typed = {
+            k: v for k, v in self.typed.items() if k in kept and v not in ("", None)
+        }
+        about = {"g": self.sig_id, "n": self.nonce, "i": self.number}
+        seen = {"v": self.seen.meeting, "w": self.seen.series}
+        return about | seen | {"s": self.scope.value, "t": typed}
+
 
 def read(view: Mapping[str, Any]) -> Form:
     """Read a form with what was typed now and before."""
@@ -56,26 +82,23 @@ def read(view: Mapping[str, Any]) -> Form:
 
 def schedule(about: Form) -> View:
     """Return the form for a new meeting or series."""
-    blocks = [*inputs.details(about.typed), *inputs.rule(about.typed)]
-    kept = replace(about, typed={})
-    title, submit = "Schedule a meeting", "Preview"
-    view = modal(SCHEDULE, kept, blocks, title=title, submit=submit)
+    blocks, title = [*_details(about.typed), *_rule(about.typed)], "Schedule a meeting"
+    view = forms.dialog(
+        SCHEDULE, about.remembered(), blocks, title=title, submit="Preview"
+    )
     return Growing(view, Meeting, Series)
 
 
 def rule(about: Form) -> View:
     """Return the form in which a series is changed, from a meeting on."""
-    scope = inputs.SCOPES[about.scope].lower()
     said = (
-        f"*{scope[0].upper()}{scope[1:]}* will follow what you choose here. Nothing is "
-        "saved before the preview. Meetings that were moved alone, cancelled or held "
-        "stay as they are."
+        f"*{about.scope.word}* will follow what you choose here. Nothing is saved "
+        "before the preview. Meetings that were moved alone, cancelled or held stay as "
+        "they are."
     )
-    typed = {name: value for name, value in about.typed.items() if name == "reason"}
-    blocks = [section(said), *inputs.details(about.typed), *inputs.rule(about.typed)]
-    kept = replace(about, typed=typed)
-    title, submit = "Change the series", "Preview"
-    view = modal(RULE, kept, blocks, title=title, submit=submit)
+    blocks = [section(said), *_details(about.typed), *_rule(about.typed)]
+    meta = about.remembered(["reason"])
+    view = forms.dialog(RULE, meta, blocks, title="Change the series", submit="Preview")
     return Growing(view, Meeting, Series)
 
 
@@ -84,29 +107,25 @@ def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
 
     Where somebody else came before, their change stands on top.
     """
-    blocks: list[Block] = [section(said) for said in _stale(changed, reader)]
-    if changed.series is not None or changed.meeting.series_id is not None:
-        blocks.append(inputs.scope(about.scope, tuple(Scope)))
-    blocks += inputs.details(about.typed)
-    blocks.append(inputs.reason(about.typed, required=False))
+    blocks = [*_stale(changed, reader), *_scope(about, changed, [*Scope])]
+    blocks += [*_details(about.typed), _reason(about.typed, required=False)]
     title = f"Change {changed.meeting.ref}"
-    kept = replace(about, typed={})
-    view = modal(CHANGE, kept, blocks, title=title, submit="Save")
+    view = forms.dialog(CHANGE, about.remembered(), blocks, title=title, submit="Save")
     return Growing(view, Meeting)
 
 
 def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> View:
     """Return the form in which a meeting is cancelled, or all from it on."""
-    blocks: list[Block] = [section(said) for said in _stale(changed, reader)]
-    blocks.append(section(cards.summary(changed.meeting, reader=reader)))
-    if changed.series is not None or changed.meeting.series_id is not None:
-        blocks.append(inputs.scope(about.scope, (Scope.THIS, Scope.FOLLOWING)))
-    blocks.append(inputs.reason(about.typed, required=True))
-    title = f"Cancel {changed.meeting.ref}"
-    kept = replace(about, typed={})
-    return modal(
+    blocks = [
+        *_stale(changed, reader),
+        section(cards.summary(changed.meeting, reader=reader)),
+        *_scope(about, changed, [Scope.THIS, Scope.FOLLOWING]),
+        _reason(about.typed, required=True),
+    ]
+    meta, title = about.remembered(), f"Cancel {changed.meeting.ref}"
+    return forms.dialog(
         CALL_OFF,
-        kept,
+        meta,
         blocks,
         title=title,
         submit="Cancel the meeting",
@@ -114,39 +133,105 @@ def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> Vie
     )
 
 
-def modal(
-    callback_id: str,
-    about: Form,
-    blocks: Sequence[Block],
-    *,
-    title: str,
-    submit: str,
-    close: str = "Cancel",
-) -> View:
-    """Return a modal that remembers what it is about."""
-    meta = {
-        "g": about.sig_id,
-        "n": about.nonce,
-        "i": about.number,
-        "v": about.seen.meeting,
-        "w": about.seen.series,
-        "s": about.scope.value,
-        # Nothing chosen in a menu of several says something, an empty text does not.
-        "t": {
-            name: said for name, said in about.typed.items() if said not in ("", None)
-        },
-    }
-    return forms.dialog(
-        callback_id, meta, blocks, title=title, submit=submit, close=close
-    )
-
-
-def _stale(changed: Changed, reader: str | None) -> list[str]:
-    if not changed.is_stale:
-        return []
+def _stale(changed: Changed, reader: str | None) -> list[Block]:
     said = (
         ":warning: *Somebody changed this meeting while you typed.* This is how it is "
         f"now:\n{cards.summary(changed.meeting, reader=reader)}\n"
         "What you typed is below. If it should hold instead, press the button again."
     )
-    return [said]
+    return [section(said)] if changed.is_stale else []
+
+
+def _scope(about: Form, changed: Changed, offered: Sequence[Scope]) -> list[Block]:
+    """Ask which meetings are meant, of one that belongs to a series."""
+    if changed.meeting.series_id is None:
+        return []
+    asks = "Which meetings of the series?"
+    chosen = about.scope if about.scope in offered else Scope.THIS
+    return [forms.radios("scope", asks, _words(offered), chosen, required=True)]
+
+
+def _reason(typed: Values, *, required: bool) -> Block:
+    known, hint = Typed(typed).raw("reason"), "Everybody reads it in the channel."
+    return forms.text(
+        "reason", "Why?", known, limit=rules.REASON_LIMIT, hint=hint, required=required
+    )
+
+
+def _details(typed: Values) -> list[Block]:
+    """Ask when and where a meeting is."""
+    known, (low, high) = Typed(typed).raw, rules.DURATION
+    takes, meet = "How many minutes does it take?", "How do people meet?"
+    return [
+        forms.text(
+            "title", "Title", known("title"), limit=rules.TITLE_LIMIT, required=True
+        ),
+        forms.day("day", "Day (of a series, the first)", known("day"), required=True),
+        forms.time("time", "Time", known("time"), required=True),
+        zone(known("zone"), hint=_ZONE),
+        forms.number(
+            "duration", takes, known("duration"), low=low, high=high, required=True
+        ),
+        forms.menu("mode", meet, _words(Mode), known("mode"), required=True),
+        forms.text(
+            "join_url",
+            "Link to join",
+            known("join_url"),
+            limit=ADDRESS_LIMIT,
+            hint=_LINK,
+        ),
+        forms.text("place", "Place", known("place"), limit=rules.PLACE_LIMIT),
+    ]
+
+
+def _rule(typed: Values) -> list[Block]:
+    """Ask how a meeting repeats."""
+    known, countries = Typed(typed).raw, public_holidays.countries()
+    repeats = known("repeats") or Repeats.ONCE
+    months = {str(number): name for number, name in enumerate(words.MONTHS, start=1)}
+    skipped = [each for each in typed.get("skip_months") or () if each in months]
+    continents = {
+        name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
+        for name, codes in CONTINENTS.items()
+    }
+    ladder = {str(each): f"{words.before(each)} before" for each in rules.REMINDERS}
+    chosen = typed.get("reminders")
+    reminded = map(str, LADDER) if chosen is None else chosen
+    return [
+        forms.menu(
+            "repeats",
+            "How does it repeat?",
+            _words(Repeats),
+            repeats,
+            hint=_REPEATS,
+            required=True,
+        ),
+        forms.number(
+            "every", "Every how many months or weeks?", known("every"), low=1, high=52
+        ),
+        forms.day("ends_on", "Last day of the series", known("ends_on"), hint=_ENDS),
+        *forms.many("skip_months", "Months without a meeting", months, skipped),
+        *forms.many(
+            "holiday_countries",
+            "Countries whose public holidays count",
+            continents,
+            [
+                each
+                for each in typed.get("holiday_countries") or ()
+                if each in countries
+            ],
+            placeholder="Type to search",
+            most=rules.MAX_COUNTRIES,
+        ),
+        forms.menu(
+            "on_holiday",
+            "When it falls on one of them",
+            _words(OnHoliday),
+            known("on_holiday"),
+        ),
+        *forms.many("reminders", "When is the channel reminded?", ladder, reminded),
+    ]
+
+
+def _words(offered: Iterable[Worded]) -> dict[str, str]:
+    return {each.value: each.word for each in offered}

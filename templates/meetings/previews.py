@@ -1,71 +1,77 @@
 """What a schedule comes to, before it is saved: dates, local times, warnings."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.recurrence import USUAL_AHEAD, Fate, Series
-from bot.domain.meetings.schedules import AHEAD, REASON_LIMIT
-from bot.domain.meetings.views import Preview, Reshaping
+from bot.domain.meetings.recurrence import Fate, Series, Turn
+from bot.domain.meetings.schedules import AHEAD, REASON_LIMIT, Schedule
+from bot.domain.meetings.views import Reshaping
 from bot.domain.registers.typed import Typed
+from bot.domain.zones import Moment, Shift, local_times, place_of
 from templates import forms
+from templates.documents.words import count, sentence_case
+from templates.documents.words import series as in_a_row
 from templates.meetings import words
-from templates.meetings.form import Form, modal
+from templates.meetings.form import Form
 from templates.messages import section
 from templates.text import cut, mrkdwn
+from templates.times import WEEKDAYS
 
 PREVIEW = "meeting_preview"
 RULE_PREVIEW = "meeting_rule_preview"
 _SHOWN = 24
 _LIST = 2500
+_PLACES = 600
+_SATURDAY = 5
 _STALE = (
     ":warning: *Somebody changed this series while you typed.* Below is what your "
     "change comes to now; nothing is saved yet."
 )
 
 
-def schedule(about: Form, preview: Preview) -> View:
+def schedule(about: Form, preview: Schedule) -> View:
     """Return the second step of scheduling; *Back* leads to the form, as it was."""
-    series = preview.schedule.series
-    blocks: list[Block] = [section(f"*{mrkdwn(preview.schedule.details.title)}*")]
-    if series is None:
+    blocks: list[Block] = [section(f"*{mrkdwn(preview.meeting.title)}*")]
+    if preview.series is None:
         known = Typed(about.typed).raw("reason")
         note = forms.text("reason", "A note for everybody", known, limit=REASON_LIMIT)
-        blocks += [section(words.turn(turn, preview.people)) for turn in preview.turns]
-        blocks.append(note)
+        blocks += [section(_turn(preview.turns[0], preview.people)), note]
     else:
-        blocks += [*_of(series), *_dates(preview)]
-        blocks.append(_ahead(about, series))
-    return modal(PREVIEW, about, blocks, title="Preview", submit="Save", close="Back")
+        blocks += [*_dates(preview.series, preview), _ahead(about, preview.series)]
+    return _modal(PREVIEW, about, blocks)
 
 
 def reshaping(about: Form, preview: Reshaping) -> View:
     """Return what a change of a series comes to; *Back* leads to the form."""
     blocks: list[Block] = [section(_STALE)] if preview.is_stale else []
-    blocks += [*_of(preview.series), *_dates(preview)]
+    blocks += _dates(preview.series, preview)
     if said := "\n".join(_effects(preview)):
         blocks.append(section(cut(said, _LIST)))
-    blocks.append(_ahead(about, preview.series))
-    return modal(
-        RULE_PREVIEW, about, blocks, title="Preview", submit="Save", close="Back"
+    return _modal(RULE_PREVIEW, about, [*blocks, _ahead(about, preview.series)])
+
+
+def _modal(callback_id: str, about: Form, blocks: list[Block]) -> View:
+    meta = about.remembered(about.typed)
+    return forms.dialog(
+        callback_id, meta, blocks, title="Preview", submit="Save", close="Back"
     )
 
 
-def _of(series: Series) -> list[Block]:
-    rule = words.rule(series)
-    said = [f"{rule[0].upper()}{rule[1:]}.", *words.remarks(series)]
-    said.append(words.reminders(series))
-    return [section("\n".join(said))]
-
-
-def _dates(preview: Preview | Reshaping) -> Iterable[Block]:
+def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Block]:
+    """Yield a rule in words, and the next dates that it comes to."""
+    reminded = "The channel gets no reminders."
+    if ladder := in_a_row([words.before(each) for each in series.ladder]):
+        reminded = f"The channel is reminded {ladder} before."
+    rule = f"{sentence_case(words.rule(series))}."
+    yield section("\n".join((rule, *words.remarks(series), reminded)))
     meeting = sum(turn.moment is not None for turn in preview.turns)
     heading = "The next meeting" if meeting == 1 else f"The next {meeting} meetings"
     yield section(f"*{heading}*, and what the clocks of the members say:")
     for turn in preview.turns[:_SHOWN]:
-        yield section(words.turn(turn, preview.people))
+        yield section(_turn(turn, preview.people))
     if any(turn.fate is Fate.ASKS for turn in preview.turns):
         yield forms.note("I ask you about such a day as soon as its meeting is made.")
 
@@ -93,10 +99,62 @@ def _ahead(about: Form, series: Series) -> Block:
     return forms.number(
         "ahead",
         "How many meetings should exist ahead?",
-        str(typed or series.ahead or USUAL_AHEAD),
+        str(typed or series.ahead),
         low=low,
         high=high,
         hint="They have an agenda and can be answered. When one is over, the next "
         "is made.",
         required=True,
     )
+
+
+def _turn(one: Turn, people: Mapping[str, int]) -> str:
+    """Return a meeting in everybody's time, or why there is none."""
+    if one.moment is None:
+        return f":heavy_minus_sign: {_left_out(one)}"
+    head = f"*{words.wall(one.moment.starts_local, one.moment.zone)}*"
+    warnings = (f":warning: {said}" for said in _warnings(one, one.moment))
+    return "\n".join(filter(None, (head, _clocks(one.moment, people), *warnings)))
+
+
+def _left_out(one: Turn) -> str:
+    day, month = one.occurs_on, words.MONTHS[one.occurs_on.month - 1]
+    if one.fate is Fate.NO_SUCH_DAY:
+        return f"{month} {day.year}: no meeting, this month has no such day."
+    if one.fate is Fate.SKIPPED_MONTH:
+        return f"{words.day(day)}: no meeting in {month}."
+    holidays = words.holidays(one.holidays)
+    return f"{words.day(day)}: no meeting, public holiday: {holidays}."
+
+
+def _warnings(one: Turn, moment: Moment) -> Iterable[str]:
+    """Yield what holidays, the weekend and the change of the clocks do to a meeting."""
+    local, holidays = moment.starts_local, words.holidays(one.holidays)
+    if one.fate is Fate.MEETS_LATER:
+        yield f"Moved from {words.day(one.occurs_on)}, a public holiday: {holidays}."
+    elif one.fate is Fate.ASKS:
+        yield f"Public holiday: {holidays}. I will ask you what to do."
+    elif local.weekday() >= _SATURDAY:
+        yield f"This is a {WEEKDAYS[local.weekday()]}."
+    place = mrkdwn(place_of(moment.zone))
+    if moment.shift is Shift.GAP:
+        yield (
+            f"There is no {one.wall:%H:%M} in {place} on this day, the clocks go "
+            f"forward: the meeting is at {local:%H:%M}."
+        )
+    elif moment.shift is Shift.OVERLAP:
+        yield (
+            f"{local:%H:%M} comes twice in {place} on this day, the clocks go back: "
+            "the first one is meant."
+        )
+
+
+def _clocks(moment: Moment, people: Mapping[str, int]) -> str:
+    """Return what the clocks of the members say: Tallinn 15:00 (3 people)."""
+    said = []
+    for each in local_times(moment.starts_at, people):
+        many = count(each.people, "person", "people")
+        other_day = each.local.date() != moment.starts_local.date()
+        name = f" {WEEKDAYS[each.local.weekday()]}" if other_day else ""
+        said.append(f"{place_of(each.zone)}{name} {each.local:%H:%M} ({many})")
+    return cut(mrkdwn(" · ".join(said)), _PLACES)

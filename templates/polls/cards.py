@@ -1,6 +1,6 @@
 """A poll as a message: the question in the channel, its state, the chairs' result."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
@@ -16,17 +16,18 @@ from templates.messages import (
     section,
 )
 from templates.polls import words
-from templates.text import cut, mrkdwn
+from templates.text import cut
 
 FEATURE = "polls"
 _TEXT = 3500
 _PLACES = "Outside 9:00 to 17:00"
+_CLOSE = "Close the poll now?", "Nobody can answer any more. You choose a time next."
+_CANCEL = "Cancel the poll?", "The answers are of no use then, and none is chosen."
 
 
 def question(board: Board) -> Post:
     """Return what stands in the channel: the times, the count, how to answer."""
-    is_open = board.poll.state is PollState.OPEN
-    return _shown(board, [_answer(board)] if is_open else [])
+    return _shown(board, _answer(board))
 
 
 def card(board: Board) -> Post:
@@ -36,7 +37,7 @@ def card(board: Board) -> Post:
     return _shown(board, _buttons(board))
 
 
-def _shown(board: Board, buttons: Sequence[ButtonElement]) -> Post:
+def _shown(board: Board, buttons: Iterable[ButtonElement]) -> Post:
     head = _head(board)
     slots = [section(_about(board, count)) for count in board.tally.counts]
     note = forms.note(f"{words.taking_part(board)} {words.RULE}")
@@ -75,45 +76,44 @@ def reminder(board: Board) -> Post:
 def zone_corrected(board: Board) -> Post:
     """Tell somebody who answered that the times are others than they saw."""
     poll = board.poll
-    city = mrkdwn(poll.zone.rpartition("/")[2].replace("_", " "))
+    city = words.city(poll.zone)
     text = (
         f"The time zone of {words.named(poll)} was corrected: its times are in "
         f"{city} time now. Your answers are kept. Please look whether they still hold:"
     )
-    lines = [words.when(slot) for slot in poll.slots]
-    return _with_buttons("\n".join((text, *lines)), board)
+    return _with_buttons("\n".join((text, *map(words.when, poll.slots))), board)
 
 
 def opened(poll: Poll) -> Post:
     """Say that a poll is on its way."""
-    text = (
+    return paragraph(
         f"{words.named(poll)} goes to the channel now. I remind those who have not "
         "answered, in private, and bring you the result at the deadline: "
         f"{words.deadline(poll)}. `/meeting poll {poll.number}` shows how it stands."
     )
-    return paragraph(text)
 
 
 def answered(poll: Poll) -> Post:
     """Say that an answer is in."""
-    text = (
+    return paragraph(
         f"Thank you, your answer to {words.named(poll)} is in. You can change it until "
         f"{words.deadline(poll)}: press *Answer* again."
     )
-    return paragraph(text)
 
 
 def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     """List the polls, a page at a time."""
     if not polls:
-        text = "No polls yet. The chair asks for a date with `/meeting poll`."
-        return paragraph(text)
+        return paragraph(
+            "No polls yet. The chair asks for a date with `/meeting poll`."
+        )
     many = "1 poll" if len(polls) == 1 else f"{len(polls)} polls"
     head = f"*{many}*{pages.shown(len(polls), offset)}"
     blocks: list[Block] = [section(head)]
     lines = []
     for poll in pages.page_of(polls, offset):
-        lines.append(f"{words.named(poll)}\n{_standing(poll)}")
+        until = f" until {words.deadline(poll)}" if poll.is_open else ""
+        lines.append(f"{words.named(poll)}\n{poll.state.word}{until}")
         shown = button("Show", words.SHOW, words.value(poll, sig_id))
         blocks.append(section(lines[-1], shown))
     blocks += pages.pager(FEATURE, len(polls), offset)
@@ -131,12 +131,6 @@ def _head(board: Board) -> str:
         f"`/meeting show {board.meeting_ref}` shows when and where.",
     }[poll.state]
     return f"{words.named(poll)}\n{words.facts(poll)}\n{said}"
-
-
-def _standing(poll: Poll) -> str:
-    if poll.state is PollState.OPEN:
-        return f"Open until {words.deadline(poll)}"
-    return words.STATES[poll.state].capitalize()
 
 
 def _about(board: Board, count: Count) -> str:
@@ -183,49 +177,29 @@ def _choosable(board: Board) -> Sequence[Count]:
     return [each for each in board.tally.ranked if each.starts_at > board.as_of]
 
 
-def _buttons(board: Board) -> list[ButtonElement]:
-    poll, found = board.poll, []
-    if board.may_answer and poll.state is PollState.OPEN:
-        found.append(_answer(board))
+def _buttons(board: Board) -> Iterator[ButtonElement]:
+    poll, value = board.poll, words.value(board.poll, board.sig_id)
+    if board.may_answer:
+        yield from _answer(board)
     if not board.may_lead or poll.is_ended:
-        return found
-    is_open = poll.state is PollState.OPEN
-    if is_open:
-        found.append(_button(board, "Close now", words.CLOSE, sure=_CLOSE))
-    more = "Change the deadline" if is_open else "Give more time"
-    found.append(_button(board, more, words.DEADLINE))
-    found.append(_button(board, "Correct the time zone", words.ZONE))
-    found.append(_button(board, "Cancel the poll", words.CANCEL, sure=_CANCEL))
-    return found
-
-
-def _answer(board: Board) -> ButtonElement:
-    return button(
-        "Answer", words.ANSWER, words.value(board.poll, board.sig_id), style="primary"
+        return
+    if poll.is_open:
+        yield button("Close now", words.CLOSE, value, sure=Sure(*_CLOSE, "Yes", "No"))
+    more = "Change the deadline" if poll.is_open else "Give more time"
+    yield button(more, words.DEADLINE, value)
+    yield button("Correct the time zone", words.ZONE, value)
+    yield button(
+        "Cancel the poll", words.CANCEL, value, sure=Sure(*_CANCEL, "Yes", "No")
     )
 
 
-_CLOSE = Sure(
-    "Close the poll now?",
-    "Nobody can answer any more. You choose a time next.",
-    "Yes",
-    "No",
-)
-_CANCEL = Sure(
-    "Cancel the poll?",
-    "The answers are of no use then, and none is chosen.",
-    "Yes",
-    "No",
-)
-
-
-def _button(
-    board: Board, text: str, action_id: str, *, sure: Sure | None = None
-) -> ButtonElement:
-    return button(text, action_id, words.value(board.poll, board.sig_id), sure=sure)
+def _answer(board: Board) -> Iterator[ButtonElement]:
+    if board.poll.is_open:
+        value = words.value(board.poll, board.sig_id)
+        yield button("Answer", words.ANSWER, value, style="primary")
 
 
 def _with_buttons(text: str, board: Board) -> Post:
-    shown = _button(board, "Show the poll", words.SHOW)
-    answers = [_answer(board)] if board.poll.state is PollState.OPEN else []
-    return Post(text=cut(text, _TEXT), blocks=[section(text), *row(*answers, shown)])
+    shown = button("Show the poll", words.SHOW, words.value(board.poll, board.sig_id))
+    blocks = [section(text), *row(*_answer(board), shown)]
+    return Post(text=cut(text, _TEXT), blocks=blocks)

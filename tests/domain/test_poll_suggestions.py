@@ -8,17 +8,15 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.polls import (
+from bot.domain.polls.drafting import (
     MOST_SLOTS,
     Draft,
     blank,
     read_poll,
-    suggested,
-    unsocial,
     with_more,
     with_suggestions,
 )
-from bot.domain.setup import zones as known_zones
+from bot.domain.polls.suggesting import suggested, unsocial
 
 from factories import NOW
 
@@ -136,7 +134,7 @@ def test_suggestions_fill_the_empty_fields_and_keep_what_was_typed():
     assert after.values["day_2"] == "2026-12-01"
     assert after.values["time_2"] == "08:15"
     assert len(list(after.times())) == after.shown
-    poll = read_poll(after.values, zones=known_zones(), now=NOW)
+    poll = read_poll(after.values, now=NOW)
     assert len(poll.slots) == after.shown
     assert all(slot.starts_at > poll.deadline_at for slot in poll.slots)
 

@@ -8,21 +8,14 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.polls import (
+from bot.domain.polls import Ballot, Poll, PollAnswer, PollState, Slot, instant, tally
+from bot.domain.polls.drafting import (
     MOST_SLOTS,
-    Ballot,
-    Poll,
-    PollAnswer,
-    PollState,
-    Slot,
-    instant,
     moved,
     read_deadline,
     read_poll,
     read_zone,
-    tally,
 )
-from bot.domain.setup import zones
 from bot.domain.successions import Lineage, Part, Succession, SuccessionKind
 
 from factories import NOW
@@ -263,7 +256,7 @@ def a_form(**changes):
 
 
 def read(**changes):
-    return read_poll(a_form(**changes), zones=zones(), now=NOW)
+    return read_poll(a_form(**changes), now=NOW)
 
 
 def problems(**changes):
@@ -349,7 +342,7 @@ def test_a_zone_in_which_the_times_make_no_sense_is_refused(form, zone, said):
 
 def test_a_zone_that_nobody_knows_is_refused():
     with pytest.raises(InvalidInputError, match="large city"):
-        read_zone({"zone": "Mars/Base"}, zones=zones())
+        read_zone({"zone": "Mars/Base"})
 
 
 @pytest.mark.parametrize(

@@ -6,8 +6,14 @@ from itertools import islice
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.meetings.recurrence import Cadence, Fate, Series, on_day, turns
-from bot.domain.meetings.reshaping import from_the_first
+from bot.domain.meetings.recurrence import (
+    Cadence,
+    Fate,
+    Series,
+    from_the_first,
+    on_day,
+    turns,
+)
 
 TODAY = date(2021, 1, 1)
 NOW = datetime(2021, 1, 1, 9, tzinfo=UTC)

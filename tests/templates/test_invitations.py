@@ -24,8 +24,8 @@ from bot.domain.meetings import (
     MinutesStatus,
 )
 from bot.domain.sigs import Sig
+from templates.calendars.ical import vtimezone
 from templates.calendars.invitations import feed, file_of
-from templates.calendars.timezones import vtimezone
 
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Digital health")
@@ -294,6 +294,15 @@ def test_a_zone_of_the_union_is_written_as_two_rules():
     assert rules == [
         "RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=3",
         "RRULE:FREQ=YEARLY;BYDAY=-1SU;BYMONTH=10",
+    ]
+
+
+def test_clocks_that_change_on_a_second_sunday_are_written_as_rules_too():
+    said = lines(vtimezone("America/New_York", 2026, 2026).to_ical())
+
+    assert [line for line in said if line.startswith("RRULE")] == [
+        "RRULE:FREQ=YEARLY;BYDAY=2SU;BYMONTH=3",
+        "RRULE:FREQ=YEARLY;BYDAY=1SU;BYMONTH=11",
     ]
 
 

@@ -7,10 +7,10 @@ import pytest
 from factories_meetings import a_meeting
 
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.views import Changed, Ended, Listed, Scheduled, Shown, Which
+from bot.domain.meetings.views import Changed, Listed, Scheduled, Shown, Which
 from bot.domain.sigs import Sig
 from bot.playground import checks
-from templates.meetings import cards, form, lists, notices
+from templates.meetings import cards, form, notices
 from templates.meetings.form import Form
 
 # The clocks of Europe have gone forward, not all of the others.
@@ -21,7 +21,7 @@ MEETING = replace(a_meeting(WALL), status=MeetingStatus.SCHEDULED)
 CHANGED = Changed(meeting=MEETING, is_stale=True)
 PRIVATE = {
     "card": lambda reader: cards.post(Shown(meeting=MEETING), reader=reader),
-    "list": lambda reader: lists.listing(
+    "list": lambda reader: cards.listing(
         Listed(which=Which.COMING, meetings=(MEETING,)), reader=reader
     ),
     "saved": lambda reader: notices.saved(Changed(meeting=MEETING), reader=reader),
@@ -29,7 +29,7 @@ PRIVATE = {
         Scheduled(meetings=(MEETING,), sig=Sig(name="Group")), reader=reader
     ),
     "ended": lambda reader: notices.ended(
-        Ended(meeting=MEETING, called_off=(MEETING,)), reader=reader
+        Changed(meeting=MEETING, called_off=(MEETING,)), reader=reader
     ),
 }
 FORMS = {"change": form.change, "cancel": form.call_off}

@@ -7,21 +7,20 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.domain.polls import (
-    MOST_SLOTS,
     Ballot,
     Board,
-    Draft,
     Poll,
     PollAnswer,
     PollState,
     Sheet,
     Slot,
-    blank,
     tally,
 )
+from bot.domain.polls.drafting import MOST_SLOTS, Draft, blank
 from bot.domain.successions import Lineage
+from templates.meetings.words import length
 from templates.messages import SECTION_LIMIT
-from templates.polls import cards, form, words
+from templates.polls import cards, form
 from templates.polls.form import Form
 
 from factories import NOW
@@ -183,15 +182,11 @@ def test_times_that_are_over_have_no_button():
     assert "All its times are over" in none.text
 
 
-def test_what_a_button_carries_is_read_again():
-    assert words.read_value(words.value(a_poll(), 7, 2)) == (4, 7, 2)
-
-
 @pytest.mark.parametrize(
     ("minutes", "said"), [(45, "45 min"), (60, "1 h"), (90, "1 h 30 min")]
 )
 def test_a_length_of_time_in_words(minutes, said):
-    assert words.length(minutes) == said
+    assert length(minutes) == said
 
 
 # Forms
@@ -230,32 +225,32 @@ def test_a_new_poll_comes_back_as_it_was_shown(generation):
     )
     about = replace(ABOUT, shown=MOST_SLOTS, generation=generation)
 
-    sent = form.read(submitted(form.new(about, draft)))
+    read, values = form.read(submitted(form.new(about, draft)))
 
-    assert sent.about == about
-    given = {name: value for name, value in sent.values.items() if value}
+    assert read == about
+    given = {name: value for name, value in values.items() if value}
     assert given == dict(draft.values)
 
 
 def test_answers_come_back_as_they_were_shown():
     answers = {1: PollAnswer.YES, 2: PollAnswer.NO}
-    sheet = Sheet(sig_id=7, poll=a_poll(MOST_SLOTS), answers=answers)
+    sheet = Sheet(poll=a_poll(MOST_SLOTS), answers=answers)
 
-    for moved in (False, True):
-        sent = form.read(submitted(form.ballot(ABOUT, sheet, moved=moved)))
+    for shown in (sheet, replace(sheet, is_saved=False)):
+        read, values = form.read(submitted(form.ballot(ABOUT, shown)))
 
-        assert sent.about == ABOUT
-        assert sent.answers == {1: "yes", 2: "no"}
+        assert read == ABOUT
+        assert form.read_answers(values) == {1: "yes", 2: "no"}
 
 
 def test_another_deadline_and_zone_start_with_those_of_now():
     poll = a_poll()
 
-    deadline = form.read(submitted(form.deadline(ABOUT, poll)))
-    zone = form.read(submitted(form.zone(ABOUT, poll)))
+    _, deadline = form.read(submitted(form.deadline(ABOUT, poll)))
+    _, zone = form.read(submitted(form.zone(ABOUT, poll)))
 
-    assert deadline.values == {
+    assert deadline == {
         "deadline_day": "2026-11-28",
         "deadline_time": "13:00",
     }
-    assert zone.values == {"zone": BRUSSELS}
+    assert zone == {"zone": BRUSSELS}

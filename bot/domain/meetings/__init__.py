@@ -46,6 +46,10 @@ class MeetingStatus(StrEnum):
     CANCELLED = "cancelled"
 
 
+# Those of a meeting that has not begun, and is not called off.
+COMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
+
+
 class MinutesStatus(StrEnum):
     """Where a meeting's minutes stand."""
 
@@ -214,6 +218,16 @@ class Meeting:
     def ends_at(self) -> datetime:
         """When it ends, in UTC."""
         return self.starts_at + timedelta(minutes=self.duration_minutes)
+
+    @property
+    def is_coming(self) -> bool:
+        """Whether nobody has begun it or called it off."""
+        return self.status in COMING
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether it was called off."""
+        return self.status is MeetingStatus.CANCELLED
 
     @property
     def ref(self) -> str:

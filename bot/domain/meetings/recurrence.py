@@ -4,13 +4,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from enum import StrEnum
-from itertools import islice
+from itertools import count, islice, takewhile
 from typing import Annotated
 
-from dateutil.relativedelta import relativedelta
-from dateutil.rrule import MONTHLY, WEEKLY, rrule, weekday
+from dateutil.relativedelta import relativedelta, weekday
 
 from bot.domain import public_holidays
+from bot.domain.meetings.reminders import LADDER
 from bot.domain.public_holidays import Holiday
 from bot.domain.records import (
     SLUG,
@@ -24,6 +24,7 @@ from bot.domain.records import (
     Line,
     Lines,
     Named,
+    Worded,
     Zone,
 )
 from bot.domain.zones import Moment, resolve
@@ -45,12 +46,12 @@ class Cadence(StrEnum):
     WEEKS = "weeks"
 
 
-class OnHoliday(StrEnum):
+class OnHoliday(Worded):
     """What happens to a meeting that falls on a public holiday."""
 
-    SKIP = "skip"
-    NEXT_WORKING_DAY = "next_working_day"
-    ASK = "ask"
+    SKIP = "skip", "Leave that meeting out"
+    NEXT_WORKING_DAY = "next_working_day", "Meet on the next working day"
+    ASK = "ask", "Ask me each time"
 
 
 class Fate(StrEnum):
@@ -114,6 +115,11 @@ class Series:
         """Whose public holidays count."""
         return public_holidays.places(self.holiday_countries, self.regions)
 
+    @property
+    def ladder(self) -> tuple[int, ...]:
+        """How many minutes before a meeting the channel is reminded."""
+        return LADDER if self.reminder_minutes is None else self.reminder_minutes
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Turn:
@@ -142,12 +148,11 @@ def turns(series: Series, *, since: date | None = None) -> Iterator[Turn]:
     Raises:
         InvalidInputError: nobody knows the zone of the series any more.
     """
-    until = max(series.starts_on, since or series.starts_on) + _HORIZON
-    for day, exists, following in _followed(_days(series, _midnight(until))):
-        if series.ends_on is not None and day > series.ends_on:
-            return
-        if since is None or day >= since:
-            yield _turn(series, day, exists=exists, following=following)
+    since = since or date.min
+    until = min(max(series.starts_on, since) + _HORIZON, series.ends_on or date.max)
+    for day, exists in _days(series, until):
+        if day >= since:
+            yield _turn(series, day, exists=exists)
 
 
 def meetings(series: Series, *, after: datetime) -> Iterator[Turn]:
@@ -172,11 +177,8 @@ def preview(series: Series, *, after: datetime, count: int = 6) -> tuple[Turn, .
     chosen = tuple(islice(meetings(series, after=after), count))
     if not chosen:
         return ()
-    first = max(series.starts_on, after.date())
-    last = chosen[-1].occurs_on
-    left_out = [
-        turn for turn in _until(turns(series, since=first), last) if turn.moment is None
-    ]
+    between = turns(replace(series, ends_on=chosen[-1].occurs_on), since=after.date())
+    left_out = [turn for turn in between if turn.moment is None]
     return tuple(sorted((*chosen, *left_out), key=lambda turn: turn.occurs_on))
 
 
@@ -196,106 +198,63 @@ def on_day(series: Series, day: date, *, is_last: bool = False) -> Series:
     )
 
 
-def _until(all_turns: Iterator[Turn], last: date) -> Iterator[Turn]:
-    for turn in all_turns:
-        if turn.occurs_on > last:
-            return
-        yield turn
+def from_the_first(series: Series, *, before: int, after: datetime) -> Series:
+    """Return the rule so many meetings earlier, in step with the day that was typed.
+
+    The typed day is that of a later meeting; the ``before`` meetings that come sooner
+    follow the rule too. Nothing begins before ``after``.
+    """
+    found, typed = series, series.starts_on
+    for steps in count(1):
+        coming = meetings(found, after=after)
+        sooner = [*takewhile(lambda turn: turn.occurs_on < typed, coming)]
+        earlier, exists = _step(series, typed, -steps * series.every)
+        if len(sooner) >= before or earlier < after.date():
+            break
+        if exists:
+            found = replace(series, starts_on=earlier)
+    return found
 
 
-def _turn(series: Series, day: date, *, exists: bool, following: date) -> Turn:
+def _turn(series: Series, day: date, *, exists: bool) -> Turn:
     if not exists:
         return Turn(occurs_on=day, fate=Fate.NO_SUCH_DAY)
     if day.month in series.skip_months:
         return Turn(occurs_on=day, fate=Fate.SKIPPED_MONTH)
     found = public_holidays.on(day, series.holiday_places)
-    if not found:
-        return _meets(series, day, on=day, fate=Fate.MEETS)
-    if series.on_holiday is OnHoliday.ASK:
-        return _meets(series, day, on=day, fate=Fate.ASKS, holidays=found)
-    later = public_holidays.next_working_day(day, series.holiday_places)
-    fits = later < following and later.month not in series.skip_months
-    if series.on_holiday is OnHoliday.SKIP or not fits:
-        return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=found)
-    return _meets(series, day, on=later, fate=Fate.MEETS_LATER, holidays=found)
-
-
-def _meets(
-    series: Series,
-    day: date,
-    *,
-    on: date,
-    fate: Fate,
-    holidays: tuple[Holiday, ...] = (),
-) -> Turn:
+    on, fate = day, Fate.ASKS if found else Fate.MEETS
+    if found and series.on_holiday is not OnHoliday.ASK:
+        on = public_holidays.next_working_day(day, series.holiday_places)
+        fate = Fate.MEETS_LATER
+        reached = sum(exists for _, exists in _days(replace(series, starts_on=day), on))
+        fits = reached == 1 and on.month not in series.skip_months
+        if series.on_holiday is OnHoliday.SKIP or not fits:
+            return Turn(occurs_on=day, fate=Fate.HOLIDAY, holidays=found)
     wall = datetime.combine(on, series.local_time)
     moment = resolve(wall, series.zone)
-    return Turn(occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=holidays)
+    return Turn(occurs_on=day, fate=fate, moment=moment, wall=wall, holidays=found)
 
 
-def _days(series: Series, until: datetime) -> Iterator[tuple[date, bool]]:
-    """Return the days of the rule; False with the first of a month that has none."""
-    first = _first(series)
-    days = (found.date() for found in _rule(series, first, until=until))
+def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:
+    """Return the days of the rule: the first, then every so many weeks or months."""
+    start = series.starts_on
+    near = (_step(series, start, steps) for steps in count())
+    first = next(day for day, exists in near if exists and day >= start)
+    days = (_step(series, first, steps) for steps in count(0, series.every))
+    return takewhile(lambda each: each[0] <= until, days)
+
+
+def _step(series: Series, start: date, steps: int) -> tuple[date, bool]:
+    """Return the day of the rule so many weeks or months on, and whether it exists.
+
+    Of a month that has none it is the first.
+    """
+    name, nth = weekday(series.weekday or 0), series.nth or 1
     if series.cadence is Cadence.WEEKS:
-        yield from ((day, True) for day in days)
-        return
-    coming = next(days, None)
-    months = rrule(
-        MONTHLY, dtstart=first.replace(day=1), interval=series.every, until=until
-    )
-    for month in months:
-        if coming and (coming.year, coming.month) == (month.year, month.month):
-            yield coming, True
-            coming = next(days, None)
-        else:
-            yield month.date(), False
-
-
-def _followed(days: Iterator[tuple[date, bool]]) -> Iterator[tuple[date, bool, date]]:
-    """Return the days, each with the next one that exists."""
-    waiting: list[tuple[date, bool]] = []
-    for day, exists in days:
-        if exists:
-            for earlier in waiting:
-                yield (*earlier, day)
-            waiting = []
-        waiting.append((day, exists))
-    for earlier in waiting:
-        yield (*earlier, date.max)
-
-
-def _first(series: Series) -> datetime:
-    """Return the first day of the rule: from there every so many weeks or months."""
-    start = _midnight(series.starts_on)
-    if series.cadence is Cadence.WEEKS:
-        wanted = series.weekday or 0
-        return start + timedelta(days=(wanted - start.weekday()) % _DAYS_OF_WEEK)
-    return _rule(replace(series, every=1), start, count=1)[0]
-
-
-def _rule(
-    series: Series,
-    start: datetime,
-    *,
-    until: datetime | None = None,
-    count: int | None = None,
-) -> rrule:
-    """Return the rule as RFC 5545 has it, from a day that fits it."""
-    every = series.every
-    if series.cadence is Cadence.WEEKS:
-        return rrule(WEEKLY, dtstart=start, interval=every, until=until, count=count)
-    by_day = series.cadence is Cadence.DAY_OF_MONTH
-    return rrule(
-        MONTHLY,
-        dtstart=start,
-        interval=every,
-        until=until,
-        count=count,
-        bymonthday=series.month_day if by_day else None,
-        byweekday=None if by_day else weekday(series.weekday or 0, series.nth or 1),
-    )
-
-
-def _midnight(day: date) -> datetime:
-    return datetime.combine(day, time())
+        return start + relativedelta(weeks=steps, weekday=name), True
+    month = start + relativedelta(months=steps, day=1)
+    if series.cadence is Cadence.DAY_OF_MONTH:
+        day = month + timedelta(days=(series.month_day or 1) - 1)
+    else:
+        day = month + relativedelta(day=31 if nth < 0 else 1, weekday=name(nth))
+    return (day, True) if day.month == month.month else (month, False)

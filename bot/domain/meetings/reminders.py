@@ -4,17 +4,16 @@ Everything here is a function of the meeting and of the time, so planning twice 
 the same: a message is known by a key that says what it is about and when that begins.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
 
-from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings import COMING, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.quorum import Forecast
-from bot.domain.sigs import Sig, when_awake
-from bot.domain.zones import is_known, zone_of
+from bot.domain.sigs import Sig
 
 _DAY = 24 * 60
 # Answers and items two weeks before, the agenda five days, then the day before and
@@ -27,7 +26,6 @@ MINUTES_DUE = timedelta(hours=48)
 ASKED_FOR = timedelta(days=60)
 _MORNING = time(9)
 _SATURDAY = 5
-_COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
 _WITHOUT_MINUTES = {MinutesStatus.NONE, MinutesStatus.DRAFT}
 
 
@@ -80,7 +78,6 @@ class Due:
 class Reminder:
     """What a reminder says: ``note`` is about clocks that changed, or empty."""
 
-    sig: Sig
     meeting: Meeting
     minutes: int
     note: str = ""
@@ -114,7 +111,7 @@ def reminders(occasion: Occasion) -> Iterator[Due]:
 
     Each is of use until the next one says the same, the last until the meeting begins.
     """
-    if occasion.status not in _COMING:
+    if occasion.status not in COMING:
         return
     steps = sorted({each for each in occasion.ladder if each > 0}, reverse=True)
     times = [occasion.starts_at - timedelta(minutes=each) for each in (*steps, 0)]
@@ -133,10 +130,9 @@ def minutes_of(key: str, meeting: Meeting) -> int | None:
 
     So it never speaks of a time that is not the meeting's any more.
     """
-    parts = key.split(":", 4)
-    minutes = int(parts[3])
+    minutes = int(key.split(":", 4)[3])
     same = reminder_key(meeting.id, minutes, meeting.starts_at) == key
-    return minutes if same and meeting.status in _COMING else None
+    return minutes if same and meeting.is_coming else None
 
 
 def is_without_minutes(meeting: Meeting | Occasion, now: datetime) -> bool:
@@ -157,8 +153,7 @@ def nags(
     last = occasion.ends_at + ASKED_FOR
     if not _may_lack_minutes(occasion) or now > last:
         return
-    where = zone if zone and is_known(zone) else sig.zone
-    days = _mornings(sig, where, since=first, around=now)
+    days = _mornings(sig, zone, since=first, around=now)
     for (day, due), (_, after) in pairwise(days):
         if after > now and due <= last:
             key = f"meeting:{occasion.id}:minutes:{day:%F}:{reader_id}"
@@ -173,21 +168,13 @@ def _may_lack_minutes(meeting: Meeting | Occasion) -> bool:
 
 
 def _mornings(
-    sig: Sig, zone: str, *, since: datetime, around: datetime
-) -> Sequence[tuple[date, datetime]]:
-    """Return the mornings of working days from the one before ``around`` on."""
-    begin = max(since, around - timedelta(days=5)).astimezone(zone_of(zone)).date()
-    found = []
+    sig: Sig, zone: str | None, *, since: datetime, around: datetime
+) -> Iterator[tuple[date, datetime]]:
+    """Yield the mornings of working days from the one before ``around`` on."""
+    clock = sig.clock_of(zone)
+    begin = max(since, around - timedelta(days=5)).astimezone(clock).date()
     for number in range(16):
         day = begin + timedelta(days=number)
-        if day.weekday() >= _SATURDAY:
-            continue
-        due = when_awake(
-            datetime.combine(day, _MORNING, zone_of(zone)),
-            zone_of(zone).key,
-            quiet_from=sig.quiet_from,
-            quiet_until=sig.quiet_until,
-        )
-        if due >= since:
-            found.append((day, due))
-    return found
+        due = sig.when_awake(datetime.combine(day, _MORNING, clock), zone)
+        if day.weekday() < _SATURDAY and due >= since:
+            yield day, due

@@ -1,11 +1,11 @@
 """What somebody types to schedule or change meetings, read field by field."""
 
 import re
-from collections.abc import Mapping
-from dataclasses import dataclass, replace
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
-from enum import StrEnum
-from typing import Any
+from typing import Any, TypeVar
 
 from bot.domain import public_holidays, zones
 from bot.domain.countries import COUNTRIES
@@ -13,21 +13,26 @@ from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.recurrence import (
     USUAL_AHEAD,
     Cadence,
+    Fate,
     OnHoliday,
     Series,
+    Turn,
     on_day,
 )
 from bot.domain.meetings.reminders import LADDER
+from bot.domain.polls import Poll, Slot
+from bot.domain.records import Worded
 from bot.domain.registers.typed import Typed
 from bot.domain.zones import Moment
 
+W = TypeVar("W", bound=Worded)
+Filled = dict[str, str | tuple[str, ...]]
 TITLE_LIMIT = 150
 PLACE_LIMIT = 200
 REASON_LIMIT = 300
 MAX_COUNTRIES = 30
-LONGEST = 24 * 60
-SHORTEST = 5
-AHEAD = (1, 12)
+# The least and the most: minutes of a meeting, and meetings that exist beforehand.
+DURATION, AHEAD = (5, 24 * 60), (1, 12)
 # Minutes before a meeting at which the channel can be reminded of it.
 _HOUR, _A_DAY = 60, 24 * 60
 REMINDERS = (
@@ -36,36 +41,34 @@ REMINDERS = (
 )
 _FARTHEST = timedelta(days=365 * 10)
 _CLOCK = re.compile(r"\d\d:\d\d", re.ASCII)
-_DAY = "Please choose a day."
 
 
-class Mode(StrEnum):
+class Mode(Worded):
     """How people come together."""
 
-    ONLINE = "online"
-    PLACE = "in_person"
-    HYBRID = "hybrid"
+    ONLINE = "online", "Online"
+    PLACE = "in_person", "In one place"
+    HYBRID = "hybrid", "In one place and online"
 
 
-class Repeats(StrEnum):
+class Repeats(Worded):
     """How a meeting repeats, said by its first day."""
 
-    ONCE = "once"
-    WEEKDAY = "weekday"
-    LAST_WEEKDAY = "last_weekday"
-    DAY = "day"
-    WEEKS = "weeks"
+    ONCE = "once", "Not at all: one meeting"
+    WEEKDAY = "weekday", "Monthly on the same weekday, as second Tuesday"
+    LAST_WEEKDAY = "last_weekday", "Monthly on the last such weekday"
+    DAY = "day", "Monthly on the same day, as the 14th"
+    WEEKS = "weeks", "Weekly on the same weekday"
 
 
-class Scope(StrEnum):
+class Scope(Worded):
     """Which meetings of a series a change is about."""
 
-    THIS = "this"
-    FOLLOWING = "following"
-    ALL = "all"
+    THIS = "this", "Only this one"
+    FOLLOWING = "following", "This one and all that follow"
+    ALL = "all", "All meetings to come"
 
 
-MOST_EVERY: Mapping[Repeats, int] = {Repeats.WEEKS: 52}
 _CADENCES = {
     Repeats.WEEKDAY: Cadence.WEEKDAY_OF_MONTH,
     Repeats.LAST_WEEKDAY: Cadence.WEEKDAY_OF_MONTH,
@@ -75,71 +78,53 @@ _CADENCES = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Details:
-    """When and where one meeting is; ``wall`` is the time as it was typed."""
-
-    title: str
-    moment: Moment
-    wall: datetime
-    duration_minutes: int
-    mode: str
-    join_url: str = ""
-    place: str = ""
-
-    def on(self, meeting: Meeting) -> Meeting:
-        """Return a meeting that is like that."""
-        return replace(meeting, **self._values)
-
-    def new(self) -> Meeting:
-        """Return a new meeting that is like that."""
-        return Meeting(
-            number=0,
-            status=MeetingStatus.SCHEDULED,
-            minutes_status=MinutesStatus.NONE,
-            **self._values,
-        )
-
-    @property
-    def _values(self) -> dict[str, Any]:
-        return {
-            "title": self.title,
-            "starts_local": self.moment.starts_local,
-            "starts_at": self.moment.starts_at,
-            "zone": self.moment.zone,
-            "duration_minutes": self.duration_minutes,
-            "mode": self.mode,
-            "join_url": self.join_url,
-            "place": self.place,
-        }
-
-    def fits(self, meeting: Meeting) -> bool:
-        """Whether the meeting is like that already."""
-        return self.on(meeting) == replace(
-            meeting, starts_local=self.moment.starts_local
-        )
-
-    def is_moved(self, meeting: Meeting) -> bool:
-        """Whether the meeting is at another time now, or in another zone."""
-        moment = self.moment
-        return (meeting.starts_at, meeting.zone) != (moment.starts_at, moment.zone)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Schedule:
     """A meeting, and the rule by which it repeats; no rule: it takes place once.
 
-    ``note`` is what everybody should know of the one.
+    ``turns`` are the next dates that it comes to; ``people`` counts the members by time
+    zone, for a preview.
     """
 
-    details: Details
+    meeting: Meeting
+    turns: tuple[Turn, ...]
     series: Series | None = None
-    note: str | None = None
+    people: Mapping[str, int] = field(default_factory=dict)
 
 
-def read_details(
+def new_meeting(**details: Any) -> Meeting:
+    """Return a meeting that is not stored yet."""
+    status, minutes = MeetingStatus.SCHEDULED, MinutesStatus.NONE
+    return Meeting(number=0, status=status, minutes_status=minutes, **details)
+
+
+def shared(like: Meeting | Series | Poll) -> dict[str, Any]:
+    """Return the fields that a meeting has in common with its series, or its poll."""
+    names = "title", "zone", "duration_minutes", "mode", "join_url", "place"
+    return {name: getattr(like, name) for name in names}
+
+
+def beginning(at: Moment | Slot) -> dict[str, Any]:
+    """Return the fields of a meeting that begins then."""
+    return {"starts_local": at.starts_local, "starts_at": at.starts_at}
+
+
+def by_rule(series: Series, turn: Turn) -> dict[str, Any]:
+    """Return the fields of the meeting of a turn, as its series has them."""
+    wall = datetime.combine(turn.occurs_on, series.local_time)
+    moment = turn.moment or zones.resolve(wall, series.zone)
+    place = {"series_id": series.id, "occurs_on": turn.occurs_on}
+    return shared(series) | beginning(moment) | place
+
+
+def is_moved(meeting: Meeting, known: Meeting) -> bool:
+    """Whether a meeting is at another time than it was, or in another zone."""
+    return (meeting.starts_at, meeting.zone) != (known.starts_at, known.zone)
+
+
+def read_meeting(
     form: Typed, *, now: datetime, known: Meeting | None = None
-) -> Details:
-    """Read when and where a meeting is; problems stay in ``form``.
+) -> Schedule:
+    """Read when and where one meeting is; problems stay in ``form``.
 
     ``known`` is the meeting that is changed: it may stay where it is.
     """
@@ -151,66 +136,60 @@ def read_details(
     day, clock = _day(form), _clock(form)
     wall = datetime.combine(day or date(2000, 1, 1), clock or time())
     moment = zones.resolve(wall, zone)
-    details = Details(
-        title=_title(form),
-        moment=moment,
-        wall=wall,
-        duration_minutes=_duration(form),
-        mode=form.choice("mode", [each.value for each in Mode]) or Mode.ONLINE,
-        join_url=form.address("join_url", known.join_url if known else None) or "",
-        place=form.line("place", PLACE_LIMIT) or "",
-    )
-    if day and clock and (known is None or details.is_moved(known)):
+    title = form.line("title", TITLE_LIMIT, missing="Please give it a title.")
+    length = "Write how many minutes it takes:"
+    details = beginning(moment) | {
+        "title": title or "",
+        "zone": zone,
+        "duration_minutes": _number(form, "duration", DURATION, length),
+        "mode": _chosen(form, "mode", Mode.ONLINE).value,
+        "join_url": form.address("join_url", known.join_url if known else None) or "",
+        "place": form.line("place", PLACE_LIMIT) or "",
+    }
+    meeting = replace(known, **details) if known else new_meeting(**details)
+    if day and clock and (known is None or is_moved(meeting, known)):
         _check_future(form, moment, now=now)
-    return details
+    on = moment.starts_local.date()
+    once = Turn(occurs_on=on, fate=Fate.MEETS, moment=moment, wall=wall)
+    return Schedule(meeting=meeting, turns=(once,))
 
 
 def read_schedule(form: Typed, *, now: datetime) -> Schedule:
     """Read a meeting and how it repeats; problems stay in ``form``."""
-    details = read_details(form, now=now)
-    chosen = form.choice("repeats", [each.value for each in Repeats])
-    repeats = Repeats(chosen) if chosen in set(Repeats) else Repeats.ONCE
+    read = read_meeting(form, now=now)
+    repeats = _chosen(form, "repeats", Repeats.ONCE)
     if repeats is Repeats.ONCE:
-        return Schedule(details=details, note=read_reason(form) or None)
+        noted = replace(read.meeting, note=read_reason(form) or None)
+        return replace(read, meeting=noted)
     day = _day(form) or now.date()
     is_last = repeats is Repeats.LAST_WEEKDAY
     if is_last and (day + timedelta(days=7)).month == day.month:
         form.complain("day", f"{day:%-d %B} is not the last {day:%A} of its month.")
+    unit, most = ("weeks", 52) if repeats is Repeats.WEEKS else ("months", 12)
     series = Series(
-        title=details.title,
+        **shared(read.meeting),
         cadence=_CADENCES[repeats],
-        every=_every(form, repeats),
+        every=_number(
+            form, "every", (1, most), f"Write a number of {unit} from", usual=1
+        ),
         starts_on=day,
         ends_on=_last_day(form, day),
         local_time=_clock(form) or time(),
-        zone=details.moment.zone,
-        duration_minutes=details.duration_minutes,
-        mode=details.mode,
-        join_url=details.join_url,
-        place=details.place,
-        skip_months=_months(form),
+        skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
-        on_holiday=_on_holiday(form),
-        ahead=_ahead(form),
+        on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),
+        ahead=_number(form, "ahead", AHEAD, "Write a number from", usual=USUAL_AHEAD),
         reminder_minutes=_reminders(form),
     )
-    return Schedule(details=details, series=on_day(series, day, is_last=is_last))
+    return replace(read, series=on_day(series, day, is_last=is_last))
 
 
-def details_of(series: Series, moment: Moment) -> Details:
-    """Return when and where a meeting of a series is that begins at this moment."""
-    return Details(
-        title=series.title,
-        moment=moment,
-        wall=moment.starts_local,
-        duration_minutes=series.duration_minutes,
-        mode=series.mode,
-        join_url=series.join_url,
-        place=series.place,
-    )
+def read_reason(form: Typed, *, missing: str = "") -> str:
+    """Read why something is changed."""
+    return form.line("reason", REASON_LIMIT, missing=missing) or ""
 
 
-def typed_of_meeting(meeting: Meeting) -> dict[str, str | tuple[str, ...]]:
+def typed_of_meeting(meeting: Meeting) -> Filled:
     """Return a meeting as the form shows it."""
     return {
         "title": meeting.title,
@@ -224,64 +203,58 @@ def typed_of_meeting(meeting: Meeting) -> dict[str, str | tuple[str, ...]]:
     }
 
 
-def typed_of_rule(series: Series) -> dict[str, str | tuple[str, ...]]:
+def typed_of_rule(series: Series) -> Filled:
     """Return how a series repeats as the form shows it."""
+    repeats = next(each for each, its in _CADENCES.items() if its is series.cadence)
+    is_last = repeats is Repeats.WEEKDAY and series.nth == -1
     return {
-        "repeats": repeats_of(series).value,
+        "repeats": (Repeats.LAST_WEEKDAY if is_last else repeats).value,
         "every": str(series.every),
         "ends_on": series.ends_on.isoformat() if series.ends_on else "",
-        "skip_months": tuple(str(month) for month in series.skip_months),
+        "skip_months": tuple(map(str, series.skip_months)),
         "holiday_countries": series.holiday_countries,
         "on_holiday": series.on_holiday.value,
         "ahead": str(series.ahead),
-        "reminders": tuple(
-            str(each)
-            for each in (
-                LADDER if series.reminder_minutes is None else series.reminder_minutes
-            )
-        ),
+        "reminders": tuple(map(str, series.ladder)),
     }
 
 
-def repeats_of(series: Series) -> Repeats:
-    """Return how the form calls the rule of a series."""
-    if series.cadence is Cadence.WEEKDAY_OF_MONTH:
-        return Repeats.LAST_WEEKDAY if series.nth == -1 else Repeats.WEEKDAY
-    return Repeats.DAY if series.cadence is Cadence.DAY_OF_MONTH else Repeats.WEEKS
+def _chosen(form: Typed, name: str, usual: W) -> W:
+    offered = [*type(usual)]
+    chosen = form.choice(name, offered)
+    return next((each for each in offered if each == chosen), usual)
 
 
-def read_reason(form: Typed, *, missing: str = "") -> str:
-    """Read why something is changed."""
-    return form.line("reason", REASON_LIMIT, missing=missing) or ""
+def _number(
+    form: Typed, name: str, bounds: tuple[int, int], says: str, *, usual: int = 0
+) -> int:
+    typed = form.count(name)
+    number = usual if typed is None else typed
+    low, high = bounds
+    if not low <= number <= high:
+        form.complain(name, f"{says} {low} to {high}.")
+    return number
 
 
-def _title(form: Typed) -> str:
-    return form.line("title", TITLE_LIMIT, missing="Please give it a title.") or ""
+def _numbers(form: Typed, name: str, offered: Sequence[int]) -> tuple[int, ...]:
+    """Read some numbers of a list, in the order of the list."""
+    chosen = form.choices(name, [str(each) for each in offered])
+    return tuple(each for each in offered if str(each) in chosen)
 
 
 def _day(form: Typed) -> date | None:
     if not form.raw("day"):
-        form.complain("day", _DAY)
+        form.complain("day", "Please choose a day.")
     return form.day("day")
 
 
 def _clock(form: Typed) -> time | None:
     typed = form.raw("time").strip()
-    try:
-        found = time.fromisoformat(typed) if _CLOCK.fullmatch(typed) else None
-    except ValueError:
-        found = None
-    if found is None:
-        form.complain("time", "Please choose a time such as 14:00.")
-    return found
-
-
-def _duration(form: Typed) -> int:
-    minutes = form.count("duration")
-    if minutes is None or not SHORTEST <= minutes <= LONGEST:
-        said = f"Write how many minutes it takes: {SHORTEST} to {LONGEST}."
-        form.complain("duration", said)
-    return minutes or SHORTEST
+    if _CLOCK.fullmatch(typed):
+        with suppress(ValueError):
+            return time.fromisoformat(typed)
+    form.complain("time", "Please choose a time such as 14:00.")
+    return None
 
 
 def _check_future(form: Typed, moment: Moment, *, now: datetime) -> None:
@@ -298,27 +271,12 @@ def _check_future(form: Typed, moment: Moment, *, now: datetime) -> None:
         form.complain("day", said)
 
 
-def _every(form: Typed, repeats: Repeats) -> int:
-    most = MOST_EVERY.get(repeats, 12)
-    every = form.count("every") if form.raw("every").strip() else 1
-    if every is not None and not 1 <= every <= most:
-        unit = "weeks" if repeats is Repeats.WEEKS else "months"
-        form.complain("every", f"Write a number of {unit} from 1 to {most}.")
-    return every or 1
-
-
 def _last_day(form: Typed, first: date) -> date | None:
     last = form.day("ends_on")
     if last is not None and last < first:
         said = f"The series would end before it begins on {first:%-d %B %Y}."
         form.complain("ends_on", said)
-        return None
     return last
-
-
-def _months(form: Typed) -> tuple[int, ...]:
-    months = form.choices("skip_months", [str(month) for month in range(1, 13)])
-    return tuple(sorted(int(month) for month in months if month.isdecimal()))
 
 
 def _countries(form: Typed) -> tuple[str, ...]:
@@ -334,24 +292,8 @@ def _countries(form: Typed) -> tuple[str, ...]:
     return chosen
 
 
-def _on_holiday(form: Typed) -> OnHoliday:
-    chosen = form.choice("on_holiday", [each.value for each in OnHoliday])
-    return OnHoliday(chosen) if chosen in set(OnHoliday) else OnHoliday.SKIP
-
-
 def _reminders(form: Typed) -> tuple[int, ...] | None:
     """Read when the channel is reminded; None is the usual ladder."""
-    if form.values.get("reminders") is None:
-        return None
-    known = [str(each) for each in REMINDERS]
-    chosen = form.choices("reminders", known)
-    minutes = sorted((int(each) for each in chosen if each in known), reverse=True)
-    return None if tuple(minutes) == LADDER else tuple(minutes)
-
-
-def _ahead(form: Typed) -> int:
-    low, high = AHEAD
-    typed = form.count("ahead") if form.raw("ahead").strip() else USUAL_AHEAD
-    if typed is not None and not low <= typed <= high:
-        form.complain("ahead", f"Write a number from {low} to {high}.")
-    return typed or low
+    minutes = _numbers(form, "reminders", REMINDERS)
+    is_usual = form.values.get("reminders") is None or minutes == LADDER
+    return None if is_usual else minutes

@@ -2,30 +2,29 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from enum import StrEnum
 
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.recurrence import Series, Turn
-from bot.domain.meetings.schedules import Schedule
 from bot.domain.public_holidays import Holiday
 from bot.domain.quorum import Forecast
+from bot.domain.records import Worded
 from bot.domain.sigs import Sig
 
 
-class Which(StrEnum):
+class Which(Worded):
     """Which meetings a list shows."""
 
-    COMING = "coming"
-    PAST = "past"
-    CANCELLED = "cancelled"
+    COMING = "coming", "To come"
+    PAST = "past", "Past"
+    CANCELLED = "cancelled", "Cancelled"
 
 
-class Choice(StrEnum):
+class Choice(Worded):
     """What becomes of a meeting on a public holiday."""
 
-    KEEP = "keep"
-    NEXT_WORKING_DAY = "next"
-    SKIP = "skip"
+    KEEP = "keep", "Keep the day"
+    NEXT_WORKING_DAY = "next", "Next working day"
+    SKIP = "skip", "Skip it"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,18 +48,6 @@ class Shown:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Preview:
-    """What a schedule comes to, before it is saved.
-
-    ``people`` counts the members by time zone.
-    """
-
-    schedule: Schedule
-    turns: tuple[Turn, ...]
-    people: Mapping[str, int]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
 class Scheduled:
     """What was scheduled: meetings, and the series they belong to."""
 
@@ -74,13 +61,15 @@ class Changed:
     """A meeting after a change, or before one that somebody else came before.
 
     ``is_stale``: it was changed since the form was opened; nothing is saved.
-    ``is_new``: this change is what changed it.
+    ``is_new``: this change is what changed it. ``called_off`` are the meetings that
+    went with it, where its series ends.
     """
 
     meeting: Meeting
     series: Series | None = None
     is_stale: bool = False
     is_new: bool = False
+    called_off: tuple[Meeting, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -95,43 +84,46 @@ class Versions:
 class Reshaping:
     """What a change of a series comes to, before or after it is saved.
 
-    ``seen`` is what it was worked out from. ``is_stale``: somebody changed the series
-    or the meeting since the form was opened, and nothing is saved. ``people`` counts
-    the members by time zone.
+    ``placed`` are the meetings of the old rule, each with its turn of the new one, in
+    the same order. One that stays as it is takes a turn too, so that none takes place
+    twice. ``seen`` is what it was worked out from. ``is_stale``: somebody changed the
+    series or the meeting since the form was opened, and nothing is saved. ``people``
+    counts the members by time zone.
     """
 
-    meeting: Meeting
     series: Series
     turns: tuple[Turn, ...] = ()
-    moved: tuple[tuple[Meeting, Turn], ...] = ()
-    kept: tuple[Meeting, ...] = ()
-    surplus: tuple[Meeting, ...] = ()
-    people: Mapping[str, int]
+    placed: tuple[tuple[Meeting, Turn | None], ...] = ()
+    people: Mapping[str, int] = field(default_factory=dict)
     seen: Versions = Versions()
     is_stale: bool = False
 
+    @property
+    def kept(self) -> list[Meeting]:
+        """Those that were moved alone, cancelled or held before: they stay."""
+        return [e for e, _ in self.placed if e.moved_from or not e.is_coming]
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Ended:
-    """A series that ends, and the meetings that were called off with it."""
+    @property
+    def moved(self) -> list[tuple[Meeting, Turn]]:
+        """Those that follow the new rule, each with its turn."""
+        return [(e, turn) for e, turn in self.placed if turn and e not in self.kept]
 
-    meeting: Meeting
-    called_off: tuple[Meeting, ...] = ()
-    is_stale: bool = False
+    @property
+    def surplus(self) -> list[Meeting]:
+        """Those that have no place in it any more."""
+        return [e for e, turn in self.placed if not turn and e not in self.kept]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SeriesNews:
     """A series with its meetings, for what is said of it.
 
-    ``meetings`` are those to come, ``called_off`` those that its end cancelled;
-    ``replaced`` is the rule that held before.
+    ``meetings`` are those to come, ``called_off`` those that its end cancelled.
     """
 
     series: Series
     meetings: tuple[Meeting, ...] = ()
     called_off: tuple[Meeting, ...] = ()
-    replaced: Series | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

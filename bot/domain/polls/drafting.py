@@ -1,21 +1,38 @@
-"""A poll that is being written: what its form holds before it is saved."""
+"""A poll in its form: what that begins with, what is filled in, and how it is read.
 
+Each problem is said beside its field.
+"""
+
+import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.domain.polls.forming import DURATIONS, MOST_SLOTS, wall_time
+from bot.domain.errors import InvalidInputError
+from bot.domain.meetings.schedules import Mode
+from bot.domain.polls import Poll, Slot, instant
 from bot.domain.polls.suggesting import suggested
-from bot.domain.polls.values import Poll
-from bot.domain.registers.typed import Typed, Values
+from bot.domain.public_holidays import next_working_day
+from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
+from bot.domain.setup import zones as known_zones
+from bot.domain.zones import place_of
 
+TITLE_LIMIT = 120
+DURATIONS = (15, 30, 45, 60, 75, 90, 120, 150, 180, 240, 300, 360, 420, 480)
+FEWEST_SLOTS = 2
+MOST_SLOTS = 10
+_FURTHEST = timedelta(days=366)
+_CLOCK = re.compile(r"([01]\d|2[0-3]):[0-5]\d", re.ASCII)
+_PAST = "This is over already. Choose a later time."
+_HALF = "Choose the day and the time, or leave both empty."
+_FEW = "A poll needs at least two times. Give another one here, or press Suggest times."
+_AFTER_SLOTS = "Answers have to be in before the first of the times: {}."
 USUAL_MINUTES = 60
 _SHOWN = 4
 _MORE = 3
 _DAYS_TO_ANSWER = 7
 _CLOSES = "17:00"
-_SATURDAY = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -42,24 +59,27 @@ class Draft:
         typed = Typed(self.values).raw("minutes")
         return int(typed) if typed in map(str, DURATIONS) else USUAL_MINUTES
 
+    @property
+    def empty(self) -> list[int]:
+        """The numbers of the times of which nothing was typed."""
+        begun = _begun(Typed(self.values))
+        return [number for number in range(1, self.shown + 1) if number not in begun]
+
     def moment(self, day: str, hour: str) -> tuple[datetime, datetime] | None:
         """Return the wall time of two fields and its moment, where it is complete."""
         typed = Typed(self.values)
-        return wall_time(typed, day, hour, zone=self.zone) if self.zone else None
+        return _wall_time(typed, day, hour, zone=self.zone) if self.zone else None
 
     def times(self) -> Iterator[tuple[datetime, datetime]]:
-        """Yield the wall times that are complete, each with its moment."""
-        for number in range(1, self.shown + 1):
-            found = self.moment(f"day_{number}", f"time_{number}")
-            if found is not None:
-                yield found
+        """Return the wall times that are complete, each with its moment."""
+        numbers = range(1, self.shown + 1)
+        return filter(None, (self.moment(f"day_{n}", f"time_{n}") for n in numbers))
 
 
 def blank(zone: str, *, zones: Mapping[str, int], now: datetime) -> Draft:
     """Return a new draft: an hour online, a week to answer."""
-    day = now.astimezone(ZoneInfo(zone)).date() + timedelta(days=_DAYS_TO_ANSWER)
-    while day.weekday() >= _SATURDAY:
-        day += timedelta(days=1)
+    today = now.astimezone(ZoneInfo(zone)).date()
+    day = next_working_day(today + timedelta(days=_DAYS_TO_ANSWER - 1), ())
     values = {
         "minutes": str(USUAL_MINUTES),
         "mode": "online",
@@ -96,9 +116,8 @@ def with_suggestions(
     The first day is the one after the deadline. ``zone`` is used where none was
     chosen.
     """
-    if not _empty(draft):
-        draft = with_more(draft)
-    empty, typed = _empty(draft), dict(draft.times())
+    draft = draft if draft.empty else with_more(draft)
+    empty, typed = draft.empty, dict(draft.times())
     chosen = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
     found = suggested(
@@ -118,11 +137,169 @@ def with_suggestions(
     return replace(draft, values=values, generation=draft.generation + 1)
 
 
-def _empty(draft: Draft) -> list[int]:
-    """Return the numbers of the times of which nothing was typed."""
-    typed = Typed(draft.values)
-    return [
-        number
-        for number in range(1, draft.shown + 1)
-        if not (typed.raw(f"day_{number}") or typed.raw(f"time_{number}"))
-    ]
+def read_poll(values: Values, *, now: datetime) -> Poll:
+    """Return the poll that a form describes, without a number.
+
+    Raises:
+        InvalidInputError: with a sentence per field.
+    """
+    typed = Typed(values)
+    title = typed.line("title", TITLE_LIMIT, missing="What is the meeting called?")
+    minutes = typed.choice("minutes", [str(each) for each in DURATIONS])
+    mode = typed.choice("mode", [*Mode])
+    link = typed.address("join_url", None)
+    place = typed.line("place", ADDRESS_LIMIT)
+    zone = _zone(typed)
+    slots = _slots(typed, zone, now) if zone else ()
+    deadline = _deadline(typed, zone, now, slots=slots) if zone else None
+    for name, value in (("minutes", minutes), ("mode", mode)):
+        if value is None:
+            typed.complain(name, "Please choose one.")
+    typed.require()
+    return Poll(
+        number=0,
+        title=title or "",
+        zone=zone,
+        duration_minutes=int(minutes or 0),
+        mode=mode or "",
+        join_url=link or "",
+        place=place or "",
+        deadline_at=deadline or now,
+        slots=slots,
+    )
+
+
+def read_deadline(values: Values, poll: Poll, *, now: datetime) -> datetime:
+    """Return another deadline for a poll, in the wall time of its zone.
+
+    Raises:
+        InvalidInputError: with a sentence per field.
+    """
+    typed = Typed(values)
+    if all(each.starts_at <= now for each in poll.slots):
+        said = "All times of this poll are over. Ask for new ones: /meeting poll."
+        typed.complain("deadline_day", said)
+    found = _deadline(typed, poll.zone, now, slots=poll.slots)
+    typed.require()
+    return found or now
+
+
+def read_zone(values: Values) -> str:
+    """Return the zone that was chosen.
+
+    Raises:
+        InvalidInputError: it is none.
+    """
+    typed = Typed(values)
+    zone = _zone(typed)
+    typed.require()
+    return zone
+
+
+def moved(poll: Poll, zone: str, *, now: datetime) -> Poll:
+    """Return the poll in another zone: its times keep what the clocks show.
+
+    The deadline stays the moment that everybody was told.
+
+    Raises:
+        InvalidInputError: a time does not exist there, or comes before the deadline.
+    """
+    slots = []
+    for each in poll.slots:
+        moment = instant(each.starts_local, zone)
+        if moment is None:
+            raise InvalidInputError({"zone": _gap(each.starts_local, zone)})
+        slots.append(replace(each, starts_at=moment))
+    first = min(each.starts_at for each in slots)
+    if now < poll.deadline_at and first <= poll.deadline_at:
+        said = (
+            "There the first time would be before the answers are in. Choose an "
+            "earlier deadline first."
+        )
+        raise InvalidInputError({"zone": said})
+    return replace(poll, zone=zone, slots=tuple(slots))
+
+
+def _zone(typed: Typed) -> str:
+    if typed.raw("zone") in known_zones():
+        return typed.raw("zone")
+    typed.complain("zone", "Type the name of a large city and choose its zone.")
+    return ""
+
+
+def _deadline(
+    typed: Typed, zone: str, now: datetime, *, slots: tuple[Slot, ...]
+) -> datetime | None:
+    found = _wall_time(typed, "deadline_day", "deadline_time", zone=zone)
+    if found is None:
+        typed.complain("deadline_day", "Until when can people answer?")
+        return None
+    _, moment = found
+    if moment <= now:
+        typed.complain("deadline_day", _PAST)
+    ahead = (each.starts_at for each in slots if each.starts_at > now)
+    first = min(ahead, default=None)
+    if first is not None and moment >= first:
+        local = first.astimezone(ZoneInfo(zone))
+        said = _AFTER_SLOTS.format(f"{local:%-d %B %Y, %H:%M}")
+        typed.complain("deadline_day", said)
+    return moment
+
+
+def _slots(typed: Typed, zone: str, now: datetime) -> tuple[Slot, ...]:
+    """Return the times in order; the fields are day_1, time_1, day_2 and so on."""
+    seen: dict[datetime, datetime] = {}
+    begun = _begun(typed)
+    for number in begun:
+        day = f"day_{number}"
+        found = _wall_time(typed, day, f"time_{number}", zone=zone)
+        if found is None:
+            continue
+        local, moment = found
+        if moment <= now:
+            typed.complain(day, _PAST)
+        elif moment > now + _FURTHEST:
+            typed.complain(day, "That is more than a year ahead.")
+        elif local in seen:
+            typed.complain(day, "This time is in the list already.")
+        seen[local] = moment
+    if len(begun) < FEWEST_SLOTS:
+        typed.complain(f"day_{min({1, FEWEST_SLOTS} - {*begun})}", _FEW)
+    return tuple(
+        Slot(position=position, starts_local=local, starts_at=seen[local])
+        for position, local in enumerate(sorted(seen), start=1)
+    )
+
+
+def _begun(typed: Typed) -> list[int]:
+    """Return the numbers of the times of which something was typed."""
+    numbers = range(1, MOST_SLOTS + 1)
+    return [n for n in numbers if typed.raw(f"day_{n}") or typed.raw(f"time_{n}")]
+
+
+def _wall_time(
+    typed: Typed, day_field: str, time_field: str, *, zone: str
+) -> tuple[datetime, datetime] | None:
+    """Return a wall time and its moment; None where there is none."""
+    day, hour = typed.day(day_field), typed.raw(time_field)
+    if day is None or not hour:
+        if day is not None or hour:
+            typed.complain(time_field if day else day_field, _HALF)
+        return None
+    if not _CLOCK.fullmatch(hour):
+        typed.complain(time_field, "Write a time like 14:00.")
+        return None
+    local = datetime.combine(day, time.fromisoformat(hour))
+    moment = instant(local, zone)
+    if moment is None:
+        typed.complain(time_field, _gap(local, zone))
+        return None
+    return local, moment
+
+
+def _gap(local: datetime, zone: str) -> str:
+    city = place_of(zone)
+    return (
+        f"On {local:%-d %B %Y} the clocks in {city} jump over {local:%H:%M}: summer "
+        "time begins. Choose another time."
+    )

@@ -1,12 +1,12 @@
 """Proposes times for a meeting, and says who would have one early or late."""
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from itertools import islice
 from zoneinfo import ZoneInfo
 
-from bot.domain.polls.values import instant
+from bot.domain.polls import instant
 from bot.domain.public_holidays import is_working_day
 
 WORK_BEGINS = time(9)
@@ -65,26 +65,28 @@ def suggested(
     ``after``; the days are spread over the week.
     """
     first = after.astimezone(ZoneInfo(zone)).date() + timedelta(days=1)
-    free = (
-        first + timedelta(days=number)
-        for number in range(_LONGEST)
-        if is_working_day(first + timedelta(days=number), countries)
-    )
-    days = islice(free, count)
+    coming = (first + timedelta(days=number) for number in range(_LONGEST))
+    days = islice((day for day in coming if is_working_day(day, countries)), count)
     weights = dict(zones) or {zone: 1}
     found = (
         _best_of(day, zone, minutes=minutes, zones=weights, part=number % 2)
         for number, day in enumerate(days)
     )
-    return tuple(each for each in found if each is not None)
+    return tuple(filter(None, found))
 
 
 def _best_of(
     day: date, zone: str, *, minutes: int, zones: Mapping[str, int], part: int
 ) -> datetime | None:
     """Return the start that suits best, in the earlier or the later part of the day."""
+    starts = (datetime.combine(day, time()) + _HALF_HOUR * n for n in range(48))
     costs = {
-        local: _cost(moment, minutes, zones) for local, moment in _starts(day, zone)
+        local: sum(
+            people * sum(_outside(*_there(moment, minutes, there)))
+            for there, people in zones.items()
+        )
+        for local in starts
+        if (moment := instant(local, zone))
     }
     if not costs:
         return None
@@ -92,23 +94,6 @@ def _best_of(
     good = [local for local, cost in costs.items() if cost == least]
     on_the_hour = [local for local in good if local.minute == 0] or good
     return on_the_hour[len(on_the_hour) * _PARTS_OF_DAY[part] // _PARTS]
-
-
-def _starts(day: date, zone: str) -> Iterator[tuple[datetime, datetime]]:
-    local = datetime.combine(day, time())
-    while local.date() == day:
-        moment = instant(local, zone)
-        if moment is not None:
-            yield local, moment
-        local += _HALF_HOUR
-
-
-def _cost(starts_at: datetime, minutes: int, zones: Mapping[str, int]) -> int:
-    total = 0
-    for zone, people in zones.items():
-        before, after = _outside(*_there(starts_at, minutes, zone))
-        total += people * (before + after)
-    return total
 
 
 def _there(starts_at: datetime, minutes: int, zone: str) -> tuple[datetime, datetime]:

@@ -1,16 +1,17 @@
-"""Sends a meeting's file along with what is said about the meeting."""
+"""Sends a meeting's file along with what is said about the meeting.
+
+Each key carries the meeting's sequence, which every change raises: one file for each
+change, and a file that a later change overtook is not sent any more.
+"""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
-from zoneinfo import ZoneInfo
 
-from sqlmodel import Session
-
-from bot.domain.calendars import Invitation, Method, is_told, uid_of
+from bot.domain.calendars import Invitation, is_told, uid_of
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission, may
-from bot.services.calendars import keys
+from bot.services.calendars.keys import FILE, mailbox, person_of
 from bot.services.meetings.common import told
 from bot.services.work import Work
 from storage import calendars as rows
@@ -19,8 +20,8 @@ from storage.calendars import Guest
 
 # A meeting of a series is announced, and so sent by e-mail, this long before.
 _ANNOUNCED_BEFORE = timedelta(days=28)
+_NOTE, _MAIL = MessageKind.MEETING_FILE_NOTE, MessageKind.MEETING_MAIL
 _GIVEN = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
-_SENT = (MessageState.SENT,)
 
 
 def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
@@ -38,12 +39,12 @@ def enclose(work: Work, meeting: Meeting, *, notice: Message) -> None:
     """
     rows.keep_uid(work.session, meeting.id, uid_of(work.sig, meeting))
     if notice.recipient:  # a group may have no channel yet
-        _send_file(work, meeting, notice, key=keys.of_file(meeting, "channel"))
-    for user_id in _takers(work, meeting):
+        _send_file(work, meeting, notice, key=_key(meeting, "ics", "channel"))
+    takers = rows.recipients(work.session, meeting.id, _NOTE, _GIVEN)
+    for user_id in sorted(takers):
         give(work, meeting, user_id=user_id, due=notice.due_at, asked="")
     for guest in rows.by_mail(work.session, work.sig.id):
-        if is_invited(guest, meeting):
-            mail(work, meeting, guest, due=notice.due_at)
+        _mail(work, meeting, guest, due=notice.due_at)
 
 
 def give(
@@ -56,48 +57,31 @@ def give(
     Returns:
         False when this was asked for before.
     """
-    key = keys.of_file(meeting, f"{user_id}:{asked}")
+    key = _key(meeting, "ics", f"{user_id}:{asked}")
     is_new = outbox.by_key(work.session, key) is None
-    note = work.send(
-        MessageKind.MEETING_FILE_NOTE,
-        meeting.id,
-        to=user_id,
-        key=key,
-        due=due,
-        until=_useful_until(meeting, due),
-    )
+    until = _useful_until(meeting, due)
+    note = work.send(_NOTE, meeting.id, to=user_id, key=key, due=due, until=until)
     _send_file(work, meeting, note, key=f"{key}:file")
     return is_new
 
 
-def mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
-    """Send somebody without Slack the meeting by e-mail, once for each change."""
-    person_id = guest.member.person.id
-    key = keys.of_mail(meeting, person_id)
+def _mail(work: Work, meeting: Meeting, guest: Guest, *, due: datetime) -> None:
+    """Send somebody without Slack a meeting that they may come to, once a change."""
+    person_id, invited_to = guest.member.person.id, guest.member.place.meetings
+    if invited_to is not None and meeting.number not in invited_to:
+        return
+    key, until = _key(meeting, "mail", person_id), _useful_until(meeting, due)
     mailboxes.ensure(work.session, work.sig.id, person_id)
     # Nobody who was not invited for a while, or to this one, got it then.
     rows.send_again(work.session, key, due=due)
-    work.send(
-        MessageKind.MEETING_MAIL,
-        meeting.id,
-        to=keys.mailbox(person_id),
-        key=key,
-        due=due,
-        until=_useful_until(meeting, due),
-    )
+    work.send(_MAIL, meeting.id, to=mailbox(person_id), key=key, due=due, until=until)
 
 
 def catch_up(work: Work, guest: Guest) -> None:
     """Send now what others were sent already; the rest comes with its announcement."""
     for meeting in meetings.all_meetings(work.session, work.sig.id):
-        if is_told(meeting, now=work.now) and is_invited(guest, meeting):
-            mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
-
-
-def is_invited(guest: Guest, meeting: Meeting) -> bool:
-    """Say whether a guest may come to a meeting."""
-    meetings = guest.member.place.meetings
-    return meetings is None or meeting.number in meetings
+        if is_told(meeting, now=work.now):
+            _mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
 
 
 @told
@@ -108,15 +92,13 @@ def file_for_message(
 
     Or when it is for somebody who may not see the meeting any more.
     """
-    found = _current(work, meeting, message)
-    return found if found and _may_have(work, message, found) else None
+    return invitation_of(work, meeting) if _may_have(work, meeting, message) else None
 
 
 @told
 def note_for_message(work: Work, meeting: Meeting, message: Message) -> Meeting | None:
     """Return the meeting that a line above a file speaks of; None as for the file."""
-    found = _current(work, meeting, message)
-    return meeting if found and _may_have(work, message, found) else None
+    return meeting if _may_have(work, meeting, message) else None
 
 
 @told
@@ -127,16 +109,17 @@ def mail_for_message(
 
     Nobody hears of the end of what they never heard of.
     """
-    found = _current(work, meeting, message)
-    guest = _guest(work, message) if found else None
-    if found is None or guest is None:
+    if not _is_current(work, meeting, message):
         return None
-    heard = rows.recipients(work.session, meeting.id, MessageKind.MEETING_MAIL, _SENT)
-    if found.method is Method.CANCEL and message.recipient not in heard:
+    session, person_id = work.session, person_of(message.recipient)
+    emails = {e.member.person.id: e.email for e in rows.by_mail(session, work.sig.id)}
+    heard = rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
+    if meeting.is_cancelled and message.recipient not in heard:
         return None
-    if not _may_see(work.session, guest.member.person.id, found):
+    if person_id not in emails or not _may_see(work, meeting, person_id):
         return None
-    return replace(found, attendee=guest.email), guest.email
+    email = emails[person_id]
+    return replace(invitation_of(work, meeting), attendee=email), email
 
 
 def invitation_of(work: Work, meeting: Meeting) -> Invitation:
@@ -154,7 +137,7 @@ def _send_file(work: Work, meeting: Meeting, notice: Message, *, key: str) -> No
     work.send(
         MessageKind.MEETING_FILE,
         meeting.id,
-        to=keys.shelf(notice.recipient),
+        to=f"{FILE}:{notice.recipient}",
         key=key,
         due=notice.due_at,
         until=_useful_until(meeting, notice.due_at),
@@ -166,38 +149,31 @@ def _useful_until(meeting: Meeting, due: datetime) -> datetime:
     return max(meeting.starts_at, due + timedelta(hours=1))
 
 
-def _takers(work: Work, meeting: Meeting) -> list[str]:
-    """Return who took the file before; the first time nobody can have."""
-    kind = MessageKind.MEETING_FILE_NOTE
-    return sorted(rows.recipients(work.session, meeting.id, kind, _GIVEN))
+def _key(meeting: Meeting, what: str, whom: str | int) -> str:
+    return f"meeting:{meeting.id}:{what}:{meeting.sequence}:{whom}"
 
 
-def _current(work: Work, meeting: Meeting, message: Message) -> Invitation | None:
-    is_current = keys.is_current(message.key, meeting)
-    is_open = is_current and is_told(meeting, now=work.now)
-    return invitation_of(work, meeting) if is_open else None
+def _is_current(work: Work, meeting: Meeting, message: Message) -> bool:
+    """Say whether the meeting has not begun, nor changed since the key was made."""
+    is_same = message.key.split(":")[1:4:2] == [str(meeting.id), str(meeting.sequence)]
+    return is_same and is_told(meeting, now=work.now)
 
 
-def _may_have(work: Work, message: Message, found: Invitation) -> bool:
+def _may_have(work: Work, meeting: Meeting, message: Message) -> bool:
     """Say whether a file may still go there: in the channel, or to who may see it."""
-    place = keys.place_of(message.recipient)
+    if not _is_current(work, meeting, message):
+        return False
+    place = message.recipient.removeprefix(f"{FILE}:")
     if place[0] not in "UW":
         return True
     people = members.in_group(work.session, work.sig.id, user_id=place)
-    return any(_may_see(work.session, person.id, found) for person in people)
+    return any(_may_see(work, meeting, person.id) for person in people)
 
 
-def _may_see(session: Session, person_id: int, found: Invitation) -> bool:
-    actor = members.actor(session, found.sig.id, person_id)
-    day = found.made_at.astimezone(ZoneInfo(found.sig.zone)).date()
+def _may_see(work: Work, meeting: Meeting, person_id: int) -> bool:
+    actor = members.actor(work.session, work.sig.id, person_id)
     return (
         actor is not None
-        and may(actor, Permission.READ_MEETINGS, today=day)
-        and actor.may_attend(found.meeting.number)
+        and may(actor, Permission.READ_MEETINGS, today=work.today)
+        and actor.may_attend(meeting.number)
     )
-
-
-def _guest(work: Work, message: Message) -> Guest | None:
-    wanted = keys.person_of(message.recipient)
-    found = rows.by_mail(work.session, work.sig.id)
-    return next((each for each in found if each.member.person.id == wanted), None)

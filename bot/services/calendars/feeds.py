@@ -13,11 +13,10 @@ from sqlmodel import Session
 from bot.domain.calendars import Calendar, Feed, Invitation, uid_of
 from bot.domain.clock import Clock
 from bot.domain.errors import StaleVersionError
-from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.permissions import Permission, may
-from bot.services.members import today
+from bot.services.callers import today
 from bot.services.work import Asked, saves
-from storage import calendars as calendar_rows
+from storage import calendars as rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import sigs
@@ -34,7 +33,7 @@ _STALE = (
 @saves(Permission.READ_MEETINGS)
 def open_feed(work: Asked) -> Feed:
     """Give the caller an address; where they have one, say that they do."""
-    known = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
     return Feed(sig=work.sig, mark=known[:_MARK]) if known else _make(work, seen=None)
 
 
@@ -46,7 +45,7 @@ def renew(work: Asked, *, mark: str) -> Feed:
         StaleVersionError: the caller changed it meanwhile, for example by pressing
             twice.
     """
-    known = calendar_rows.token_of(work.session, work.sig.id, work.caller.person.id)
+    known = rows.token_of(work.session, work.sig.id, work.caller.person.id)
     if (known or "")[:_MARK] != mark:
         raise StaleVersionError(_STALE)
     return _make(work, seen=known)
@@ -56,7 +55,7 @@ def renew(work: Asked, *, mark: str) -> Feed:
 def switch_off(work: Asked) -> Feed:
     """Let the caller's address stop; a second time changes nothing."""
     person_id = work.caller.person.id
-    if calendar_rows.remove(work.session, work.sig.id, person_id):
+    if rows.remove(work.session, work.sig.id, person_id):
         work.log("switched_off", "calendar", person_id)
     return Feed(sig=work.sig)
 
@@ -68,23 +67,23 @@ def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
     """
     token = _hash(secret)
     with db.read() as session:
-        found = calendar_rows.find(session, token)
+        found = rows.find(session, token)
         # What is not known is compared too, so that both take the same time.
         known = found[2] if found else _hash("")
         if not hmac.compare_digest(known, token) or found is None:
             return None
         calendar = _calendar(session, clock, sig_id=found[0], person_id=found[1])
-    if calendar is not None:
-        _keep_uids(db, calendar)
+    if calendar and (new := [e for e in calendar.entries if e.meeting.uid is None]):
+        with db.begin() as session:
+            for each in new:
+                rows.keep_uid(session, each.meeting.id, each.uid)
     return calendar
 
 
 def _make(work: Asked, *, seen: str | None) -> Feed:
     secret = secrets.token_urlsafe(_BYTES)
     token, person_id = _hash(secret), work.caller.person.id
-    if not calendar_rows.replace(
-        work.session, work.sig.id, person_id, token=token, seen=seen
-    ):
+    if not rows.replace(work.session, work.sig.id, person_id, token=token, seen=seen):
         raise StaleVersionError(_STALE)
     work.log("switched_on", "calendar", person_id)
     return Feed(sig=work.sig, mark=token[:_MARK], secret=secret)
@@ -97,12 +96,17 @@ def _hash(secret: str) -> str:
 def _calendar(
     session: Session, clock: Clock, *, sig_id: int, person_id: int
 ) -> Calendar | None:
+    """Return what somebody may see; what is cancelled vanishes from it.
+
+    Whoever reads a calendar takes what it holds now in place of what it held; many
+    programs go on showing an entry that only says it is cancelled.
+    """
     actor = member_rows.actor(session, sig_id, person_id)
     sig = sigs.get(session, sig_id)
     day = today(clock, sig)
     if actor is None or not may(actor, Permission.READ_MEETINGS, today=day):
         return None
-    changed_at = calendar_rows.changed_at(session, sig_id)
+    changed_at = rows.changed_at(session, sig_id)
     return Calendar(
         sig=sig,
         entries=tuple(
@@ -114,24 +118,6 @@ def _calendar(
                 changed_at=changed_at[each.id],
             )
             for each in meeting_rows.all_meetings(session, sig_id)
-            if _is_shown(each) and actor.may_attend(each.number)
+            if not each.is_cancelled and actor.may_attend(each.number)
         ),
     )
-
-
-def _is_shown(meeting: Meeting) -> bool:
-    """Say whether it is in the calendar: what is cancelled vanishes from it.
-
-    Whoever reads a calendar takes what it holds now in place of what it held; many
-    programs go on showing an entry that only says it is cancelled.
-    """
-    return meeting.status is not MeetingStatus.CANCELLED
-
-
-def _keep_uids(db: Database, calendar: Calendar) -> None:
-    missing = [each.meeting for each in calendar.entries if each.meeting.uid is None]
-    if missing:
-        with db.begin() as session:
-            for meeting in missing:
-                uid = uid_of(calendar.sig, meeting)
-                calendar_rows.keep_uid(session, meeting.id, uid)

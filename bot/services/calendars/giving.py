@@ -1,11 +1,11 @@
 """The button "Add to my calendar": the file of one meeting, in private."""
 
 from bot.domain.calendars import Given, is_told, uid_of
-from bot.domain.errors import InvalidInputError, NotFoundError
-from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.errors import InvalidInputError
+from bot.domain.meetings import Meeting
 from bot.domain.permissions import Permission
 from bot.services.calendars.enclosing import give, invitation_of
-from bot.services.meetings.common import asked, numbered
+from bot.services.meetings.common import asked, with_id
 from bot.services.work import Asked, saves
 from storage import calendars as rows
 from storage import meetings as meeting_rows
@@ -26,10 +26,8 @@ def take(work: Asked, *, meeting_id: int) -> Given:
     Once a day however often they press, unless its agenda is another one by then;
     every other change comes by itself.
     """
-    found = meeting_rows.find_by_id(work.session, meeting_id)
-    if found is None or found[0] != work.sig.id:
-        raise NotFoundError("There is no such meeting in this group any more.")
-    return _give(work, numbered(work, found[1].number))
+    missing = "There is no such meeting in this group any more."
+    return _give(work, with_id(work, meeting_id, missing=missing))
 
 
 @saves(Permission.READ_MEETINGS)
@@ -39,17 +37,12 @@ def take_named(work: Asked, *, text: str) -> Given:
 
 
 def _give(work: Asked, meeting: Meeting) -> Given:
-    is_off = meeting.status is MeetingStatus.CANCELLED
-    if is_off or not is_told(meeting, now=work.now):
-        what = "is cancelled" if is_off else "is over, or has begun"
+    if meeting.is_cancelled or not is_told(meeting, now=work.now):
+        what = "is cancelled" if meeting.is_cancelled else "is over, or has begun"
         said = f"{meeting.ref} {what}, so there is nothing to put in a calendar."
         raise InvalidInputError({"meeting": said})
     rows.keep_uid(work.session, meeting.id, uid_of(work.sig, meeting))
-    is_new = give(
-        work,
-        meeting,
-        user_id=str(work.caller.person.user_id),
-        due=work.now,
-        asked=f"{work.today}:{invitation_of(work, meeting).sequence}",
-    )
+    user_id = str(work.caller.person.user_id)
+    which = f"{work.today}:{invitation_of(work, meeting).sequence}"
+    is_new = give(work, meeting, user_id=user_id, due=work.now, asked=which)
     return Given(meeting=meeting, is_new=is_new)

@@ -67,11 +67,8 @@ def invite(db: Database, clock: Clock, caller: Caller, *, typed: Values) -> Mail
     offered, reading = form(db, clock, caller), Typed(typed)
     email = _email(reading)
     name = reading.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
-    terms = rules.read_terms(
-        reading,
-        sponsors={each.id for each in offered.sponsors},
-        today=today(clock, caller.sig),
-    )
+    sponsors = {each.id for each in offered.sponsors}
+    terms = rules.read_terms(reading, sponsors=sponsors, today=today(clock, caller.sig))
     reading.require()
     return _invite(db, clock, caller, terms=terms, name=name, email=email)
 
@@ -79,14 +76,8 @@ def invite(db: Database, clock: Clock, caller: Caller, *, typed: Values) -> Mail
 @saves(Permission.INVITE_EXTERNAL)
 def _invite(work: Asked, *, terms: Terms, name: str, email: str) -> MailGuest:
     group = people.lock(work.session, work.sig.id)
-    known = next(
-        (
-            each
-            for each in rows.guests(work.session, work.sig.id)
-            if each.email.casefold() == email.casefold()
-        ),
-        None,
-    )
+    guests = rows.guests(work.session, work.sig.id)
+    known = next((e for e in guests if e.email.casefold() == email.casefold()), None)
     if known is not None:
         reader = group.member(work.caller.person.id)
         rules.require_sponsor(reader, known.member.place)
@@ -119,10 +110,8 @@ def end(work: Asked, *, person_id: int) -> MailGuest:
 
 def _email(reading: Typed) -> str:
     given = reading.line("email", EMAIL_LIMIT, missing="Please write their address.")
-    if not given:
-        return ""
     try:
-        return read_address(given)
+        return read_address(given or "")
     except InvalidInputError as error:
         reading.complain("email", error.fields["email"])
     return ""

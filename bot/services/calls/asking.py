@@ -3,23 +3,11 @@
 from dataclasses import replace
 
 from bot.domain import calls as rules
-from bot.domain.calls import (
-    ANSWER_LIMIT,
-    NAMED,
-    PRACTICES,
-    QUESTION,
-    TEXT_LIMIT,
-    Answer,
-    Beginning,
-    Call,
-    Draft,
-    Standing,
-)
+from bot.domain.calls import Answer, Beginning, Call, Draft, Standing
 from bot.domain.members import asked_in_private
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
-from bot.services.calls import planning
-from bot.services.calls.planning import standing
+from bot.services.calls.planning import changed, replan, standing
 from bot.services.decisions.voting import cluster_of
 from bot.services.work import Asked, reads, saves
 from storage import calls as rows
@@ -27,6 +15,7 @@ from storage import clusters as cluster_rows
 from storage import mailboxes, sigs
 from storage import members as member_rows
 
+_WHAT = "What do you want to ask?"
 _TWICE = "You ask this already. /sig ask list shows who has answered."
 
 
@@ -60,21 +49,18 @@ def draft(work: Asked, *, values: Values) -> Draft:
 def ask(work: Asked, *, nonce: str, values: Values) -> Standing:
     """Ask the voice of each cluster in private; the same form again is one call."""
     sigs.lock(work.session, work.sig.id)  # two forms with the same words are one too
-    known = rows.by_nonce(work.session, work.sig.id, nonce)
-    if known is None:
-        new = _read(work, nonce, values)
-        known = rows.add(work.session, work.sig.id, new)
-        work.log("asked", "call", known.id)
-        planning.replan(work, known)
-    return _seen(work, known)
+    if known := rows.calls(work.session, work.sig.id, nonce=nonce):
+        return _seen(work, known[0])
+    call = rows.add(work.session, work.sig.id, _read(work, nonce, values))
+    work.log("asked", "call", call.id)
+    replan(work, call)
+    return _seen(work, call)
 
 
 @reads(Permission.READ_STATUS)
 def listed(work: Asked) -> tuple[Standing, ...]:
     """Return the calls of the group, the newest first."""
-    return standing(
-        work, *rows.calls(work.session, work.sig.id), actor=work.caller.actor
-    )
+    return standing(work, rows.calls(work.session, work.sig.id), work.caller.actor)
 
 
 @reads(Permission.READ_STATUS)
@@ -104,8 +90,8 @@ def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
     typed = Typed(values)
     said = Answer(
         cluster=cluster.key,
-        text=typed.text("text", ANSWER_LIMIT) or "",
-        is_named=bool(typed.choices("name", (NAMED,))),
+        text=typed.text("text", rules.ANSWER_LIMIT) or "",
+        is_named=bool(typed.choices("name", (rules.NAMED,))),
         said_at=work.now,
         person_id=work.caller.person.id,
     )
@@ -114,7 +100,7 @@ def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
     if before is None or replace(before, said_at=said.said_at) != said:
         rows.say(work.session, call.id, said, cluster_id=cluster.id)
         call = rows.get(work.session, work.sig.id, call_id)
-        planning.changed(work, call, "answered")
+        changed(work, call, "answered")
     return _seen(work, call)
 
 
@@ -125,7 +111,7 @@ def extend(work: Asked, *, call_id: int, values: Values) -> Standing:
     day = rules.read_day(typed, work.today)
     typed.require()
     call = rows.lock(work.session, work.sig.id, call_id)
-    return _changed(work, call, replace(call, closes_at=work.sig.end_of(day)), "moved")
+    return _save(work, call, replace(call, closes_at=work.sig.end_of(day)), "moved")
 
 
 @saves(Permission.ASK_CLUSTERS)
@@ -133,28 +119,28 @@ def end(work: Asked, *, call_id: int) -> Standing:
     """End a call now; the channel sees what came in. Ended twice is once."""
     call = rows.lock(work.session, work.sig.id, call_id)
     closes_at = min(work.now, call.closes_at)
-    return _changed(work, call, replace(call, closes_at=closes_at), "ended")
+    return _save(work, call, replace(call, closes_at=closes_at), "ended")
 
 
 @saves(Permission.ASK_CLUSTERS)
 def withdraw(work: Asked, *, call_id: int) -> Standing:
     """Take a call back: nobody is asked or told any more. What was said is kept."""
     call = rows.lock(work.session, work.sig.id, call_id)
-    return _changed(work, call, replace(call, is_withdrawn=True), "withdrawn")
+    return _save(work, call, replace(call, is_withdrawn=True), "withdrawn")
 
 
-def _changed(work: Asked, before: Call, after: Call, verb: str) -> Standing:
+def _save(work: Asked, before: Call, after: Call, verb: str) -> Standing:
     if before.is_withdrawn or after == before:
         return _seen(work, before)
     saved = rows.save(work.session, after)
-    planning.changed(work, saved, verb)
+    changed(work, saved, verb)
     return _seen(work, saved)
 
 
 def _read(work: Asked, nonce: str, values: Values) -> Call:
     typed = Typed(values)
-    kind = typed.choice("kind", (PRACTICES, QUESTION))
-    text = typed.line("text", TEXT_LIMIT, missing="What do you want to ask?") or ""
+    kind = typed.choice("kind", (rules.PRACTICES, rules.QUESTION))
+    text = typed.line("text", rules.TEXT_LIMIT, missing=_WHAT) or ""
     day = rules.read_day(typed, work.today)
     known = rows.open_calls(work.session, work.sig.id, work.now)
     if text.casefold() in {each.text.casefold() for each in known}:
@@ -165,10 +151,10 @@ def _read(work: Asked, nonce: str, values: Values) -> Call:
         text=text,
         opened_at=work.now,
         closes_at=work.sig.end_of(day),
-        is_for_practices=kind == PRACTICES,
+        is_for_practices=kind == rules.PRACTICES,
         author_id=work.caller.person.id,
     )
 
 
 def _seen(work: Asked, call: Call) -> Standing:
-    return standing(work, call, actor=work.caller.actor)[0]
+    return standing(work, [call], work.caller.actor)[0]

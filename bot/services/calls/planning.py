@@ -6,24 +6,23 @@ whoever becomes the voice of a silent cluster is asked as well.
 """
 
 import uuid
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterator
 
 from bot.domain.calls import Call, Standing, count
 from bot.domain.clock import Clock
-from bot.domain.clusters import Cluster, OrganisationStatus
-from bot.domain.members import Member, asked_in_private
+from bot.domain.meetings.reminders import Due
+from bot.domain.members import Member
 from bot.domain.outbox import FILE, Message, MessageKind
 from bot.domain.permissions import Actor, Permission, may
-from bot.domain.sigs import Sig
+from bot.domain.sigs import Person, Sig
+from bot.services.meetings.common import seats_of
 from bot.services.told import earlier, tells
 from bot.services.work import Work
 from storage import calls as rows
-from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import sigs
 from storage.database import Database
 from storage.planning import Plan, carry_out, changes, compared, still_waiting
-from storage.successions import loading as successions
 
 _IN_PRIVATE = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
 _IN_CHANNEL = (
@@ -68,21 +67,19 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 
 
 def standing(
-    work: Work, *calls: Call, actor: Actor | None = None
+    work: Work, calls: Collection[Call], actor: Actor | None = None
 ) -> tuple[Standing, ...]:
     """Return calls with their voices counted, as ``actor`` sees them; None: anybody."""
     if not calls:
         return ()
-    session, sig = work.session, work.sig
-    line = successions.lineage(session, sig.id)
-    clusters = cluster_rows.clusters(session, sig.id)
-    keys = {each.id: each.key for each in clusters}
-    mine = line.voice(keys.get(actor.cluster_id or 0, "")) if actor else ""
+    session, sig, seats = work.session, work.sig, seats_of(work.session, work.sig)
+    line = seats.lineage
+    mine = line.voice(seats.key_of(actor.cluster_id)) if actor else ""
     speaks = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
     people = {m.person.id: m.person for m in member_rows.roster(session, sig.id)}
 
     def one(call: Call) -> Standing:
-        said, silent = count(call.words, _active(clusters), line)
+        said, silent = count(call.words, seats.active, line)
         own = (e for e in said if (line.voice(e.cluster) or e.cluster) == mine)
         named = (people.get(e.person_id or 0) for e in said if e.is_named)
         return Standing(
@@ -92,7 +89,7 @@ def standing(
             is_open=call.is_open(work.now),
             said=said,
             silent=silent,
-            names={key: line.name(key) for key in keys.values()},
+            names={each.key: line.name(each.key) for each in seats.clusters},
             named={each.id: each.user_id for each in named if each and each.user_id},
             own=next(own, None),
             may_answer=speaks and call.is_open(work.now),
@@ -106,7 +103,7 @@ def running(work: Work, actor: Actor) -> tuple[Standing, ...]:
     """Return the calls that take answers, the first to end first."""
     known = rows.open_calls(work.session, work.sig.id, work.now)
     ordered = sorted(known, key=lambda each: (each.closes_at, each.id))
-    return standing(work, *ordered, actor=actor)
+    return standing(work, ordered, actor)
 
 
 def waiting_for(
@@ -114,27 +111,16 @@ def waiting_for(
 ) -> tuple[Standing, ...]:
     """Return the calls that somebody is asked and whose cluster has not answered."""
     known = rows.open_calls(work.session, work.sig.id, work.now) if members else ()
-    return standing(
-        work,
-        *(
-            call
-            for call in known
-            if reader.person.id in {m.person.id for m in to_ask(work, call, members)}
-        ),
-    )
+    me = reader.person.id
+    theirs = [e for e in known if me in {p.id for p in _to_ask(work, e, members)}]
+    return standing(work, theirs)
 
 
-def to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Member]:
+def _to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Person]:
     """Return who speaks for the clusters that have not answered, as far as one can."""
-    line = successions.lineage(work.session, work.sig.id)
-    clusters = cluster_rows.clusters(work.session, work.sig.id)
-    keys = {each.id: each.key for each in clusters}
-    _, silent = count(call.words, _active(clusters), line)
-    return [
-        each
-        for cluster_id, each in asked_in_private(members).items()
-        if line.voice(keys[cluster_id]) in silent
-    ]
+    seats = seats_of(work.session, work.sig)
+    _, silent = count(call.words, seats.active, seats.lineage)
+    return [each.person for each in seats.to_ask(silent, members)]
 
 
 @tells
@@ -142,7 +128,7 @@ def for_message(work: Work, message: Message) -> Standing | None:
     """Return the call that a message speaks of, or None when its reason is gone."""
     call = rows.get(work.session, work.sig.id, message.object_id)
     is_true = _is_true(work, message, call)
-    return standing(work, call)[0] if is_true else None
+    return standing(work, [call])[0] if is_true else None
 
 
 # The message in the channel that shows the call.
@@ -153,7 +139,7 @@ def _is_true(work: Work, message: Message, call: Call) -> bool:
     """Whether a message is still true when it is sent."""
     if message.kind in _IN_PRIVATE:
         members = member_rows.roster(work.session, work.sig.id)
-        readers = {each.person.user_id for each in to_ask(work, call, members)}
+        readers = {each.user_id for each in _to_ask(work, call, members)}
         return call.is_open(work.now) and message.recipient in readers
     if message.kind is MessageKind.CALL_OPENED:
         return call.is_open(work.now)
@@ -174,22 +160,15 @@ def _plan(work: Work, call: Call) -> Plan:
 def _asked(work: Work, call: Call) -> Iterator[Message]:
     """Yield the question and one reminder to each who speaks for a silent cluster."""
     members = member_rows.roster(work.session, work.sig.id)
-    asked, reminded = _IN_PRIVATE
-    when = {
-        asked: (work.now, f"call:{call.id}:asked"),
-        reminded: (call.reminded_at, f"call:{call.id}:reminder:{_stamp(call)}"),
-    }
-    for each in to_ask(work, call, members):
-        for kind, (due, key) in when.items():
-            yield Message(
-                key=f"{key}:{each.person.id}",
-                kind=kind,
-                sig_id=work.sig.id,
-                object_id=call.id,
-                recipient=str(each.person.user_id),
-                due_at=work.sig.when_awake(due, each.person.zone),
+    (asked, reminded), stamp = _IN_PRIVATE, int(call.closes_at.timestamp())
+    when = (asked, work.now, "asked"), (reminded, call.reminded_at, f"reminder:{stamp}")
+    for each in _to_ask(work, call, members):
+        for kind, at, word in when:
+            yield Due(
+                key=f"call:{call.id}:{word}:{each.id}",
+                due_at=work.sig.when_awake(at, each.zone),
                 not_after=call.closes_at,
-            )
+            ).message(kind, work.sig, call.id, each.user_id)
 
 
 def _told(work: Work, call: Call) -> Iterator[Message]:
@@ -201,8 +180,8 @@ def _told(work: Work, call: Call) -> Iterator[Message]:
     channel = sigs.get(work.session, work.sig.id).channel_id
     if channel is None:
         return
-    opened, *_, result, files = _IN_CHANNEL
-    keys = {each: f"call:{call.id}:{each}:{_stamp(call)}" for each in _IN_CHANNEL}
+    (opened, _, result, files), stamp = _IN_CHANNEL, int(call.closes_at.timestamp())
+    keys = {each: f"call:{call.id}:{each}:{stamp}" for each in _IN_CHANNEL}
     keys[opened] = _channel_key(call.id)
     due = dict.fromkeys(_IN_CHANNEL, call.closes_at) | {opened: work.now}
     if call.closes_at == work.sig.end_of(call.last_day(work.sig.zone)):
@@ -223,16 +202,8 @@ def _told(work: Work, call: Call) -> Iterator[Message]:
         )
 
 
-def _active(clusters: Iterable[Cluster]) -> list[str]:
-    return [e.key for e in clusters if e.status is OrganisationStatus.ACTIVE]
-
-
 def _may(work: Work, actor: Actor | None, permission: Permission) -> bool:
     return actor is not None and may(actor, permission, today=work.today)
-
-
-def _stamp(call: Call) -> int:
-    return int(call.closes_at.timestamp())
 
 
 def _channel_key(call_id: int) -> str:

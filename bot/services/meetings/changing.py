@@ -6,19 +6,18 @@ from datetime import datetime
 from bot.domain import public_holidays, zones
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.meetings.schedules import Details, read_details, read_reason
-from bot.domain.meetings.views import Changed, Choice, HolidayQuestion
+from bot.domain.meetings.schedules import beginning, is_moved, read_meeting, read_reason
+from bot.domain.meetings.views import Changed, Choice
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
 from bot.services import agendas
 from bot.services.meetings import reminding, telling
-from bot.services.meetings.common import COMING, asked, numbered, series_of
+from bot.services.meetings.common import asked, numbered, series_of
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings as rows
 
 _WHICH = "Which one? /meeting list cancelled shows those that were cancelled."
-WHY = "Please say why in a few words: everybody reads it."
 
 
 def create(work: Work, meeting: Meeting) -> Meeting:
@@ -43,15 +42,17 @@ def editable(work: Asked, *, text: str) -> Changed:
 def move(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
     """Give one meeting another time, place or title; of a series, this one alone."""
     stored = numbered(work, number)
-    details, reason = _read(work, stored, typed)
-    if details.fits(stored):
+    new, reason = _read(work, stored, typed)
+    if new == replace(stored, starts_local=new.starts_local):
         return Changed(meeting=stored)  # nothing new, or the same save twice
     _require_coming(stored)
     if stored.version != version:
         return Changed(meeting=stored, is_stale=True)
-    is_moved = details.is_moved(stored)
-    kind = MessageKind.MEETING_MOVED if is_moved else MessageKind.MEETING_CHANGED
-    saved = apply(work, _with(stored, details, reason=reason), kind=kind)
+    kind = MessageKind.MEETING_CHANGED
+    if is_moved(new, stored):
+        kind = MessageKind.MEETING_MOVED
+        new = replace(new, moved_from=stored.moved_from or stored.starts_local.date())
+    saved = apply(work, replace(new, note=reason or stored.note), kind=kind)
     return Changed(meeting=saved, is_new=True)
 
 
@@ -69,7 +70,7 @@ def cancel(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
     """Call a meeting off, with a reason; again changes nothing."""
     reason = read_why(typed)
     stored = numbered(work, number)
-    if stored.status is MeetingStatus.CANCELLED:
+    if stored.is_cancelled:
         return Changed(meeting=stored)
     _require_coming(stored)
     if stored.version != version:
@@ -83,7 +84,7 @@ def reopen(work: Asked, *, text: str) -> Changed:
     if not text.strip():
         raise InvalidInputError({"reference": _WHICH})
     stored = asked(work, text)
-    if stored.status is not MeetingStatus.CANCELLED:
+    if not stored.is_cancelled:
         _require_coming(stored)
         return Changed(meeting=stored)
     if stored.starts_at <= work.now:
@@ -92,6 +93,32 @@ def reopen(work: Asked, *, text: str) -> Changed:
         )
     again = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
     saved = apply(work, again, kind=MessageKind.MEETING_REOPENED)
+    return Changed(meeting=saved, is_new=True)
+
+
+@saves(Permission.SCHEDULE_MEETINGS)
+def decide(work: Asked, *, number: int, choice: Choice) -> Changed:
+    """Keep a meeting on a holiday, move it to the next working day, or cancel it.
+
+    Once it was decided, or the meeting changed otherwise, it stays as it is.
+    """
+    meeting = numbered(work, number)
+    if not meeting.is_coming or meeting.sequence or meeting.starts_at <= work.now:
+        return Changed(meeting=meeting)
+    if choice is Choice.KEEP:
+        work.log("kept on holiday", "meeting", meeting.id)
+        return Changed(meeting=meeting)
+    series, day = series_of(work, meeting), meeting.starts_local.date()
+    among = series.holiday_places if series else ()
+    said = "; ".join(f"{e.name} ({e.where})" for e in public_holidays.on(day, among))
+    reason = f"Public holiday: {said}."[:300]
+    if choice is Choice.SKIP:
+        return Changed(meeting=call_off(work, meeting, reason=reason), is_new=True)
+    hour = series.local_time if series else meeting.starts_local.time()
+    wall = datetime.combine(public_holidays.next_working_day(day, among), hour)
+    moment = zones.resolve(wall, meeting.zone)
+    later = replace(meeting, **beginning(moment), moved_from=day, note=reason)
+    saved = apply(work, later, kind=MessageKind.MEETING_MOVED)
     return Changed(meeting=saved, is_new=True)
 
 
@@ -130,30 +157,24 @@ def apply(
 def read_why(typed: Values) -> str:
     """Read why something is called off; that has to be said."""
     form = Typed(typed)
-    reason = read_reason(form, missing=WHY)
+    reason = read_reason(
+        form, missing="Please say why in a few words: everybody reads it."
+    )
     form.require()
     return reason
 
 
-def _read(work: Work, meeting: Meeting, typed: Values) -> tuple[Details, str]:
+def _read(work: Work, meeting: Meeting, typed: Values) -> tuple[Meeting, str]:
     form = Typed(typed)
-    details = read_details(form, now=work.now, known=meeting)
+    read = read_meeting(form, now=work.now, known=meeting)
     reason = read_reason(form)
     form.require()
-    return details, reason
-
-
-def _with(meeting: Meeting, details: Details, *, reason: str) -> Meeting:
-    moved_from = meeting.moved_from
-    if details.is_moved(meeting):
-        moved_from = moved_from or meeting.starts_local.date()
-    changed = details.on(meeting)
-    return replace(changed, moved_from=moved_from, note=reason or meeting.note)
+    return read.meeting, reason
 
 
 def _require_coming(meeting: Meeting) -> None:
     """Let a meeting pass that has not begun."""
-    if meeting.status in COMING:
+    if meeting.is_coming:
         return
     said = {
         MeetingStatus.CANCELLED: "was cancelled. /meeting reopen "
@@ -161,42 +182,3 @@ def _require_coming(meeting: Meeting) -> None:
         MeetingStatus.IN_PROGRESS: "has begun. /meeting end closes it.",
     }.get(meeting.status, "was held; that cannot be changed any more.")
     raise InvalidTransitionError(f"{meeting.ref} {said}")
-
-
-@saves(Permission.SCHEDULE_MEETINGS)
-def decide(work: Asked, *, number: int, choice: Choice) -> HolidayQuestion:
-    """Keep a meeting on a holiday, move it to the next working day, or cancel it.
-
-    Once it was decided, or the meeting changed otherwise, it stays as it is.
-    """
-    meeting = numbered(work, number)
-    asked = telling.question_of(work, meeting)
-    is_open = meeting.status in COMING and meeting.sequence == 0
-    if not is_open or meeting.starts_at <= work.now:
-        return asked
-    if choice is Choice.KEEP:
-        work.log("kept on holiday", "meeting", meeting.id)
-        return asked
-    said = "; ".join(f"{each.name} ({each.where})" for each in asked.holidays)
-    reason = f"Public holiday: {said}."[:300]
-    if choice is Choice.SKIP:
-        decided = call_off(work, meeting, reason=reason)
-    else:
-        later = replace(_on_working_day(work, meeting), note=reason)
-        decided = apply(work, later, kind=MessageKind.MEETING_MOVED)
-    return replace(asked, meeting=decided)
-
-
-def _on_working_day(work: Work, meeting: Meeting) -> Meeting:
-    series = series_of(work, meeting)
-    among = series.holiday_places if series else ()
-    day = meeting.starts_local.date()
-    later = public_holidays.next_working_day(day, among)
-    hour = series.local_time if series else meeting.starts_local.time()
-    moment = zones.resolve(datetime.combine(later, hour), meeting.zone)
-    return replace(
-        meeting,
-        starts_local=moment.starts_local,
-        starts_at=moment.starts_at,
-        moved_from=day,
-    )

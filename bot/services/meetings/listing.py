@@ -46,7 +46,7 @@ def for_card(db: Database, sig_id: int, meeting: Meeting) -> Shown:
 
 
 def _kind(meeting: Meeting, now: datetime) -> Which:
-    if meeting.status is MeetingStatus.CANCELLED:
+    if meeting.is_cancelled:
         return Which.CANCELLED
     is_past = meeting.status is MeetingStatus.HELD or (
         meeting.status is not MeetingStatus.IN_PROGRESS and meeting.ends_at <= now

@@ -22,7 +22,7 @@ from bot.services.work import Work
 from storage import members as member_rows
 from storage.database import Database
 from storage.meetings import reminders as rows
-from storage.planning import Plan, carry_out
+from storage.planning import Plan, carry_out, changes, compared, still_waiting
 from storage.sigs import all_sigs
 
 # Whoever writes the minutes; where there is no secretariat, the chair.
@@ -70,7 +70,6 @@ def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | No
         if each.is_active and each.person.zone
     }
     return Reminder(
-        sig=work.sig,
         meeting=meeting,
         minutes=minutes,
         note=clock_change_note(meeting.zone, meeting.starts_local, others=zones),
@@ -93,36 +92,28 @@ def missing_minutes_for_message(
 def _plan(
     work: Work, numbers: Collection[int] | None = None, *, is_change: bool
 ) -> Plan:
+    """Compare what is wanted with what is planned; what was begun stays as it is."""
     session, sig, now = work.session, work.sig, work.now
     found = rows.occasions(session, sig.id, numbers=numbers, now=now, lock=is_change)
     writers = _writers(work)
-    wanted = [
-        message
-        for each in found
-        for message in (*_before(sig, each), *_after(work, each, writers))
-    ]
-    about = [each.id for each in found]
-    return rows.plan(session, sig.id, wanted, about=about, now=now)
+    wanted = [message for each in found for message in _wanted(work, each, writers)]
+    planned = still_waiting(session, sig.id, rows.KINDS, [each.id for each in found])
+    return compared(session, wanted, planned, change=changes, now=now)
 
 
-def _before(sig: Sig, occasion: Occasion) -> Iterator[Message]:
-    """Yield the reminders of a meeting to the group's channel, if it has one."""
-    if sig.channel_id is not None:
-        for due in rules.reminders(occasion):
-            kind = MessageKind.MEETING_REMINDER
-            yield due.message(kind, sig, occasion.id, sig.channel_id)
-
-
-def _after(
-    work: Work, occasion: Occasion, writers: Collection[Person]
+def _wanted(
+    work: Work, meeting: Occasion, writers: Collection[Person]
 ) -> Iterator[Message]:
-    """Yield a word to each who writes minutes, while those of a meeting are missing."""
-    sig, now, kind = work.sig, work.now, MessageKind.MINUTES_MISSING
-    for person in writers:
-        for due in rules.nags(
-            occasion, sig, reader_id=person.id, zone=person.zone, now=now
-        ):
-            said = due.message(kind, sig, occasion.id, person.user_id)
+    """Yield the reminders of a meeting to the group's channel, if it has one.
+
+    And a word to each who writes minutes, while those of the meeting are missing.
+    """
+    sig, now, missing = work.sig, work.now, MessageKind.MINUTES_MISSING
+    for due in rules.reminders(meeting) if sig.channel_id else ():
+        yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
+    for each in writers:
+        for due in rules.nags(meeting, sig, reader_id=each.id, zone=each.zone, now=now):
+            said = due.message(missing, sig, meeting.id, each.user_id)
             yield replace(said, due_at=max(due.due_at, now))
 
 

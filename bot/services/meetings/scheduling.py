@@ -14,26 +14,25 @@ from sqlmodel import Session
 
 from bot.domain import zones
 from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings import COMING, Meeting, MeetingStatus, recurrence
 from bot.domain.meetings.recurrence import Fate, OnHoliday, Series, Turn
-from bot.domain.meetings.recurrence import meetings as turns_that_meet
-from bot.domain.meetings.recurrence import preview as next_turns
 from bot.domain.meetings.schedules import (
+    Filled,
     Mode,
     Repeats,
     Schedule,
-    details_of,
+    by_rule,
+    new_meeting,
     read_schedule,
     typed_of_meeting,
     typed_of_rule,
 )
-from bot.domain.meetings.views import Preview, Scheduled
+from bot.domain.meetings.views import Scheduled
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.records import again
 from bot.domain.registers.typed import Typed, Values
 from bot.services.meetings import changing, telling
-from bot.services.meetings.common import COMING
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import inbound, sigs
@@ -43,8 +42,7 @@ from storage.meetings import series as rows
 
 logger = logging.getLogger(__name__)
 _USUAL_MINUTES = 90
-NEVER = "This rule never comes to a meeting. Please look at its days and its months."
-Filled = Mapping[str, str | tuple[str, ...]]
+_NEVER = "This rule never comes to a meeting. Please look at its days and its months."
 _WHY = "The rules of this time zone have changed; the clocks there show the same hour."
 
 
@@ -72,26 +70,24 @@ def blank(work: Asked) -> Filled:
 
 
 @reads(Permission.SCHEDULE_MEETINGS)
-def preview(work: Asked, *, typed: Values) -> Preview:
+def preview(work: Asked, *, typed: Values) -> Schedule:
     """Return what the form comes to: the next dates, and what to know of them."""
-    schedule, turns = _read(work, typed)
-    return Preview(schedule=schedule, turns=turns, people=people_by_zone(work))
+    return replace(_read(work, typed), people=people_by_zone(work))
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
 def schedule(work: Asked, *, nonce: str, typed: Values) -> Scheduled:
     """Save a meeting, or a series with its first ones; the same nonce does it once."""
-    read, _ = _read(work, typed)
+    read = _read(work, typed)
     source = f"schedule:{work.sig.id}:{nonce}"
     if not inbound.first_time(work.session, source, work.now):
-        series = rows.by_source(work.session, source)
+        series = rows.find(work.session, work.sig.id, source=source)
         return Scheduled(meetings=(), series=series, sig=work.sig)
     if read.series is None:
-        made = changing.create(work, replace(read.details.new(), note=read.note))
-        return Scheduled(meetings=(made,), sig=work.sig)
+        return Scheduled(meetings=(changing.create(work, read.meeting),), sig=work.sig)
     added = rows.add(work.session, work.sig.id, read.series, source=source)
     work.log("scheduled", "meeting_series", added.id)
-    telling.announce_series(work, added)
+    telling.of_series(work, added, MessageKind.SERIES_ANNOUNCED)
     return Scheduled(meetings=_top_up(work, added), series=added, sig=work.sig)
 
 
@@ -102,7 +98,7 @@ def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
     locked, and each of its days has one meeting, whatever became of it.
     """
     work = Work(session=session, sig=sigs.get(session, sig_id), now=now)
-    follow(work)
+    _follow(work)
     made: list[Meeting] = []
     for series in rows.of_group(session, sig_id):
         if series.ends_on is not None and series.ends_on < now.date():
@@ -115,13 +111,20 @@ def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
     return tuple(made)
 
 
+def next_turns(work: Work, series: Series) -> tuple[Turn, ...]:
+    """Return the next dates of a rule; one that has none is refused."""
+    if turns := recurrence.preview(series, after=work.now):
+        return turns
+    raise InvalidInputError({"repeats": _NEVER})
+
+
 def people_by_zone(work: Work) -> Mapping[str, int]:
     """Count the members of a group by their time zone; unknown ones are at home."""
     roster = member_rows.roster(work.session, work.sig.id)
     return Counter(member.person.zone or work.sig.zone for member in roster)
 
 
-def follow(work: Work) -> None:
+def _follow(work: Work) -> None:
     """Let the group's series and its meetings to come follow the present database.
 
     Again changes nothing. What nobody can work out stays as it is.
@@ -131,14 +134,10 @@ def follow(work: Work) -> None:
         if zones.is_known(name) and (today := zones.zone_of(name).key) != name:
             logger.info("Group %s: the time zone %s is %s now", sig_id, name, today)
             rows.rename_zone(session, sig_id, old=name, new=today)
-    for number, wall, zone, starts_at in rows.coming(session, sig_id, work.now):
-        if not zones.is_known(zone):
-            continue
-        moment = zones.resolve(wall, zone)
-        if moment.starts_at == starts_at:
-            continue
-        if meeting := meeting_rows.find(session, sig_id, number):
-            again = replace(meeting, starts_at=moment.starts_at, note=_WHY)
+    for number, wall, zone, stored in rows.coming(session, sig_id, work.now):
+        true = zones.resolve(wall, zone).starts_at if zones.is_known(zone) else stored
+        if true != stored and (meeting := meeting_rows.find(session, sig_id, number)):
+            again = replace(meeting, starts_at=true, note=_WHY)
             changing.apply(work, again, kind=MessageKind.MEETING_CHANGED)
 
 
@@ -149,7 +148,7 @@ def _top_up(work: Work, series: Series) -> tuple[Meeting, ...]:
     locked = rows.lock(work.session, work.sig.id, series.id)
     made = []
     for turn in _missing(work, locked):
-        added = changing.create(work, _from_rule(locked, turn))
+        added = changing.create(work, new_meeting(**by_rule(locked, turn)))
         if turn.fate is Fate.ASKS:
             telling.ask_about_holiday(work, added)
         made.append(added)
@@ -160,7 +159,7 @@ def _missing(work: Work, series: Series) -> list[Turn]:
     """Return the turns that should have a meeting by now; cancelled ones count not."""
     there = rows.days(work.session, work.sig.id, series.id)
     missing, ready = [], 0
-    for turn in turns_that_meet(series, after=work.now):
+    for turn in recurrence.meetings(series, after=work.now):
         if turn.occurs_on not in there:
             missing.append(turn)
         ready += there.get(turn.occurs_on, MeetingStatus.SCHEDULED) in COMING
@@ -169,26 +168,12 @@ def _missing(work: Work, series: Series) -> list[Turn]:
     return missing
 
 
-def _from_rule(series: Series, turn: Turn) -> Meeting:
-    moment = turn.moment or zones.resolve(
-        datetime.combine(turn.occurs_on, series.local_time), series.zone
-    )
-    new = details_of(series, moment).new()
-    return replace(new, series_id=series.id, occurs_on=turn.occurs_on)
-
-
-def _read(work: Work, typed: Values) -> tuple[Schedule, tuple[Turn, ...]]:
+def _read(work: Work, typed: Values) -> Schedule:
     form = Typed(typed)
-    found = read_schedule(form, now=work.now)
+    read = read_schedule(form, now=work.now)
     form.require()
-    if found.series is None:
-        once = found.details.moment
-        day = once.starts_local.date()
-        wall = found.details.wall
-        return found, (Turn(occurs_on=day, fate=Fate.MEETS, moment=once, wall=wall),)
+    if read.series is None:
+        return read
     regions = cluster_rows.regions(work.session, work.sig.id)
-    series = replace(found.series, regions=regions)
-    turns = next_turns(series, after=work.now)
-    if not turns:
-        raise InvalidInputError({"repeats": NEVER})
-    return replace(found, series=series), turns
+    series = replace(read.series, regions=regions)
+    return replace(read, series=series, turns=next_turns(work, series))

@@ -4,20 +4,21 @@ Each change is told once: its key carries the meeting's sequence, which every ch
 raises, and a notice that a later change overtook is not sent.
 """
 
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
-from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings import Meeting
 from bot.domain.meetings.recurrence import Series
 from bot.domain.meetings.views import HolidayQuestion, SeriesNews
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.public_holidays import on
 from bot.services.calendars import enclosing
-from bot.services.meetings.common import COMING, series_of, told
+from bot.services.meetings.common import series_of, told
 from bot.services.told import earlier, tells
 from bot.services.work import Work
 from storage import meetings as rows
 from storage import members, outbox, rsvps, sigs
+from storage.conditions import Not
 from storage.meetings import series as series_rows
 
 _OVERTAKEN = ":overtaken:"
@@ -44,34 +45,23 @@ def changed(work: Work, meeting: Meeting, *, kind: MessageKind) -> None:
     _post(work, meeting, kind=kind, due=work.now)
 
 
-def carried_over(work: Work, meeting: Meeting, *, news: Message) -> None:
-    """Let a meeting follow its series, of which ``news`` tells the channel.
+def with_series(work: Work, meeting: Meeting, *, news: Message) -> None:
+    """Let a meeting follow ``news`` of its series, which move it or call it off.
 
-    What was to be said of the meeting later is said later.
-    """
-    if _drop(work, meeting):
-        announce(work, meeting)
-    else:
-        enclosing.enclose(work, meeting, notice=news)
-
-
-def withdrawn(work: Work, meeting: Meeting, *, news: Message) -> None:
-    """Take back a meeting that ``news`` of its series calls off.
-
-    Calendars are told where somebody heard of it.
+    Calendars are told where somebody heard of it. What was to be said of the meeting
+    later is said later, if it takes place.
     """
     if not _drop(work, meeting):
         enclosing.enclose(work, meeting, notice=news)
+    elif meeting.is_coming:
+        announce(work, meeting)
 
 
-def announce_series(work: Work, series: Series) -> Message:
-    """Let the channel know of a new rule."""
-    return _post_series(work, series, MessageKind.SERIES_ANNOUNCED)
-
-
-def end_series(work: Work, series: Series) -> Message:
-    """Let the channel know that a series ends."""
-    return _post_series(work, series, MessageKind.SERIES_ENDED)
+def of_series(work: Work, series: Series, kind: MessageKind) -> Message:
+    """Let the channel know of a new rule, or that a series ends."""
+    channel = sigs.get(work.session, work.sig.id).channel_id
+    key = f"series:{series.id}:{kind.value}:channel"
+    return work.send(kind, series.id, to=channel, key=key, until=work.now + _USEFUL)
 
 
 def ask_about_holiday(work: Work, meeting: Meeting) -> None:
@@ -81,13 +71,12 @@ def ask_about_holiday(work: Work, meeting: Meeting) -> None:
     """
     sig = work.sig
     for leader in members.members_with(work.session, sig.id, _LEADERS):
-        due = sig.when_awake(work.now, leader.zone)
         work.send(
             MessageKind.MEETING_HOLIDAY,
             meeting.id,
             to=leader.user_id,
             key=f"meeting:{meeting.id}:holiday:{leader.id}",
-            due=due,
+            due=sig.when_awake(work.now, leader.zone),
             until=meeting.starts_at,
         )
 
@@ -97,11 +86,7 @@ def for_message(_: Work, meeting: Meeting, message: Message) -> Meeting | None:
     """Return the meeting as a notice finds it; None when a change overtook it."""
     is_told = message.key == _key(meeting, message.kind, meeting.sequence)
     is_cancelled = message.kind is MessageKind.MEETING_CANCELLED
-    is_true = (
-        meeting.status is MeetingStatus.CANCELLED
-        if is_cancelled
-        else meeting.status in COMING
-    )
+    is_true = meeting.is_cancelled if is_cancelled else meeting.is_coming
     return meeting if is_told and is_true else None
 
 
@@ -121,14 +106,20 @@ overtaken = earlier(lambda message: message.key.rpartition(_OVERTAKEN)[0])
 @tells
 def series_for_message(work: Work, message: Message) -> SeriesNews | None:
     """Return a series as a notice finds it; None when it has no meetings any more."""
-    found = series_rows.find_by_id(work.session, message.object_id)
-    if found is None:
+    series = series_rows.find(work.session, work.sig.id, id=message.object_id)
+    if series is None:
         return None
-    _, series = found
-    news = _news(work, series)
-    if message.kind is MessageKind.SERIES_ENDED:
-        return news if series.ends_on is not None else None
-    return news if news.meetings else None
+    of_it = sorted(meetings_of(work, series), key=lambda e: (e.starts_at, e.number))
+    last = series.ends_on or date.max
+    news = SeriesNews(
+        series=series,
+        meetings=tuple(each for each in of_it if each.is_coming),
+        called_off=tuple(
+            e for e in of_it if e.is_cancelled and e.occurs_on and e.occurs_on > last
+        ),
+    )
+    is_end = message.kind is MessageKind.SERIES_ENDED
+    return news if (series.ends_on if is_end else news.meetings) else None
 
 
 @told
@@ -136,41 +127,17 @@ def question_for_message(
     work: Work, meeting: Meeting, _: Message
 ) -> HolidayQuestion | None:
     """Return what a chair is asked; None once the meeting was changed or cancelled."""
-    is_open = meeting.status in COMING and meeting.sequence == 0
-    return question_of(work, meeting) if is_open else None
-
-
-def question_of(work: Work, meeting: Meeting) -> HolidayQuestion:
-    """Return what is asked about a meeting on a holiday."""
+    if not meeting.is_coming or meeting.sequence:
+        return None
     series = series_of(work, meeting)
-    among = series.holiday_places if series else ()
-    holidays = on(meeting.starts_local.date(), among)
+    holidays = on(meeting.starts_local.date(), series.holiday_places if series else ())
     return HolidayQuestion(sig_id=work.sig.id, meeting=meeting, holidays=holidays)
 
 
-def _news(work: Work, series: Series) -> SeriesNews:
-    of_it = [
-        (meeting.occurs_on, meeting)
-        for meeting in rows.all_meetings(work.session, work.sig.id)
-        if meeting.series_id == series.id and meeting.occurs_on is not None
-    ]
-    of_it.sort(key=lambda each: (each[1].starts_at, each[1].number))
-    last = series.ends_on
-    before = series.replaces_id
-    return SeriesNews(
-        series=series,
-        meetings=tuple(each for _, each in of_it if each.status in COMING),
-        called_off=tuple(
-            each
-            for day, each in of_it
-            if each.status is MeetingStatus.CANCELLED
-            and last is not None
-            and day > last
-        ),
-        replaced=series_rows.find(work.session, work.sig.id, before)
-        if before
-        else None,
-    )
+def meetings_of(work: Work, series: Series) -> tuple[Meeting, ...]:
+    """Return the meetings that a series has put on its days, by number."""
+    session, sig_id = work.session, work.sig.id
+    return rows.all_meetings(session, sig_id, series_id=series.id, occurs_on=Not(None))
 
 
 def _key(meeting: Meeting, kind: MessageKind, sequence: int) -> str:
@@ -212,13 +179,3 @@ def _post(work: Work, meeting: Meeting, *, kind: MessageKind, due: datetime) -> 
     )
     if notice.recipient:  # a group may have no channel yet
         enclosing.enclose(work, meeting, notice=notice)
-
-
-def _post_series(work: Work, series: Series, kind: MessageKind) -> Message:
-    return work.send(
-        kind,
-        series.id,
-        to=sigs.get(work.session, work.sig.id).channel_id,
-        key=f"series:{series.id}:{kind.value}:channel",
-        until=work.now + _USEFUL,
-    )

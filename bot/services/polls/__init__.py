@@ -1,7 +1,6 @@
 """Polls for a date: ask, answer, count, decide."""
 
 from bot.services.polls.leading import (
-    Answered,
     answer,
     blank,
     cancel,
