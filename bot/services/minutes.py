@@ -152,7 +152,7 @@ def agree(work: Asked, *, number: int) -> Answered:
 @reads(Permission.READ_MINUTES)
 def to_correct(work: Asked, *, number: int) -> Meeting:
     """Return a meeting to whose minutes the caller can propose a correction."""
-    return _readable(work, number)
+    return _readable(work, number)[0]
 
 
 @saves(Permission.READ_MINUTES)
@@ -229,28 +229,28 @@ def _moved_on(work: Asked, number: int) -> Record:
     return record_of(work, numbered(work, number))
 
 
-def _readable(work: Asked, number: int) -> Meeting:
+def _readable(work: Asked, number: int) -> tuple[Meeting, int]:
+    """Return a meeting and its newest version; imported ones may have no text."""
     meeting = numbered(work, number)
     rules.require_open(meeting)
-    if meeting.minutes_status is not MinutesStatus.CIRCULATED:
+    newest = _newest(work, meeting)
+    if newest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
         raise InvalidTransitionError(
             f"The minutes of {meeting.ref} are still being written. You will find them "
             "in the channel."
         )
-    return meeting
+    return meeting, newest.revision
 
 
 def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Answered:
     """Store what the caller says of the newest text: it is right, or a correction."""
-    meeting, person_id = _readable(work, number), work.caller.person.id
-    revision = rows.versions(work.session, meeting.id)[-1].revision
+    (meeting, revision), person_id = _readable(work, number), work.caller.person.id
     answer = Answer(
         meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
     )
     rest = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
-    new_id = rows.add_answer(
-        work.session, answer, source=f"minutes:{meeting.id}:{rest}"
-    )
+    source = f"minutes:{meeting.id}:{rest}"
+    new_id = rows.add_answer(work.session, answer, source=source)
     if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # those who lead the group hear of it, each alone

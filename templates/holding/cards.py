@@ -28,7 +28,7 @@ from templates.messages import (
     row,
     section,
 )
-from templates.text import cut, mrkdwn
+from templates.text import cut, mrkdwn, size
 
 NOTE = "meeting_note"
 NOTE_CHANGE = "meeting_note_change"
@@ -131,13 +131,13 @@ def skeleton(record: Record) -> Post:
     return Post(text=text, blocks=blocks)
 
 
-def packed(lines: Iterable[str]) -> list[str]:
-    """Join lines into texts that each fit into a section."""
+def packed(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
+    """Join lines into texts that each fit into a section; a longer line is cut."""
     texts = [""]
     for line in lines:
         longer = f"{texts[-1]}\n{line}" if texts[-1] else line
-        if len(longer) > SECTION_LIMIT:
-            texts.append(cut(line, SECTION_LIMIT))
+        if size(longer) > limit:
+            texts.append(cut(line, limit))
         else:
             texts[-1] = longer
     return [text.strip() for text in texts if text.strip()]

@@ -19,6 +19,7 @@ from templates.holding.cards import (
     ITEM_STATES,
     STATES,
     kind_word,
+    packed,
     quorum_line,
     votes_line,
 )
@@ -245,11 +246,4 @@ def _plain(text: str) -> str:
 
 def pieces(markdown: str, limit: int) -> list[str]:
     """Cut the text at its lines into pieces that fit; a longer line is cut short."""
-    found = [""]
-    for line in shown(markdown).split("\n"):
-        longer = f"{found[-1]}\n{line}"
-        if len(longer) > limit:
-            found.append(line[:limit])
-        else:
-            found[-1] = longer
-    return [piece.strip() for piece in found if piece.strip()]
+    return packed(shown(markdown).split("\n"), limit)

@@ -12,6 +12,7 @@ from bot.domain.errors import (
 )
 from bot.domain.meetings import MinutesStatus
 from bot.services import holding, minutes
+from storage import minutes as minutes_rows
 from storage import outbox
 
 from factories import NOW
@@ -172,6 +173,17 @@ def test_whoever_says_it_looks_right_counts_once(hall):
 
 
 def test_nobody_corrects_what_was_not_circulated(hall):
+    with pytest.raises(InvalidTransitionError, match="still being written"):
+        propose(hall)
+    with pytest.raises(InvalidTransitionError, match="still being written"):
+        hall.do(minutes.agree, "member", number=1)
+
+
+def test_nobody_answers_to_minutes_that_a_file_calls_circulated_without_a_text(hall):
+    meeting_id = hall.record().meeting.id
+    with hall.database.begin() as session:
+        minutes_rows.set_status(session, meeting_id, MinutesStatus.CIRCULATED)
+
     with pytest.raises(InvalidTransitionError, match="still being written"):
         propose(hall)
     with pytest.raises(InvalidTransitionError, match="still being written"):

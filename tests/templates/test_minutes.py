@@ -191,6 +191,18 @@ def test_every_message_fits_however_long_the_texts_are(length):
                 assert 0 < len(block["text"]["text"]) <= 3000
 
 
+def test_no_line_is_lost_where_slack_counts_more_than_python():
+    text = "\N{PARTY POPPER}" * 100
+    decisions = tuple(a_recorded(id=n, number=n, text=text) for n in range(1, 31))
+    record = a_record(decisions=decisions)
+    read = cards.card(
+        record, document.text_of(record), may_write=True, may_approve=True
+    )
+
+    for post in (thread.skeleton(record), read):
+        assert str(post.content()["blocks"]).count(text) == len(decisions)
+
+
 def test_minutes_read_well_in_slack_and_ping_nobody():
     text = "# Minutes\n\n*Nothing.*\n\n- **D-5** Q&amp;A &lt;!channel&gt; @here *x*"
 
