@@ -27,9 +27,7 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "minutes", then=lambda ask, name: _show(ask, rights, name))
     on.action(MINUTES, then=lambda ask: _show(ask, rights, str(ask.numbers[0])))
     on.action(cards.EDIT, then=_edit)
-    on.action(
-        cards.UPLOAD, then=lambda ask: ask.open(cards.file_form(_to_edit(ask)[0]))
-    )
+    on.action(cards.UPLOAD, then=_upload)
     on.action(cards.CIRCULATE, then=_circulate)
     on.action(cards.APPROVE, then=_approve)
     on.action(cards.RIGHT, then=_agree)
@@ -78,6 +76,10 @@ def _edit(ask: Ask) -> None:
         ask.open(cards.text_form(base, text))
     else:
         ask.open(cards.file_form(base, cards.TOO_LONG))
+
+
+def _upload(ask: Ask) -> None:
+    ask.open(cards.file_form(_to_edit(ask)[0]))
 
 
 def _write(ask: Ask, body: str, reason: str) -> Post | Version:
@@ -152,9 +154,8 @@ def _correct(ask: Ask) -> None:
 def _take_correction(ask: Ask) -> Post:
     about, text = ask.about, str(ask.typed.get("text") or "")
     number, nonce = about.record_id, about.nonce
-    return cards.thanks(
-        ask.save(minutes.propose, number=number, nonce=nonce, text=text)
-    )
+    said = ask.save(minutes.propose, number=number, nonce=nonce, text=text)
+    return cards.thanks(said)
 
 
 def _settle(ask: Ask) -> None:

@@ -8,7 +8,7 @@ from sqlmodel import Session
 from bot.domain.decisions import IN_FORCE, Ballot, Choice, Recorded
 from bot.domain.meetings import Decision
 from bot.domain.references import Kind
-from storage.directory import KEY, NAME
+from storage.directory import KEY
 from storage.mapping import record_of
 from storage.meetings import DECISIONS, to_decision
 from storage.meetings.parts import decision_values
@@ -24,7 +24,6 @@ _BALLOTS = Query(
     ),
     BallotRow,
     cluster=(BallotRow.cluster_id, *KEY),
-    name=(BallotRow.cluster_id, *NAME),
 )
 
 

@@ -11,7 +11,7 @@ from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Decision, DecisionStatus, Meeting, Votes
 from bot.domain.quorum import Count
 from bot.domain.records import Day, Label, Refers, Worded, Words
-from bot.domain.references import Kind, is_reference, label, parse
+from bot.domain.references import Kind, is_reference, parse
 from bot.domain.registers.typed import Typed, Values
 
 MAX_TEXT = 2000
@@ -21,6 +21,7 @@ _LAST = "For a written procedure only. It closes by itself after that day."
 _OLDER = "The name of an older decision, for example D-5."
 _DISSENT = "What those who disagree want on record, in their own words."
 _NO_TEXT = "Write what is decided, as a whole sentence."
+_NO_DAY = "Choose the last day on which clusters can answer."
 
 
 class DecisionKind(Worded):
@@ -46,10 +47,9 @@ IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Ballot:
-    """What a cluster, by its key, said last; ``name`` is what it is called."""
+    """What a cluster, by its key, said last."""
 
     cluster: str
-    name: str
     choice: Choice
     cast_at: datetime
 
@@ -71,9 +71,8 @@ class Tally:
     @property
     def by_choice(self) -> dict[Choice, tuple[str, ...]]:
         """Who said what."""
-        return dict(
-            zip(Choice, (self.in_favour, self.against, self.abstain), strict=True)
-        )
+        said = self.in_favour, self.against, self.abstain
+        return dict(zip(Choice, said, strict=True))
 
     @property
     def voices(self) -> tuple[str, ...]:
@@ -229,9 +228,7 @@ def checked(proposal: Proposal, *, now: datetime, zone: str) -> Proposal:
     if proposal.kind is DecisionKind.WRITTEN:
         today = now.astimezone(ZoneInfo(zone)).date()
         if proposal.ends_on is None:
-            form.complain(
-                "ends_on", "Choose the last day on which clusters can answer."
-            )
+            form.complain("ends_on", _NO_DAY)
         elif proposal.ends_on < today:
             form.complain("ends_on", "This day is over. Choose a later one.")
         elif proposal.ends_on > today + LONGEST:
@@ -329,14 +326,13 @@ def require_no_circle(old: int, new: int, supersedes: Mapping[int, int]) -> None
         InvalidInputError: it would replace itself, at once or by way of others.
     """
     if old == new:
-        name = label(Kind.DECISION, old)
-        raise InvalidInputError({"supersedes": f"{name} cannot supersede itself."})
+        raise InvalidInputError({"supersedes": f"D-{old} cannot supersede itself."})
     seen, current = {new}, supersedes.get(old)
     while current is not None and current not in seen:
         seen.add(current)
         current = supersedes.get(current)
     if current is not None:
-        names = f"{label(Kind.DECISION, new)} and {label(Kind.DECISION, old)}"
+        names = f"D-{new} and D-{old}"
         said = f"{names} would supersede each other. Record a new decision instead."
         raise InvalidInputError({"supersedes": said})
 

@@ -21,6 +21,7 @@ MAX_CORRECTION = 2000
 MAX_REASON = 150
 # Slack shows at most a hundred blocks in a modal.
 MOST_PARTS = 40
+BEGUN = {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
 _HEADING = re.compile(r"(?<=\n\n)(?=## )")
 _BLANKS = re.compile(r"\n[^\S\n]*(?:\n[^\S\n]*)+\n?")
 _PARAGRAPH = "\n\n"
@@ -272,7 +273,7 @@ def require_started(meeting: Meeting) -> None:
     """
     if meeting.status is MeetingStatus.CANCELLED:
         raise InvalidTransitionError(f"{meeting.ref} was cancelled: no minutes.")
-    if meeting.status not in {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}:
+    if meeting.status not in BEGUN:
         raise InvalidTransitionError(
             f"{meeting.ref} has not begun. Start it with /meeting start {meeting.ref}."
         )

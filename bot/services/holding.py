@@ -4,24 +4,11 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.domain import minutes as rules
 from bot.domain.actions import ActionItem
-from bot.domain.errors import (
-    InvalidTransitionError,
-    NotAllowedError,
-    NotFoundError,
-)
+from bot.domain.errors import InvalidTransitionError, NotAllowedError, NotFoundError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
-from bot.domain.minutes import (
-    Done,
-    Note,
-    Noted,
-    Present,
-    Record,
-    require_open,
-    require_point,
-    require_started,
-    tidy_note,
-)
+from bot.domain.minutes import Done, Note, Noted, Present, Record
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, parse
@@ -42,7 +29,6 @@ _USEFUL = timedelta(days=3)
 # A meeting that nobody ended does not keep the next one from beginning, and one of
 # another day is not begun by mistake.
 _HALF_A_DAY = timedelta(hours=12)
-_BEGUN = {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
 
 
 @saves(Permission.RUN_MEETING)
@@ -62,7 +48,7 @@ def start(work: Asked, *, text: str = "") -> Meeting:
 def end(work: Asked, *, text: str = "") -> Meeting:
     """End a meeting: what is unfinished moves on, the skeleton of minutes is posted."""
     meeting = _running_or_latest(work, text)
-    require_started(meeting)
+    rules.require_started(meeting)
     if meeting.status is MeetingStatus.HELD:
         raise InvalidTransitionError(
             f"{meeting.ref} has ended already. See /meeting minutes {meeting.ref}."
@@ -139,14 +125,14 @@ def note(
     the end of a meeting notes go in until its minutes are approved.
     """
     meeting = _require_open_meeting(work) if number is None else numbered(work, number)
-    require_open(meeting)
+    rules.require_open(meeting)
     new = Note(
         meeting_id=meeting.id,
-        text=tidy_note(text),
+        text=rules.tidy_note(text),
         agenda_item_id=agenda_item_id,
         author_id=work.caller.person.id,
     )
-    require_point(meeting, agenda_item_id)
+    rules.require_point(meeting, agenda_item_id)
     known = minutes_rows.by_source(work.session, source)
     if known is not None and known.meeting_id == meeting.id:
         return Noted(note=known, meeting=meeting)
@@ -175,8 +161,9 @@ def change_note(
 ) -> Edited[Note]:
     """Store a changed note; what somebody else saved meanwhile is not overwritten."""
     form = _changeable(work, note_id)
-    require_point(form.meeting, agenda_item_id)
-    after = replace(form.note, text=tidy_note(text), agenda_item_id=agenda_item_id)
+    rules.require_point(form.meeting, agenda_item_id)
+    text = rules.tidy_note(text)
+    after = replace(form.note, text=text, agenda_item_id=agenda_item_id)
     if after == form.note:
         return Edited(stored=form.note)
     if form.note.version != version:
@@ -204,7 +191,7 @@ shown_note = earlier(lambda message: f"note:{message.object_id}")
 def material(work: Asked, *, text: str = "") -> Record:
     """Return all that is known of a meeting, or of the one that runs or was last."""
     meeting = _running_or_latest(work, text)
-    require_started(meeting)
+    rules.require_started(meeting)
     return record_of(work, meeting)
 
 
@@ -214,9 +201,7 @@ def open_meeting(work: Asked) -> Meeting | None:
     The one that runs; after its end the last one, until its minutes are approved.
     """
     found = _latest(work)
-    if found is None or found.minutes_status is MinutesStatus.APPROVED:
-        return None
-    return found
+    return None if found and found.minutes_status is MinutesStatus.APPROVED else found
 
 
 def record_of(work: Work, meeting: Meeting) -> Record:
@@ -257,7 +242,7 @@ def _running_or_latest(work: Asked, text: str) -> Meeting:
 
 
 def _latest(work: Asked) -> Meeting | None:
-    begun = [each for each in invited(work) if each.status in _BEGUN]
+    begun = [each for each in invited(work) if each.status in rules.BEGUN]
     running = [each for each in begun if each.status is MeetingStatus.IN_PROGRESS]
     return max(running or begun, key=lambda e: (e.starts_at, e.number), default=None)
 
@@ -299,7 +284,7 @@ def _require_startable(work: Work, meeting: Meeting) -> None:
 def _changeable(work: Asked, note_id: int) -> Noted:
     found = minutes_rows.get(work.session, work.sig.id, note_id)
     meeting = numbered(work, found.meeting)
-    require_open(meeting)
+    rules.require_open(meeting)
     is_own = found.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):
         raise NotAllowedError(

@@ -1,7 +1,7 @@
 """Recommendations as they are worked on, with the rounds about them."""
 
-from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from sqlmodel import Session
@@ -27,6 +27,7 @@ _ROUNDS = Query(
     RecommendationRoundRow,
     "number",
     sig_id=(RecommendationRoundRow.recommendation_id, RecommendationRow.sig_id),
+    about=(RecommendationRoundRow.recommendation_id, RecommendationRow.number),
 )
 _POSITIONS = Query(
     lambda row: (row.number, record_of(Position, row)),
@@ -136,9 +137,10 @@ def say(
     put(session, table, key, values)
 
 
-def groups_that_ask(session: Session) -> Sequence[int]:
-    """Return the groups that have a round which nobody has counted."""
-    return [*_ROUNDS.by(session, "sig_id", ended_at=None)]
+def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
+    """Return group and number of those whose round is over and was not counted."""
+    asked = _ROUNDS.rows(session, ended_at=None)
+    return sorted((row.sig_id, row.about) for row in asked if row.closes_at <= now)
 
 
 def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:

@@ -6,13 +6,11 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Outcome, Proposed, Stance, Standing, mark
-from templates import pages
+from templates import forms, pages
 from templates.documents import words
 from templates.documents.words import count
-from templates.forms import packed
 from templates.messages import Post, Sure, button, paragraph, read_value, row, section
-from templates.recommendations import forms as wording
-from templates.recommendations.forms import LINE, TEXT
+from templates.recommendations.forms import LINE, TEXT, changed, gist, heading
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -49,20 +47,15 @@ def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
     many = count(len(found), "recommendation")
     head = f"*{many}*{pages.shown(len(found), offset)}"
     page = pages.page_of(found, offset)
-    lines = [_line(each) for each in page]
-    blocks: list[Block] = [section(head)]
-    blocks += [
-        pages.row(line, SHOW, each.proposed.recommendation.number)
-        for line, each in zip(lines, page, strict=True)
-    ]
-    blocks += pages.pager(FEATURE, len(found), offset)
-    return Post(text=cut("\n".join((head, *lines)), TEXT), blocks=blocks)
+    rows = [pages.row(_line(e), SHOW, e.proposed.recommendation.number) for e in page]
+    blocks = [section(head), *rows, *pages.pager(FEATURE, len(found), offset)]
+    return Post(text=cut("\n".join((head, *map(_line, page))), TEXT), blocks=blocks)
 
 
 def card(found: Standing) -> Post:
     """Show one recommendation with what it rests on, and what the reader can do."""
     proposed = found.proposed
-    head = wording.head(proposed)
+    head = heading(proposed)
     blocks: list[Block] = [section("\n".join([head, *_facts(found)]))]
     if proposed.round is not None:
         blocks.append(section("\n".join(_voices(found))))
@@ -75,14 +68,14 @@ def card(found: Standing) -> Post:
 def question(found: Standing) -> Post:
     """Ask the group in its channel; who said what is not told there."""
     proposed = found.proposed
-    head = f"*What does your cluster say?* {wording.head(proposed)}"
-    lines = [head, *wording.said(proposed), _until(found), _RULES]
+    head = f"*What does your cluster say?* {heading(proposed)}"
+    lines = [head, *gist(proposed), _until(found), _RULES]
     return Post(text=head, blocks=[section("\n".join(lines)), *_answers(proposed)])
 
 
 def reminder(found: Standing) -> Post:
     """Remind the channel once before the end, without naming anybody."""
-    head = f"*Two days left:* {wording.head(found.proposed)}"
+    head = f"*Two days left:* {heading(found.proposed)}"
     said = count(len(found.tally.said), "cluster")
     text = f"{head}\n{said} answered so far. {_until(found)} {_RULES}"
     return Post(text=head, blocks=[section(text), *_answers(found.proposed)])
@@ -94,7 +87,7 @@ def ended(found: Standing) -> Post:
     decision = proposed.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
-        f"{wording.head(proposed)}\nNobody objects, so it is *adopted*{by}: "
+        f"{heading(proposed)}\nNobody objects, so it is *adopted*{by}: "
         f"{count(len(tally.support), 'cluster')} in support, "
         f"{len(tally.live_with)} can live with it, {len(tally.silent)} silent."
     )
@@ -104,7 +97,7 @@ def disputed(found: Standing) -> Post:
     """Tell that there are objections; it is for the chair now."""
     proposed, tally = found.proposed, found.tally
     return paragraph(
-        f"{wording.head(proposed)}\nThe round is over, and "
+        f"{heading(proposed)}\nThe round is over, and "
         f"{count(len(tally.against), 'cluster')} had objections. The chair looks "
         f"for words that all can live with: `/whitepaper recommend {proposed.ref}`"
     )
@@ -113,7 +106,7 @@ def disputed(found: Standing) -> Post:
 def ruled(found: Standing) -> Post:
     """Tell what the chair decided, and why."""
     proposed = found.proposed
-    text = f"{wording.head(proposed)}\nIt is now *{proposed.status}*"
+    text = f"{heading(proposed)}\nIt is now *{proposed.status}*"
     if proposed.other:
         into = "into" if proposed.status is RecommendationStatus.MERGED else "by"
         text += f" {into} R-{proposed.other}"
@@ -126,7 +119,7 @@ def answered(found: Outcome) -> Post:
     """Confirm what somebody's cluster said; else ask about the words of today."""
     now, mine = found.standing, found.standing.mine
     if not found.is_done:
-        text = f":warning: {wording.changed(found, since='you were asked')} {_ANEW}"
+        text = f":warning: {changed(found, since='you were asked')} {_ANEW}"
         return Post(text=text, blocks=[section(text), *card(now).blocks])
     said = _SAID[mine.stance] if mine else "said nothing"
     name = mrkdwn(now.names.get(mine.cluster, "Your cluster")) if mine else ""
@@ -157,7 +150,7 @@ def read_button(value: str) -> tuple[int, int, str]:
 
 def _line(found: Standing) -> str:
     proposed = found.proposed
-    text = wording.head(proposed)
+    text = heading(proposed)
     if proposed.round is not None and proposed.round.is_open:
         text += f" · {count(len(found.tally.said), 'answer')}"
         text += f" · until {reader_time(proposed.round.closes_at)}"
@@ -168,7 +161,7 @@ def _line(found: Standing) -> str:
 
 def _facts(found: Standing) -> Iterator[str]:
     proposed, value = found.proposed, found.proposed.recommendation
-    yield from wording.said(proposed)
+    yield from gist(proposed)
     if value.horizon:
         yield f"*Horizon:* {mrkdwn(words.HORIZONS.get(value.horizon, value.horizon))}"
     if value.evidence:
@@ -215,8 +208,8 @@ def _until(found: Standing) -> str:
 
 def _answers(proposed: Proposed) -> list[Block]:
     value = _value(proposed, w=mark(proposed))
-    words = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
-    return row(*(button(word, SAY[each], value) for each, word in words.items()))
+    said = {each: each.word for each in Stance} | {Stance.OBJECT: "Object…"}
+    return row(*(button(word, SAY[each], value) for each, word in said.items()))
 
 
 def _steps(found: Standing) -> Iterator[ButtonElement]:
@@ -239,4 +232,5 @@ def _steps(found: Standing) -> Iterator[ButtonElement]:
 
 
 def _value(proposed: Proposed, **more: str) -> str:
-    return packed({"r": proposed.recommendation.number, "g": proposed.sig_id, **more})
+    about = {"r": proposed.recommendation.number, "g": proposed.sig_id}
+    return forms.packed({**about, **more})

@@ -18,11 +18,11 @@ from bot.domain.recommendations import (
 from bot.domain.recommendations.rounds import REASON_LIMIT, Outcome, Proposed, mark
 from bot.domain.recommendations.steps import NEEDS_OTHER
 from bot.domain.registers.typed import Typed, Values
-from templates import fields, forms, messages
+from templates import fields, forms
 from templates.documents import words
 from templates.forms import About
 from templates.growing import Growing
-from templates.messages import section
+from templates.messages import section, with_problem
 from templates.options import NOTHING
 from templates.text import cut, mrkdwn
 
@@ -66,12 +66,12 @@ def named(proposed: Proposed) -> str:
     return f"*{proposed.ref}* {title}"
 
 
-def head(proposed: Proposed) -> str:
+def heading(proposed: Proposed) -> str:
     """Return the same with where it stands."""
     return f"{named(proposed)} · {_STATUS[proposed.status]}"
 
 
-def said(proposed: Proposed) -> Iterator[str]:
+def gist(proposed: Proposed) -> Iterator[str]:
     """Yield what should be done, why, and by whom."""
     value = proposed.recommendation
     yield mrkdwn(cut(value.statement, TEXT))
@@ -120,7 +120,7 @@ def words_again(view: Mapping[str, Any], found: Outcome) -> dict[str, Any]:
         f"/whitepaper recommend {proposed.ref}. To put yours in its place, save again."
     )
     kept = forms.unpacked(view) | {"v": proposed.version, "m": mark(proposed)}
-    return messages.with_problem(view, text) | {"private_metadata": forms.packed(kept)}
+    return with_problem(view, text) | {"private_metadata": forms.packed(kept)}
 
 
 def step_form(
@@ -136,7 +136,7 @@ def step_form(
     It shows what it is about; above that what changed since it was opened.
     """
     form = Typed(typed)
-    blocks: list[Block] = [section("\n".join((head(proposed), *said(proposed))))]
+    blocks: list[Block] = [section("\n".join((heading(proposed), *gist(proposed))))]
     if outdated is not None:
         blocks.insert(0, section(_OUTDATED.format(changed(outdated))))
     if name == ROUND:

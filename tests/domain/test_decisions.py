@@ -44,7 +44,7 @@ def a_proposal(**changes):
 
 def a_ballot(cluster, choice, minute):
     at = NOW + timedelta(minutes=minute)
-    return Ballot(cluster=cluster, name=cluster, choice=choice, cast_at=at)
+    return Ballot(cluster=cluster, choice=choice, cast_at=at)
 
 
 ballots = st.lists(

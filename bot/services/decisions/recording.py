@@ -13,7 +13,7 @@ from bot.domain.meetings import Decision, DecisionStatus, Meeting, MinutesStatus
 from bot.domain.minutes import require_point
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.references import Kind, label, parse
+from bot.domain.references import Kind, parse
 from bot.domain.registers.edited import Edited
 from bot.domain.registers.typed import Values
 from bot.services import holding
@@ -113,9 +113,8 @@ def supersede(work: Asked, *, old: int, new: int) -> Recorded:
     rules.require_no_circle(old, new, replaced)
     rules.require_in_force(before.decision)
     rules.require_in_force(after.decision)
-    if after.decision.supersedes is not None:
-        other = label(Kind.DECISION, after.decision.supersedes)
-        raise InvalidTransitionError(f"{after.ref} took the place of {other}.")
+    if other := after.decision.supersedes:
+        raise InvalidTransitionError(f"{after.ref} took the place of D-{other}.")
     store(work, rules.supersede(before.decision), "superseded")
     return store(work, replace(after.decision, supersedes=old))
 

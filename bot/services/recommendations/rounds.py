@@ -111,12 +111,7 @@ def count_what_is_over(db: Database, clock: Clock) -> int:
     """Count every round whose time is over; return how many."""
     counted, now = 0, clock()
     with db.read() as session:
-        due = [
-            (sig_id, each.recommendation.number)
-            for sig_id in rows.groups_that_ask(session)
-            for each in rows.open_rounds(session, sig_id)
-            if rules.is_overdue(each, now)
-        ]
+        due = rows.overdue(session, now)
     for sig_id, number in due:
         with db.begin() as session:
             sig = sig_rows.get(session, sig_id)
