@@ -21,7 +21,6 @@ _LAST = "For a written procedure only. It closes by itself after that day."
 _OLDER = "The name of an older decision, for example D-5."
 _DISSENT = "What those who disagree want on record, in their own words."
 _NO_TEXT = "Write what is decided, as a whole sentence."
-_NO_DAY = "Choose the last day on which clusters can answer."
 
 
 class DecisionKind(Worded):
@@ -225,16 +224,17 @@ def checked(proposal: Proposal, *, now: datetime, zone: str) -> Proposal:
     """
     form = Typed({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _wording(form)
-    if proposal.kind is DecisionKind.WRITTEN:
-        today = now.astimezone(ZoneInfo(zone)).date()
-        if proposal.ends_on is None:
-            form.complain("ends_on", _NO_DAY)
-        elif proposal.ends_on < today:
-            form.complain("ends_on", "This day is over. Choose a later one.")
-        elif proposal.ends_on > today + LONGEST:
-            form.complain("ends_on", "Choose a day within three months.")
+    last, today = proposal.ends_on, now.astimezone(ZoneInfo(zone)).date()
+    if proposal.kind is not DecisionKind.WRITTEN:
+        last = None  # nothing else ends by itself
+    elif last is None:
+        form.complain("ends_on", "Choose the last day on which clusters can answer.")
+    elif last < today:
+        form.complain("ends_on", "This day is over. Choose a later one.")
+    elif last > today + LONGEST:
+        form.complain("ends_on", "Choose a day within three months.")
     form.require()
-    return replace(proposal, text=text, dissent=dissent)
+    return replace(proposal, text=text, dissent=dissent, ends_on=last)
 
 
 def _wording(form: Typed) -> tuple[str, str]:

@@ -1,6 +1,6 @@
 """Recommendations with their evidence and themes."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Any
 
 from sqlmodel import Session, col, select

@@ -37,8 +37,7 @@ def form(work: Asked, *, supersedes: str = "") -> Choices:
     """Return what the form of a new decision offers."""
     meeting, old = holding.open_meeting(work), None
     if supersedes.strip():
-        number = parse(supersedes, Kind.DECISION)
-        old = rows.find(work.session, work.sig.id, number)
+        old = rows.find(work.session, work.sig.id, parse(supersedes, Kind.DECISION))
         rules.require_in_force(old.decision)
     left_out = set() if work.may(Permission.RULE) else {DecisionKind.RULING}
     if meeting is None:
@@ -131,9 +130,6 @@ def _meeting_for(work: Asked, proposal: Proposal) -> Meeting | None:
 
 
 def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decision:
-    due_at = None
-    if proposal.kind is DecisionKind.WRITTEN and proposal.ends_on is not None:
-        due_at = work.sig.end_of(proposal.ends_on)
     new = Decision(
         number=0,
         text=proposal.text,
@@ -141,7 +137,7 @@ def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decisi
         status=DecisionStatus.PROPOSED,
         supersedes=proposal.supersedes,
         dissent=proposal.dissent,
-        due_at=due_at,
+        due_at=work.sig.end_of(proposal.ends_on) if proposal.ends_on else None,
         agenda_item_id=proposal.agenda_item_id if meeting else None,
         author_id=work.caller.person.id,
     )
