@@ -3,17 +3,13 @@
 from dataclasses import MISSING, replace
 
 from bot.domain import records as kinds
-from bot.domain.exchange.documents import LISTS
-from bot.domain.exchange.group import SigRecord
-from bot.domain.exchange.layouts import needed
-from bot.domain.exchange.paper import PaperRecord
+from bot.domain.exchange.documents import PARTS
 from bot.domain.exchange.practices import PracticeRecord
-from bot.domain.exchange.shapes import layout_of
+from bot.domain.exchange.shapes import shape_of
 from bot.domain.practices import LIMITS, REQUIRED, PracticeContent
 from bot.domain.records import HIGHEST, KEY, LONGEST, SLUG, declared
 from bot.domain.references import Kind
 
-TOP = {"sig": SigRecord, **LISTS, "white_paper": PaperRecord}
 HEAD = """\
 # Fields of the exchange format
 
@@ -51,17 +47,18 @@ _NUMBERED = {
 def page():
     """Return the whole page."""
     return "\n".join(
-        [HEAD, *(line for name in TOP for line in _table(name, TOP[name]))]
+        [HEAD, *(line for name in PARTS for line in _table(name, PARTS[name]))]
     )
 
 
 def _table(path, record):
     fields = list(_fields(record))
-    must = needed(layout_of(record).first)
+    usual = shape_of(record).usual
     yield from (f"## `{path}`", "", "| field | what it holds |", "| --- | --- |")
     for each in fields:
-        is_needed = each.default is MISSING or each.name in must
-        is_needed &= each.attribute not in layout_of(record).usual
+        is_needed = usual.get(each.attribute, each.default) is MISSING
+        if isinstance(each.kind, kinds.Numbered):  # its identifier may tell it
+            is_needed = each.default is MISSING
         is_needed |= record is PracticeRecord and each.name in REQUIRED
         name = f"**`{each.name}`**" if is_needed else f"`{each.name}`"
         yield f"| {name} | {_words(each.kind, f'{path}.{each.name}')} |"

@@ -14,6 +14,7 @@ from bot.cli.opening import DatabaseUrl, Group
 from bot.domain import encodings
 from bot.domain.clock import system_clock
 from bot.domain.errors import UnavailableError
+from bot.domain.exchange import sheets
 from bot.domain.exchange.decoding import MAX_BYTES
 from bot.domain.spreadsheets.columns import Kind
 from bot.services import backups, exchange, sigs
@@ -105,7 +106,7 @@ def _is_table(file: Path) -> bool:
         return False
     # The names of its columns are the same in every encoding of a spreadsheet.
     head = read_up_to(file, _HEAD).decode("utf-8-sig", "replace")
-    return exchange.is_table(file.name, head)
+    return sheets.name_of(file.name, head) is not None
 
 
 def _echo(lines: Iterable[str]) -> None:

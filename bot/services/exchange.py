@@ -5,7 +5,7 @@ import shutil
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import UTC, date, timedelta
+from datetime import date, timedelta
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
@@ -19,32 +19,22 @@ from bot.domain.errors import (
     InvalidInputError,
     NotFoundError,
 )
-from bot.domain.exchange import (
-    Difference,
-    Document,
-    Entry,
-    PracticeRecord,
-    compare,
-    complete,
-    decode,
-    doubts,
-    read,
-    sheets,
-    write,
-)
-from bot.domain.exchange.decoding import MAX_BYTES
-from bot.domain.exchange.documents import REFERS_TO
+from bot.domain.exchange import sheets
+from bot.domain.exchange.completing import Difference, compare, complete, doubts
+from bot.domain.exchange.decoding import MAX_BYTES, decode
+from bot.domain.exchange.documents import REFERS_TO, Document, Entry, keys_of, write
 from bot.domain.exchange.group import SigRecord
+from bot.domain.exchange.practices import PracticeRecord
+from bot.domain.exchange.reading import read
 from bot.domain.exchange.shapes import Json, written
-from bot.domain.exchange.tables import csv_files, markdown
 from bot.domain.exchange.work import ActionRecord
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, label
 from bot.domain.returned import Change
 from bot.domain.sigs import Sig
-from bot.services.members import Caller, replan, require_permission
+from bot.services.members import Caller, replan, require_permission, today
 from bot.services.practices.reading import may_read
-from storage import audit
+from bot.services.work import Work
 from storage import exchange as rows
 from storage import sigs as sig_rows
 from storage.database import Database, alone
@@ -52,22 +42,10 @@ from storage.mapping import record_of
 
 JSON_NAME = "convenor.json"
 MARKDOWN_NAME = "convenor.md"
+# What one record and several are called, where the name of their list does not say it.
 _WORDS = {
-    "themes": ("theme", "themes"),
-    "networks": ("network", "networks"),
-    "clusters": ("cluster", "clusters"),
     "successions": ("change of clusters", "changes of clusters"),
-    "roles": ("role", "roles"),
-    "external_stakeholders": ("external stakeholder", "external stakeholders"),
-    "members": ("member", "members"),
-    "sources": ("source", "sources"),
-    "practices": ("practice", "practices"),
-    "meetings": ("meeting", "meetings"),
-    "decisions": ("decision", "decisions"),
-    "action_items": ("action item", "action items"),
-    "recommendations": ("recommendation", "recommendations"),
     "offers": ("need or offer", "needs and offers"),
-    "funding_schemes": ("funding scheme", "funding schemes"),
     "calls": ("question to all clusters", "questions to all clusters"),
 }
 # Of these there is one each.
@@ -77,46 +55,37 @@ _SINGLE = {
     "sig": "what is said of the group itself",
     "file": "what is said at the top of the file",
 }
-# Far in the east it is tomorrow already.
 _FEW = 5
 # What a file for programs holds that people take out of Slack.
 _PRACTICES = ("schema_version", "practices", REFERS_TO)
+# Far in the east it is tomorrow already.
 _FAR_EAST = timedelta(hours=14)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ImportReport:
-    """What an import did; identifiers by the name of their list in the file."""
+class ImportReport(Difference):
+    """What an import did to a group, and what somebody should look at."""
 
     sig: Sig
     is_new_group: bool
-    added: Mapping[str, tuple[str, ...]]
-    changed: Mapping[str, tuple[str, ...]]
-    unchanged: int
-    doubts: tuple[str, ...] = ()
-
-    @property
-    def is_empty(self) -> bool:
-        """Whether the group held everything already."""
-        return not (self.added or self.changed)
+    doubts: tuple[str, ...]
 
     @property
     def lines(self) -> tuple[str, ...]:
         """The report in plain words, one fact a line."""
+        to_check = [f"  please check: {doubt}" for doubt in self.doubts]
         if self.is_empty:
             held = f"{self.sig.name} already holds everything in this file."
-            return (f"Nothing to change: {held}", *self._to_check)
+            return (f"Nothing to change: {held}", *to_check)
         into = "a new group" if self.is_new_group else "the group"
         said = [f"Imported into {into}: {self.sig.name} (id {self.sig.id})"]
-        said += [f"  new: {line}" for line in _counted(self.added)]
-        said += [f"  changed: {line}" for line in _counted(self.changed, names=True)]
+        said += [f"  new: {_counted(*each)}" for each in self.added.items()]
+        said += [
+            f"  changed: {_counted(*e, is_listed=True)}" for e in self.changed.items()
+        ]
         if self.unchanged:
             said.append(f"  as before: {self.unchanged} records")
-        return (*said, *self._to_check)
-
-    @property
-    def _to_check(self) -> tuple[str, ...]:
-        return tuple(f"  please check: {doubt}" for doubt in self.doubts)
+        return (*said, *to_check)
 
 
 def import_file(
@@ -134,14 +103,8 @@ def import_file(
             from.
         NotSavedError: the database refused; nothing was saved.
     """
-    data = source if isinstance(source, bytes) else _bytes_of(Path(source))
-    raw = decode(data)
+    raw = decode(source if isinstance(source, bytes) else _bytes_of(Path(source)))
     return _import(db, clock, lambda _: raw, sig_id)
-
-
-def is_table(file_name: str, text: str) -> bool:
-    """Whether a file is one of the tables that an export writes."""
-    return sheets.name_of(file_name, text) is not None
 
 
 def import_table(
@@ -175,8 +138,7 @@ def practices_in(
         group = rows.load(session, caller.sig.id)
     raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
     held = group.known("practices")
-    today = (clock() + _FAR_EAST).date()
-    document, problems, _ = read(raw, group, today=today)
+    document, problems, _ = read(raw, group, today=(clock() + _FAR_EAST).date())
     records = complete(document, group).all(PracticeRecord)
     for each in records:
         if each.number in held and not may_read(clock, caller, held[each.number].value):
@@ -201,9 +163,7 @@ def import_changes(
 
 
 def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
-    keys = {kind: group.keys(kind) for kind in Kind}
-    zone = ZoneInfo(group.sig.value.zone) if group.sig else UTC
-    today = clock().astimezone(zone).date()
+    keys, (sig,) = keys_of(group), group.all(SigRecord)
     said: Json = {}
     for change in changes:
         if "content" in change.values:
@@ -217,7 +177,7 @@ def _changed(group: Document, changes: Sequence[Change], clock: Clock) -> Json:
             number = max(keys[Kind.ACTION], default=0) + 1
             keys[Kind.ACTION][number] = label(Kind.ACTION, number)
             item = ActionRecord(number=number, title="")
-        item = changed(item, change.values, today=today)
+        item = changed(item, change.values, today=today(clock, sig))
         said.setdefault("action_items", []).append(written(item, keys))
     return said
 
@@ -230,25 +190,21 @@ def _import(
         sig = _choose(session, sig_id)
         is_new = sig is None
         group = Document() if sig is None else rows.load(session, sig.id)
-        today = (clock() + _FAR_EAST).date()
-        document, problems, misspelt = read(said(group), group, today=today)
+        day = (clock() + _FAR_EAST).date()
+        document, problems, misspelt = read(said(group), group, today=day)
         if problems:
-            raise ImportRejectedError(_summary(len(problems)), problems)
+            raise _rejected(problems)
         if sig is None:
-            new = document.sig.value if document.sig else Sig()
-            sig = sig_rows.add(session, new)
-            group = Document(sig=Entry(value=record_of(SigRecord, sig)))
+            sig = sig_rows.add(session, next(iter(document.all(Sig)), Sig()))
+            group = Document(lists={"sig": (Entry(value=record_of(SigRecord, sig)),)})
         difference = compare(complete(document, group), group)
-        _store(session, clock, sig, difference)
+        if not difference.is_empty:
+            _store(Work(session=session, sig=sig, now=clock()), difference.to_store)
         sig = sig_rows.get(session, sig.id)
         replan(session, sig, clock())
-    return ImportReport(
-        sig=sig,
-        is_new_group=is_new,
-        added=difference.added,
-        changed=difference.changed,
-        unchanged=difference.unchanged,
-        doubts=(*misspelt, *doubts(document, group)),
+    found = (*misspelt, *doubts(document, group))
+    return record_of(
+        ImportReport, difference, sig=sig, is_new_group=is_new, doubts=found
     )
 
 
@@ -267,12 +223,9 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
         if sig is None:
             raise NotFoundError("There is no group yet, so there is nothing to export.")
         value = write(rows.load(session, sig.id))
-    files = {
-        JSON_NAME: json.dumps(value, ensure_ascii=False, indent=2, allow_nan=False)
-        + "\n",
-        MARKDOWN_NAME: markdown(value),
-        **csv_files(value),
-    }
+    text = json.dumps(value, ensure_ascii=False, indent=2, allow_nan=False)
+    files = {JSON_NAME: f"{text}\n", MARKDOWN_NAME: sheets.markdown(value)}
+    files |= sheets.csv_files(value)
     target = Path(directory)
     try:
         _write_all(files, target)
@@ -282,16 +235,13 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
     return tuple(target / name for name in files)
 
 
-def _counted(ids: Mapping[str, tuple[str, ...]], *, names: bool = False) -> list[str]:
-    said = []
-    for name, found in ids.items():
-        if name in _SINGLE:
-            said.append(_SINGLE[name])
-            continue
-        one, many = _WORDS[name]
-        line = f"{len(found)} {one if len(found) == 1 else many}"
-        said.append(f"{line} ({', '.join(found)})" if names else line)
-    return said
+def _counted(name: str, ids: Sequence[str], *, is_listed: bool = False) -> str:
+    if name in _SINGLE:
+        return _SINGLE[name]
+    words = name.replace("_", " ")
+    one, many = _WORDS.get(name, (words.removesuffix("s"), words))
+    line = f"{len(ids)} {one if len(ids) == 1 else many}"
+    return f"{line} ({', '.join(ids)})" if is_listed else line
 
 
 def _bytes_of(path: Path) -> bytes:
@@ -316,51 +266,33 @@ def _choose(session: Session, sig_id: int | None) -> Sig | None:
     return known[0] if known else None
 
 
-def _store(session: Session, clock: Clock, sig: Sig, difference: Difference) -> None:
-    if difference.is_empty:
-        return
-    entry = difference.to_store.sig
-    said = entry.value if entry else None
-    if said and said.objectives != sig.objectives:
-        _keep_objectives(session, sig, said)
+def _store(work: Work, document: Document) -> None:
+    session, sig = work.session, work.sig
+    others = (e for e in document.all(SigRecord) if e.objectives != sig.objectives)
+    said = next(others, None)
+    # What the group was for so far is kept, unless the file tells that history.
+    if said and sig.objectives not in {"", *(each.text for each in said.history)}:
+        saved = sig_rows.last_saved(session, sig.id)
+        _add_objectives(session, sig, saved.astimezone(ZoneInfo(sig.zone)).date())
     try:
-        rows.save(session, sig.id, document=difference.to_store)
+        rows.save(session, sig.id, document=document)
     except InvalidInputError as error:
-        problems = tuple(error.fields.values())
-        raise ImportRejectedError(_summary(len(problems)), problems) from error
-    if said and said.objectives != sig.objectives:
-        today = clock().astimezone(ZoneInfo(said.zone)).date()
-        _add_objectives(session, sig.id, said.objectives, today)
-    audit.record(
-        session,
-        sig.id,
-        None,
-        verb="imported",
-        object_kind="sig",
-        object_id=sig.id,
-        now=clock(),
-    )
+        raise _rejected(tuple(error.fields.values())) from error
+    if said:
+        _add_objectives(session, said, today(work.clock, said))
+    work.log("imported", "sig", sig.id)
 
 
-def _keep_objectives(session: Session, before: Sig, said: SigRecord) -> None:
-    """Keep what the group was for so far, unless the file tells that history."""
-    if before.objectives and all(
-        each.text != before.objectives for each in said.history
-    ):
-        saved = sig_rows.last_saved(session, before.id)
-        since = saved.astimezone(ZoneInfo(before.zone)).date()
-        _add_objectives(session, before.id, before.objectives, since)
-
-
-def _add_objectives(session: Session, sig_id: int, text: str, since: date) -> None:
-    known = sig_rows.objectives(session, sig_id)
+def _add_objectives(session: Session, sig: Sig, since: date) -> None:
+    known, text = sig_rows.objectives(session, sig.id), sig.objectives
     if not known or known[-1].text != text:
-        sig_rows.add_objectives(session, sig_id, text, set_on=since, author_id=None)
+        sig_rows.add_objectives(session, sig.id, text, set_on=since, author_id=None)
 
 
-def _summary(count: int) -> str:
-    found = "is 1 problem" if count == 1 else f"are {count} problems"
-    return f"Nothing was imported: there {found} in this file."
+def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:
+    found = "is 1 problem" if len(problems) == 1 else f"are {len(problems)} problems"
+    summary = f"Nothing was imported: there {found} in this file."
+    return ImportRejectedError(summary, problems)
 
 
 def _write_all(files: Mapping[str, str], target: Path) -> None:

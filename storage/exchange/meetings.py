@@ -4,29 +4,27 @@ What is known here was settled when the document was completed: of a row that is
 only what it does not say yet is written.
 """
 
-from bisect import bisect_right
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
-from bot.domain.actions import ActionItem
+from bot.domain.exchange.agendas import FromPoint, PointRecord
+from bot.domain.exchange.documents import Document
 from bot.domain.exchange.meetings import (
     AnswerRecord,
     ApprovalRecord,
     BallotRecord,
     DecisionRecord,
-    FromPoint,
     MeetingRecord,
     NoteRecord,
-    PointRecord,
     VersionRecord,
 )
-from bot.domain.exchange.rules import named
+from bot.domain.exchange.rules import in_order, named
 from bot.domain.exchange.work import ActionRecord, CarryRecord, SeriesRecord
 from bot.domain.meetings import AgendaItem, Decision
 from bot.domain.minutes import digest
 from bot.domain.references import Kind
 from storage import actions, meetings
-from storage.exchange.rows import Rows, add_to
+from storage.exchange.rows import Rows
 from storage.tables import (
     ActionCarryRow,
     ActionItemRow,
@@ -47,25 +45,25 @@ _TAKEN = {
     "decisions": ("decision", DecisionRow.meeting_id),
     "actions": ("action", ActionItemRow.meeting_id),
 }
-_Places = Mapping[tuple[int | None, int | None], int]
+_Taken = Mapping[str, Mapping[int, list[Any]]]
 
 
-def _ids_taken_in(rows: Rows) -> dict[str, Mapping[int, list[Any]]]:
+def _taken_in(rows: Rows) -> _Taken:
     """Return the rows of meetings that minutes can take in, in the order of their ids.
 
     A file says how many of them, a row up to which id.
     """
-    return {name: rows.owned(link, "id") for name, (_, link) in _TAKEN.items()}
+    return {name: rows.owned(link) for name, (_, link) in _TAKEN.items()}
 
 
 def load_meetings(rows: Rows) -> dict[str, list[Any]]:
     """Return meetings with all that belongs to them, and decisions outside of them."""
-    notes = rows.owned(MeetingNoteRow.meeting_id, "position", "id")
+    notes = rows.owned(MeetingNoteRow.meeting_id, "position")
     texts = rows.owned(MinutesRow.meeting_id, "revision")
-    answers = rows.parts(AnswerRecord, MinutesAnswerRow.meeting_id, "id")
+    answers = rows.parts(AnswerRecord, MinutesAnswerRow.meeting_id)
     approvals = rows.parts(ApprovalRecord, MinutesApprovalRow.meeting_id)
     ballots = rows.parts(BallotRecord, BallotRow.decision_id)
-    taken = _ids_taken_in(rows) if texts else {}
+    taken = _taken_in(rows) if texts else {}
 
     def point(item: AgendaItem) -> PointRecord:
         before = rows.names("point").get(item.carried_from_id or 0)
@@ -73,13 +71,10 @@ def load_meetings(rows: Rows) -> dict[str, list[Any]]:
         return rows.record(PointRecord, item, carried_from=start)
 
     def version(row: MinutesRow) -> VersionRecord:
-        counts = {
-            name: bisect_right(
-                [each.id for each in taken[name].get(row.meeting_id, ())],
-                row.takes_in.get(column, 0),
-            )
-            for name, (column, _) in _TAKEN.items()
-        }
+        counts = {}
+        for name, (column, _) in _TAKEN.items():
+            last = row.takes_in.get(column, 0)
+            counts[name] = sum(each.id <= last for each in taken[name][row.meeting_id])
         return rows.record(VersionRecord, row, **counts)
 
     def note(row: MeetingNoteRow, meeting: int) -> NoteRecord:
@@ -87,9 +82,9 @@ def load_meetings(rows: Rows) -> dict[str, list[Any]]:
         return rows.record(NoteRecord, row, point=place)
 
     def decision(one: Decision, meeting: int | None = None) -> DecisionRecord:
-        cast = sorted(ballots[one.id], key=lambda each: each.cluster)
+        cast = in_order(ballots[one.id], "cluster")
         place = rows.place(one.agenda_item_id, meeting)
-        return rows.record(DecisionRecord, one, point=place, ballots=tuple(cast))
+        return rows.record(DecisionRecord, one, point=place, ballots=cast)
 
     held = [
         rows.record(
@@ -119,7 +114,7 @@ def load_actions(rows: Rows) -> list[ActionRecord]:
             point=rows.place(each.agenda_item, each.meeting),
             recorder=people.get(each.recorded_by or 0),
             doer=people.get(each.done_by or 0),
-            carries=tuple(sorted(carries[each.id], key=lambda carry: carry.meeting)),
+            carries=in_order(carries[each.id], "meeting"),
         )
         for each in actions.all_actions(rows.session, rows.sig_id, who=rows.who)
     ]
@@ -138,14 +133,14 @@ def load_series(rows: Rows) -> list[SeriesRecord]:
             replaces=names.get(row.replaces_id),
             **own,
         )
-        for row in rows.all(MeetingSeriesRow, "id")
+        for row in rows.all(MeetingSeriesRow)
     ]
 
 
-def save_series(rows: Rows, series: Iterable[SeriesRecord]) -> None:
+def save_series(rows: Rows, document: Document) -> None:
     """Store the rules of series in a group that has none."""
     ids: dict[str | None, int] = {}
-    for each in () if rows.names("series") else series:
+    for each in () if rows.names("series") else document.all(SeriesRecord):
         values = rows.values(each, MeetingSeriesRow)
         values |= {"sig_id": rows.sig_id, "replaces_id": ids.get(each.replaces)}
         row = MeetingSeriesRow(**values)
@@ -154,98 +149,68 @@ def save_series(rows: Rows, series: Iterable[SeriesRecord]) -> None:
         ids[each.key] = row.id
 
 
-def save_parts(
-    rows: Rows,
-    listed: Collection[MeetingRecord],
-    outside: Iterable[DecisionRecord],
-    worked: Collection[ActionRecord],
-) -> None:
+def save_parts(rows: Rows, document: Document) -> None:
     """Store what belongs to meetings, decisions and actions that are stored already."""
-    ids, places = rows.ids(Kind.MEETING), _places(rows, listed)
-    held = {ids[each.number]: each for each in listed}
-    _save_agendas(rows, held, places)
-    rows.add_new(
-        MeetingNoteRow.meeting_id,
-        {owner: each.notes for owner, each in held.items()},
-        ("position",),
-        more=lambda owner, note: {
-            "agenda_item_id": places.get((held[owner].number, note.point))
-        },
-    )
-    _save_answers(rows, held)
-    decided = [*(one for each in listed for one in each.decisions), *outside]
-    known = {row.number: row for row in rows.all(DecisionRow)}
-    for one in decided:
-        row = known[one.number]
-        own = rows.values(one, DecisionRow, leave=Decision.__dataclass_fields__)
-        meeting = rows.names(Kind.MEETING).get(row.meeting_id)
-        add_to(row, own | {"agenda_item_id": places.get((meeting, one.point))})
-    ballots = {known[each.number].id: each.ballots for each in decided}
-    rows.add_new(BallotRow.decision_id, ballots, ("cluster_id",))
-    known = {row.number: row for row in rows.all(ActionItemRow)}
-    for each in worked:
-        row = known[each.number]
-        own = rows.values(each, ActionItemRow, leave=ActionItem.__dataclass_fields__)
-        add_to(row, own | {"agenda_item_id": places.get((each.meeting, each.point))})
-    carries = {known[each.number].id: each.carries for each in worked}
-    rows.add_new(ActionCarryRow.action_id, carries, ("meeting_id",))
-    _save_minutes(rows, held)
+    listed = document.all(MeetingRecord)
+    places = _places(rows, listed)
+    held, points = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
+    for meeting in listed:
+        number, row = meeting.number, held[meeting.number]
+        rows.add_to(row, meeting)
+        for place, item in enumerate(meeting.agenda, start=1):
+            start = item.carried_from
+            before = start and places.get((start.meeting, start.point))
+            rows.add_to(points[places[number, place]], item, carried_from_id=before)
+        for note in meeting.notes:
+            at = {
+                "meeting_id": row.id,
+                "agenda_item_id": places.get((number, note.point)),
+            }
+            rows.row(MeetingNoteRow, note, "meeting_id", "position", **at)
+    known = rows.by(DecisionRow, "number")
+    for number, decision in document.decisions().items():
+        row = known[number]
+        point = rows.names(Kind.MEETING).get(row.meeting_id), decision.point
+        rows.add_to(row, decision, agenda_item_id=places.get(point))
+        for ballot in decision.ballots:
+            rows.row(BallotRow, ballot, decision_id=row.id)
+    known = rows.by(ActionItemRow, "number")
+    for action in document.all(ActionRecord):
+        row, point = known[action.number], (action.meeting, action.point)
+        rows.add_to(row, action, agenda_item_id=places.get(point))
+        for carry in action.carries:
+            rows.row(ActionCarryRow, carry, action_id=row.id)
+    taken = _taken_in(rows) if any(each.minutes for each in listed) else {}
+    for meeting in listed:
+        _save_minutes(rows, held[meeting.number].id, meeting, taken)
 
 
-def _places(rows: Rows, listed: Iterable[MeetingRecord]) -> _Places:
+def _places(rows: Rows, listed: Iterable[MeetingRecord]) -> dict[Any, int]:
     """Return the ids of points by meeting and by their place in a file."""
     found = dict(rows.ids("point"))
     for each in listed:
         number, agenda = each.number, each.agenda
         # A file may list them in another order than that of their positions.
-        in_order = sorted(range(len(agenda)), key=lambda at: agenda[at].position)
+        order = sorted(range(len(agenda)), key=lambda at: agenda[at].position)
         ids = [found[number, place] for place in range(1, len(agenda) + 1)]
-        for place, at in enumerate(in_order):
+        for place, at in enumerate(order):
             found[number, at + 1] = ids[place]
     return found
 
 
-def _save_agendas(
-    rows: Rows, held: Mapping[int, MeetingRecord], places: _Places
+def _save_minutes(
+    rows: Rows, owner: int, meeting: MeetingRecord, taken: _Taken
 ) -> None:
-    """Store the series of meetings, who proposed points, and what these go on from."""
-    known = {row.id: row for row in rows.all(MeetingRow)}
-    agendas, series = rows.owned(AgendaItemRow.meeting_id), rows.ids("series")
-    for owner, meeting in held.items():
-        add_to(known[owner], {"series_id": series.get(meeting.series)})
-        points = {row.id: row for row in agendas[owner]}
-        for place, item in enumerate(meeting.agenda, start=1):
-            row, start = points[places[meeting.number, place]], item.carried_from
-            before = (start.meeting, start.point) if start else (None, None)
-            leave = AgendaItem.__dataclass_fields__
-            own = rows.values(item, AgendaItemRow, leave=leave)
-            add_to(row, own | {"carried_from_id": places.get(before)})
-
-
-def _save_answers(rows: Rows, held: Mapping[int, MeetingRecord]) -> None:
-    there = rows.parts(AnswerRecord, MinutesAnswerRow.meeting_id)
-    for owner, meeting in held.items():
-        known = named(there[owner], "name")
-        for name, each in named(meeting.answers, "name").items():
-            if name not in known:
-                values = rows.values(each, MinutesAnswerRow) | {"meeting_id": owner}
-                values["source"] = f"file:{owner}:{digest(str(name))}"
-                rows.session.add(MinutesAnswerRow(**values))
-
-
-def _save_minutes(rows: Rows, held: Mapping[int, MeetingRecord]) -> None:
-    texts = {owner: each.minutes for owner, each in held.items()}
-    taken = _ids_taken_in(rows) if any(texts.values()) else {}
-
-    def more(owner: int, text: VersionRecord) -> dict[str, Any]:
+    """Store the texts of minutes, the answers to them, and their approval."""
+    for text in meeting.minutes:
         takes_in = {}
         for name, (column, _) in _TAKEN.items():
-            those = taken[name].get(owner, [])[: getattr(text, name)]
+            those = taken[name][owner][: getattr(text, name)]
             takes_in[column] = those[-1].id if those else 0
-        return {"sha256": digest(text.body), "takes_in": takes_in}
-
-    link = MinutesRow.meeting_id
-    rows.add_new(link, texts, ("revision",), leave=_TAKEN, more=more)
-    approvals = {owner: each.approval for owner, each in held.items()}
-    said = {owner: (each,) for owner, each in approvals.items() if each}
-    rows.add_new(MinutesApprovalRow.meeting_id, said, ("meeting_id",))
+        more = {"meeting_id": owner, "sha256": digest(text.body), "takes_in": takes_in}
+        rows.row(MinutesRow, text, "meeting_id", "revision", **more)
+    for known_as, each in named(meeting.answers, "name").items():
+        more = {"meeting_id": owner, "source": f"file:{owner}:{digest(str(known_as))}"}
+        rows.row(MinutesAnswerRow, each, "meeting_id", "revision", "text", **more)
+    if meeting.approval:
+        rows.row(MinutesApprovalRow, meeting.approval, meeting_id=owner)

@@ -1,11 +1,7 @@
 """The paper of a document with what belongs to it: texts, comments, edited drafts."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from hashlib import sha256
-from typing import Any
-
-from sqlmodel import col, select
 
 from bot.domain.exchange.paper import (
     CommentRecord,
@@ -16,7 +12,7 @@ from bot.domain.exchange.paper import (
     Text,
     WindowRecord,
 )
-from bot.domain.exchange.rules import named
+from bot.domain.records import PERSON
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentKind, CommentState, position_nonce
 from bot.domain.whitepaper.conflicts import ImportState
@@ -28,45 +24,33 @@ from storage.tables import (
     SectionCommentRow,
     SectionConflictRow,
     SectionRevisionRow,
-    SectionRow,
-    WhitePaperRow,
 )
 from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import editions
 
 
-def load_paper(rows: Rows) -> PaperRecord | None:
-    """Return a group's paper with everything that a file of it holds."""
+def load(rows: Rows) -> list[PaperRecord]:
+    """Return a group's paper, if it has one, with all that a file holds of it."""
     session, sig_id = rows.session, rows.sig_id
     paper = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
     if paper is None:
-        return None
-    texts = _texts(rows)
-    windows = rows.all(CommentWindowRow, "id")
-    return rows.record(
+        return []
+    texts = rows.owned(SectionRevisionRow.section_id, "revision")
+    conflicts = rows.parts(ConflictRecord, SectionConflictRow.import_id)
+    record = rows.record(
         PaperRecord,
         paper,
         sections=tuple(_section(rows, each, texts[each.id]) for each in paper.sections),
         editions=editions.all_editions(session, sig_id),
-        windows=tuple(rows.record(WindowRecord, row) for row in windows),
+        windows=rows.parts(WindowRecord, CommentWindowRow.sig_id)[sig_id],
         comments=_comments(rows, {each.id: each.key for each in paper.sections}),
-        imports=_imports(rows),
+        imports=tuple(
+            rows.record(ImportRecord, row, conflicts=conflicts[row.id])
+            for row in rows.all(PaperImportRow)
+            if row.state is ImportState.TAKEN
+        ),
     )
-
-
-def _texts(rows: Rows) -> defaultdict[int, list[SectionRevisionRow]]:
-    query = (
-        select(SectionRevisionRow)
-        .join(SectionRow, col(SectionRow.id) == SectionRevisionRow.section_id)
-        .join(WhitePaperRow, col(WhitePaperRow.id) == SectionRow.paper_id)
-        .where(WhitePaperRow.sig_id == rows.sig_id)
-        .order_by(col(SectionRevisionRow.revision))
-        .execution_options(populate_existing=True)
-    )
-    found = defaultdict(list)
-    for row in rows.session.exec(query):
-        found[row.section_id].append(row)
-    return found
+    return [record]
 
 
 def _section(
@@ -86,8 +70,7 @@ def _section(
 
 
 def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, ...]:
-    listed = rows.all(SectionCommentRow, "id")
-    windows = rows.column(CommentWindowRow, "nonce")
+    listed = rows.all(SectionCommentRow)
     names = {row.id: row.nonce for row in listed if row.kind is CommentKind.COMMENT}
     return tuple(
         rows.record(
@@ -95,29 +78,13 @@ def _comments(rows: Rows, sections: Mapping[int, str]) -> tuple[CommentRecord, .
             row,
             key=names.get(row.id, ""),
             section=sections[row.section_id],
-            window=windows.get(row.window_id or 0),
-            consolidates=tuple(
-                names[each] for each in row.consolidates if each in names
-            ),
+            consolidates=tuple(names[e] for e in row.consolidates if e in names),
         )
         for row in listed
     )
 
 
-def _taken(rows: Rows) -> list[PaperImportRow]:
-    listed = rows.all(PaperImportRow, "id")
-    return [row for row in listed if row.state is ImportState.TAKEN]
-
-
-def _imports(rows: Rows) -> tuple[ImportRecord, ...]:
-    conflicts = rows.parts(ConflictRecord, SectionConflictRow.import_id, "id")
-    return tuple(
-        rows.record(ImportRecord, row, conflicts=conflicts[row.id])
-        for row in _taken(rows)
-    )
-
-
-def save_paper(rows: Rows, paper: PaperRecord) -> None:
+def save(rows: Rows, paper: PaperRecord) -> None:
     """Store the paper with what belongs to it; what is there stays as it is."""
     session, sig_id = rows.session, rows.sig_id
     whitepaper.update_paper(session, sig_id, paper)
@@ -125,107 +92,60 @@ def save_paper(rows: Rows, paper: PaperRecord) -> None:
     for edition in paper.editions:
         if edition.version not in known:
             editions.add(session, sig_id, edition)
-    stored = whitepaper.paper(session, sig_id, who=rows.who, with_removed=True)
-    sections = {each.key: each.id for each in stored.sections} if stored else {}
-    _save_texts(rows, {sections[each.key]: each.texts for each in paper.sections})
-    windows = {row.nonce for row in rows.all(CommentWindowRow)}
-    for each in paper.windows:
-        if each.key not in windows:
-            values = rows.values(each, CommentWindowRow)
-            session.add(CommentWindowRow(sig_id=sig_id, **values))
-    session.flush()
-    _save_comments(rows, paper.comments, sections)
-    _save_imports(rows, paper.imports, sections)
+    for section in paper.sections:
+        for text in section.texts:
+            _save_text(rows, rows.ids("section")[section.key], text)
+    for window in paper.windows:
+        rows.row(CommentWindowRow, window, "nonce")
+    _save_comments(rows, paper.comments)
+    for draft in paper.imports:
+        _save_import(rows, draft)
 
 
-def _save_texts(rows: Rows, texts: Mapping[int, Iterable[Text]]) -> None:
-    known = {
-        (row.section_id, row.revision): row
-        for listed in _texts(rows).values()
-        for row in listed
-    }
-    for section_id, listed in texts.items():
-        for each in listed:
-            values = rows.values(each, SectionRevisionRow, leave={"revision", "body"})
-            row = known.get((section_id, each.revision))
-            if row is None:
-                body = each.body or ""
-                new = SectionRevisionRow(
-                    section_id=section_id,
-                    revision=each.revision,
-                    body=body,
-                    sha256=sha256(body.encode()).hexdigest(),
-                    **values,
-                )
-                rows.session.add(new)
-            elif row.author_id is None and not row.reason:
-                row.sqlmodel_update(values)
-    rows.session.flush()
+def _save_text(rows: Rows, section_id: int, text: Text) -> None:
+    """Store a text; of one that is there only who wrote it and why can be new."""
+    body = text.body or ""
+    more = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
+    by = "section_id", "revision"
+    row = rows.row(SectionRevisionRow, text, *by, section_id=section_id, **more)
+    if row.author_id is None and not row.reason:
+        rows.update(row, text, leave={"body"})
 
 
-def _save_comments(
-    rows: Rows, comments: Iterable[CommentRecord], sections: Mapping[str, int]
-) -> None:
+def _save_comments(rows: Rows, comments: Iterable[CommentRecord]) -> None:
     """Store what was said; of what is known here only the answer can be new."""
-    session, sig_id = rows.session, rows.sig_id
-    windows = {each.nonce: each for each in comment_rows.windows(session, sig_id)}
-    listed = rows.all(SectionCommentRow, "id")
-    held = _comments(rows, {section_id: key for key, section_id in sections.items()})
-    known = dict(zip(named(held, "name"), listed, strict=True))
-    taken = {row.nonce for row in listed}
-    consolidating, links = [], {"section", "window", "consolidates"}
-    for name, each in named(comments, "name").items():
-        values = rows.values(each, SectionCommentRow, leave=links)
-        row = known.get(name)
-        if row is None:
-            window = windows.get(each.window or "")
-            section_id = sections[each.section]
+    windows = {e.nonce: e for e in comment_rows.windows(rows.session, rows.sig_id)}
+    taken = set(rows.column(SectionCommentRow, "nonce").values())
+    known, new = {}, []
+    for each in comments:
+        by = ["nonce"] if each.key else ["section_id", "cluster_id", "window_id"]
+        row = rows.row(SectionCommentRow, each, "kind", *by, consolidates=[])
+        known[each.key] = row
+        if not row.id:
             if not each.key:  # of clusters that are gone it is not known again
-                nonce = position_nonce(section_id, values["cluster_id"] or 0, window)
+                window = windows.get(each.window or "")
+                nonce = position_nonce(row.section_id, row.cluster_id or 0, window)
                 free = (f"{nonce}:{place}" for place in range(len(taken) + 1))
-                values["nonce"] = next(n for n in (nonce, *free) if n not in taken)
-            values |= {
-                "section_id": section_id,
-                "window_id": window.id if window else None,
-            }
-            row = known[name] = SectionCommentRow(sig_id=sig_id, **values)
-            session.add(row)
+                row.nonce = next(n for n in (nonce, *free) if n not in taken)
             taken.add(row.nonce)
-            consolidating.append((row, each))
+            new.append((row, each))
         elif row.state is CommentState.OPEN is not each.state:
-            said = {name: values[name] for name in ("state", "answer", "answered_by")}
-            row.sqlmodel_update(said | {"version": row.version + 1})
-    session.flush()
-    for row, each in consolidating:
-        row.consolidates = [known[name].id for name in each.consolidates]
-    session.flush()
-
-
-def _save_imports(
-    rows: Rows, listed: Iterable[ImportRecord], sections: Mapping[str, int]
-) -> None:
-    """Store conflicts; the edited drafts themselves are in no file."""
-    drafts = named(listed, "sha256")
-    known: dict[Any, PaperImportRow] = dict(
-        zip(named(_imports(rows), "sha256"), _taken(rows), strict=True)
-    )
-    for name, each in drafts.items():
-        if name not in known:
-            known[name] = PaperImportRow(
-                sig_id=rows.sig_id,
-                text="",
-                preview="",
-                state=ImportState.TAKEN,
-                **rows.values(each, PaperImportRow),
-            )
-            rows.session.add(known[name])
+            row.state, row.answer = each.state, each.answer
+            row.answered_by = rows.id_of(PERSON, each.answered_by)
+            row.version += 1
     rows.session.flush()
-    rows.add_new(
-        SectionConflictRow.import_id,
-        {known[name].id: each.conflicts for name, each in drafts.items()},
-        ("section_key",),
-        more=lambda _, conflict: {
-            "sig_id": rows.sig_id,
-            "section_id": sections.get(conflict.section),
-        },
-    )
+    for row, each in new:
+        row.consolidates = [known[key].id for key in each.consolidates]
+
+
+def _save_import(rows: Rows, draft: ImportRecord) -> None:
+    """Store conflicts; the edited drafts themselves are in no file."""
+    more: dict[str, object] = {"text": "", "preview": "", "state": ImportState.TAKEN}
+    row = rows.row(PaperImportRow, draft, "sha256", "state", **more)
+    rows.session.flush()
+    for each in draft.conflicts:
+        more = {
+            "import_id": row.id,
+            "section_id": rows.ids("section").get(each.section),
+        }
+        rows.row(SectionConflictRow, each, "import_id", "section_key", **more)

@@ -1,12 +1,13 @@
 """Rows of a group as records of a file and back: others are named, not known by id."""
 
-from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Hashable, Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping
+from operator import attrgetter, itemgetter
 from typing import Any, TypeVar
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
-from bot.domain.exchange.documents import NUMBERED
+from bot.domain.exchange.documents import NUMBERED, PAPER, Document, identity
 from bot.domain.records import PERSON, Refers
 from bot.domain.references import Kind
 from storage.directory import directory
@@ -16,6 +17,7 @@ from storage.tables import (
     AgendaItemRow,
     CallRow,
     ClusterRow,
+    CommentWindowRow,
     DecisionRow,
     MeetingRow,
     MeetingSeriesRow,
@@ -24,10 +26,11 @@ from storage.tables import (
     PracticeRow,
     RecommendationRow,
     SchemeRow,
+    SectionRow,
     SourceRow,
     SuccessionRow,
-    Table,
     ThemeRow,
+    WhitePaperRow,
 )
 
 R = TypeVar("R")
@@ -46,12 +49,16 @@ TABLES: Mapping[str, tuple[Any, str]] = {
     "offers": (OfferRow, "nonce"),
     "funding_schemes": (SchemeRow, "slug"),
     "calls": (CallRow, "nonce"),
+    PAPER: (WhitePaperRow, "sig_id"),
 }
-_LISTS: Mapping[Any, str] = {
-    "theme": "themes",
-    "network": "networks",
-    Kind.DECISION: "decisions",
-    **NUMBERED,
+# The same for what fields refer to.
+_NAMED: Mapping[str, tuple[Any, str]] = {
+    "theme": TABLES["themes"],
+    "network": TABLES["networks"],
+    "section": (SectionRow, "key"),
+    "window": (CommentWindowRow, "nonce"),
+    Kind.DECISION: TABLES["decisions"],
+    **{kind: TABLES[name] for kind, name in NUMBERED.items()},
 }
 
 
@@ -66,6 +73,7 @@ class Rows:
             "cluster": self.who.clusters,
         }
         self._ids: dict[str, Mapping[Any, int]] = {}
+        self._unmet: dict[Any, defaultdict[Any, list[Any]]] = {}
 
     def names(self, to: str) -> Mapping[int, Any]:
         """Return what records of a kind are known by, by id."""
@@ -81,17 +89,16 @@ class Rows:
 
     def _read_names(self, to: str) -> dict[int, Any]:
         if to == "series":  # they are counted
-            rows = enumerate(self.all(MeetingSeriesRow, "id"), start=1)
+            rows = enumerate(self.all(MeetingSeriesRow), start=1)
             return {row.id: f"S-{place}" for place, row in rows}
         if to == "point":  # the number of its meeting, and its place there
+            agendas = self.owned(AgendaItemRow.meeting_id, "position")
             return {
                 row.id: (self.names(Kind.MEETING)[owner], place)
-                for owner, rows in self.owned(
-                    AgendaItemRow.meeting_id, "position", "id"
-                ).items()
+                for owner, rows in agendas.items()
                 for place, row in enumerate(rows, start=1)
             }
-        return self.column(*TABLES[_LISTS[to]])
+        return self.column(*_NAMED[to])
 
     def place(self, point_id: int | None, meeting: int | None) -> int | None:
         """Return the place of a point if it is on the agenda of this meeting."""
@@ -99,30 +106,31 @@ class Rows:
         return place if number == meeting else None
 
     def column(self, table: Any, name: str, *, by: str = "id") -> dict[Any, Any]:
-        """Return what the rows of the group itself have in a column."""
+        """Return what the rows of the group have in a column."""
         query = select(getattr(table, by), getattr(table, name))
-        return dict(self.session.exec(query.where(table.sig_id == self.sig_id)).all())
+        return dict(self._read(query, table.__table__))
 
     def all(self, table: Any, *order: str) -> list[Any]:
-        """Return the rows of the group itself."""
-        query = select(table).where(table.sig_id == self.sig_id)
-        return self._read(query, table, order)
+        """Return the rows of the group; their keys decide what ``order`` does not."""
+        query = select(table).order_by(*(getattr(table, name) for name in order))
+        return self._read(query.order_by(*table.__table__.primary_key), table.__table__)
+
+    def _read(self, query: Any, table: Any) -> list[Any]:
+        """Ask for the group's own; a part belongs to what its first link names."""
+        while "sig_id" not in table.c:
+            (key,) = next(each.foreign_keys for each in table.c if each.foreign_keys)
+            table = key.column.table
+            query = query.join(table, key.column == key.parent)
+        query = query.where(table.c.sig_id == self.sig_id)
+        return list(self.session.exec(query.execution_options(populate_existing=True)))
+
+    def by(self, table: Any, name: str) -> dict[Any, Any]:
+        """Return the rows of the group by a column that tells them apart."""
+        return {getattr(row, name): row for row in self.all(table)}
 
     def owned(self, link: Any, *order: str) -> defaultdict[int, list[Any]]:
         """Return the rows of a table by the row of the group that a column names."""
-        (column,) = link.property.columns
-        (key,) = column.foreign_keys
-        owner, table = key.column.table, link.class_
-        query = select(table).join(owner, key.column == link)
-        query = query.where(owner.c.sig_id == self.sig_id)
-        found: defaultdict[int, list[Any]] = defaultdict(list)
-        for row in self._read(query, table, order):
-            found[getattr(row, link.key)].append(row)
-        return found
-
-    def _read(self, query: Any, table: Any, order: Iterable[str]) -> list[Any]:
-        query = query.order_by(*(col(getattr(table, name)) for name in order))
-        return list(self.session.exec(query.execution_options(populate_existing=True)))
+        return _grouped(self.all(link.class_, *order), link.key)
 
     def record(self, kind: type[R], /, *rows: Any, **others: Any) -> R:
         """Return rows, or domain values, as a record that names others as files do.
@@ -174,63 +182,54 @@ class Rows:
             return self.ids(kind.to).get(name)
         return None if before in self.names(kind.to) else before
 
-    def save(
-        self,
-        table: Any,
-        records: Iterable[Any],
-        by: str,
-        *,
-        leave: Collection[str] = (),
-    ) -> None:
-        """Store records, new or in place of those with the same ``by``."""
-        records = list(records)
-        known = {getattr(row, by): row for row in self.all(table)} if records else {}
-        last = max((getattr(row, "position", 0) for row in known.values()), default=0)
-        for record in records:
-            values = self.values(record, table, leave=leave)
-            row = known.get(values[by])
-            if row is not None:
-                self.update(row, record, leave=leave)
-                continue
-            if hasattr(table, "position"):
-                values["position"] = last = last + 1
-            self.session.add(table(sig_id=self.sig_id, **values))
-        self.session.flush()
+    def row(self, table: Any, record: Any, *by: str, **more: Any) -> Any:
+        """Return the row of a record: one that is there as it is, else a new one.
+
+        It is known ``by`` these columns, else by its key; of two that are alike the
+        second is the second. ``more`` are values of columns beyond the record's.
+        """
+        by = by or (*table.__table__.primary_key.columns.keys(),)
+        values = self.values(record, table) | more
+        if (table, by) not in self._unmet:
+            self._unmet[table, by] = _grouped(self.all(table), *by)
+        if there := self._unmet[table, by][itemgetter(*by)(values)]:
+            return there.pop(0)
+        own = {"sig_id": self.sig_id} if hasattr(table, "sig_id") else {}
+        self.session.add(row := table(**own, **values))
+        return row
 
     def update(self, row: Any, record: Any, *, leave: Collection[str] = ()) -> None:
         """Store a record in place of what a row says; whoever left the group stays."""
         row.sqlmodel_update(self.values(record, type(row), leave=leave, row=row))
 
-    def add_new(
-        self,
-        link: Any,
-        parts: Mapping[int, Iterable[Any]],
-        by: Collection[str],
-        *,
-        leave: Collection[str] = (),
-        more: Callable[[int, Any], Mapping[str, Any]] = lambda _owner, _part: {},
-    ) -> None:
-        """Store parts of records, by the ids of these, that are not there yet.
+    def add_to(self, row: Any, record: Any, **more: Any) -> None:
+        """Store what only files know of a record, where its row does not say it yet."""
+        leave = type(record).__mro__[1].__dataclass_fields__
+        for name, value in (self.values(record, type(row), leave=leave) | more).items():
+            if value is not None and getattr(row, name) is None:
+                setattr(row, name, value)
 
-        Those with the same ``by`` are one, and stay as they are here. ``more`` are
-        values of columns that are not in a part.
-        """
-        held, table = self.owned(link) if any(parts.values()) else {}, link.class_
-        for owner, listed in parts.items():
-            there: Counter[Hashable] = Counter(
-                tuple(getattr(row, name) for name in by) for row in held.get(owner, ())
-            )
-            for part in listed:
-                values = self.values(part, table, leave=leave) | {link.key: owner}
-                name = tuple(values[each] for each in by)
-                there[name] -= 1
-                if there[name] < 0:
-                    self.session.add(table(**values, **more(owner, part)))
+    def save(self, name: str, document: Document, *leave: str) -> list[Any]:
+        """Store the records of a list, new or in place of older ones; return rows."""
+        table, by = TABLES[name]
+        records = [each.value for each in document.lists.get(name, ())]
+        known = self.by(table, by) if records else {}
+        last = max((getattr(row, "position", 0) for row in known.values()), default=0)
+        for record in records:
+            if row := known.get(identity(record)):
+                self.update(row, record, leave=leave)
+                continue
+            values = self.values(record, table, leave=leave)
+            if hasattr(table, "position"):
+                values["position"] = last = last + 1
+            known[values[by]] = row = table(sig_id=self.sig_id, **values)
+            self.session.add(row)
         self.session.flush()
+        return [known[identity(record)] for record in records]
 
 
-def add_to(row: Table, values: Mapping[str, Any]) -> None:
-    """Write what a row does not say yet."""
-    for name, value in values.items():
-        if value is not None and getattr(row, name) is None:
-            setattr(row, name, value)
+def _grouped(rows: Iterable[Any], *by: str) -> defaultdict[Any, list[Any]]:
+    found, name = defaultdict(list), attrgetter(*by)
+    for row in rows:
+        found[name(row)].append(row)
+    return found

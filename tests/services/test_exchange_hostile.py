@@ -11,7 +11,7 @@ from exchange_broken import BROKEN, BROKEN_LIFE
 from exchange_files import DATA, problems_of, take, the_corpus
 from exchange_full import the_full_group
 
-from bot.domain.exchange.tables import csv_files
+from bot.domain.exchange.sheets import csv_files
 from bot.domain.text import decode_slack, normalise, normalise_line
 from bot.services import exchange
 

@@ -267,6 +267,19 @@ def test_a_decision_of_an_older_file_stays_decided_and_the_report_says_so(databa
     assert after.decided_on == date(2026, 11, 20)
 
 
+def test_a_decision_stays_decided_where_a_file_moves_it_to_a_new_meeting(database):
+    prepare(database, the_full_group())
+    meeting = {"id": "M-99", "title": "Later", "starts_local": "2026-12-01T10:00"}
+    meeting |= {"status": "held", **give_decided(database)}
+
+    report = take(database, {"meetings": [meeting]})
+
+    assert "D-21 is adopted here and stays so; the file says proposed." in report.doubts
+    with database.read() as session:
+        (after,) = meetings.find(session, 1, 99).decisions
+    assert after.status is DecisionStatus.ADOPTED
+
+
 def give_decided(database):
     """Adopt the written procedure in Slack; return what a file said before."""
     with database.begin() as session:

@@ -7,7 +7,7 @@ from exchange_files import clock, problems_of, record, take, the_corpus
 
 from bot.domain.errors import ImportRejectedError
 from bot.domain.exchange import decoding
-from bot.domain.exchange.tables import csv_files
+from bot.domain.exchange.sheets import csv_files
 from bot.services import exchange
 
 

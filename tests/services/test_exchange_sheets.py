@@ -9,6 +9,7 @@ from exchange_full import the_full_group
 from typer.testing import CliRunner
 
 from bot.cli import app
+from bot.domain.exchange import sheets
 from bot.services import exchange, practices
 from bot.services.actions import common
 from storage import actions, sigs
@@ -85,7 +86,7 @@ def test_a_changed_point_stays_in_its_meeting(sqlite_database, folder, tmp_path)
 
 
 def test_a_form_is_no_table_of_an_export():
-    assert not exchange.is_table("practices.csv", "Question,Help,Answer\nTitle,,x\n")
+    assert not sheets.name_of("practices.csv", "Question,Help,Answer\nTitle,,x\n")
 
 
 def test_the_command_line_takes_a_table_as_excel_saves_it(

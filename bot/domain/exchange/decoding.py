@@ -12,6 +12,7 @@ from bot.domain.text import normalise_line
 # Far more than a group writes in its life, so that its own export always fits.
 MAX_BYTES = 1024 * 1024 * 1024
 _MAX_DEPTH = 40
+_TOO_DEEP = "The file is nested too deeply."
 _SAVE_AS = "Please save it as UTF-8, or export the group again."
 
 
@@ -36,15 +37,20 @@ def decode(data: bytes) -> dict[str, Any]:
         )
     except InvalidInputError as error:
         raise _rejected(str(error)) from None
-    except (ValueError, RecursionError) as error:
-        raise _rejected(_why_not_json(error)) from None
+    except json.JSONDecodeError as error:
+        where = f"line {error.lineno}, column {error.colno}"
+        raise _rejected(f"The file is not JSON: {error.msg} ({where}).") from None
+    except ValueError as error:
+        raise _rejected(f"The file is not JSON: {error}.") from None
+    except RecursionError:
+        raise _rejected(_TOO_DEEP) from None
     if repeated:
         names = ", ".join(repeated[:10])
         raise _rejected(f"The file says some things twice: {names}.")
     if not isinstance(value, dict):
         raise _rejected("The file must hold one JSON object: { ... }.")
     if _is_deep(value):
-        raise _rejected("The file is nested too deeply.")
+        raise _rejected(_TOO_DEEP)
     return value
 
 
@@ -70,22 +76,11 @@ def _number(text: str) -> float:
     return number
 
 
-def _why_not_json(error: ValueError | RecursionError) -> str:
-    if isinstance(error, json.JSONDecodeError):
-        where = f"line {error.lineno}, column {error.colno}"
-        return f"The file is not JSON: {error.msg} ({where})."
-    if isinstance(error, RecursionError):
-        return "The file is nested too deeply."
-    return f"The file is not JSON: {error}."
-
-
 def _is_deep(value: Any) -> bool:
     level = [value]
     for _ in range(_MAX_DEPTH):
         level = [item for each in level for item in _children(each)]
-        if not level:
-            return False
-    return True
+    return bool(level)
 
 
 def _children(value: Any) -> list[Any]:

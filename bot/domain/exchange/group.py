@@ -3,14 +3,22 @@
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Annotated, Any, ClassVar
+from typing import Annotated
 
 from bot.domain import setup
 from bot.domain.errors import InvalidInputError
 from bot.domain.exchange.fields import Fields, short
-from bot.domain.exchange.layouts import Layout
-from bot.domain.exchange.rules import Voice, completed, followed, kept
-from bot.domain.exchange.shapes import Json, checked, doubt_unknown, shown
+from bot.domain.exchange.rules import (
+    Voice,
+    completed,
+    filled,
+    followed,
+    in_order,
+    kept,
+    merged,
+    taken,
+)
+from bot.domain.exchange.shapes import Json, checked, doubt_unknown, lay_out, shown
 from bot.domain.externals import ORGANISATION_LIMIT, PURPOSE_LIMIT
 from bot.domain.permissions import Role
 from bot.domain.records import (
@@ -43,8 +51,6 @@ _SLACK_ID = Code(r"[A-Z0-9]{2,20}")
 class Purpose:
     """What the group was for from a day on."""
 
-    LAYOUT: ClassVar = Layout(first="revision text set_on")
-
     revision: Annotated[int, REVISION]
     text: Annotated[str, Words(setup.OBJECTIVES_LIMIT)] = ""
     set_on: Annotated[date, Day()]
@@ -62,6 +68,14 @@ class SigRecord(Sig):
     ] = ()
 
 
+lay_out(Purpose, "revision text set_on")
+lay_out(
+    Sig,
+    "name objectives licence tz language min_clusters max_clusters holiday_countries "
+    "quiet_from quiet_until quorum_percent?",
+)
+
+
 @checked.register
 def _sig(sig: SigRecord, given: Fields) -> SigRecord:
     typed, bare = setup.typed_of(sig), replace(sig, holiday_countries=())
@@ -69,26 +83,18 @@ def _sig(sig: SigRecord, given: Fields) -> SigRecord:
         try:
             setup.applied(typed, names, to=bare)
         except InvalidInputError as error:
-            given.complain_of(error.fields.items())
+            given.complain_of(error.fields)
     countries = tuple(dict.fromkeys(sig.holiday_countries))
-    history = _in_order(sig.history)
+    history = in_order(sig.history, "revision")
     return replace(sig, holiday_countries=countries, history=history)
-
-
-def _in_order(history: tuple[Purpose, ...]) -> tuple[Purpose, ...]:
-    return tuple(sorted(history, key=lambda each: each.revision))
 
 
 @completed.register
 def _completed_sig(new: SigRecord, old: SigRecord) -> SigRecord:
     # Where the group lives in Slack is decided there.
     there = ("id", "team_id", "channel_id", "chairs_channel_id", "state", "is_shared")
-    texts = {each.revision: each for each in (*new.history, *old.history)}
-    return replace(
-        new,
-        history=_in_order(tuple(texts.values())),
-        **{name: getattr(old, name) for name in there},
-    )
+    history = in_order(merged(new.history, old.history, "revision"), "revision")
+    return taken(replace(new, history=history), old, *there)
 
 
 @kept.register
@@ -110,8 +116,6 @@ class Member:
     an external comes from; ``meetings`` are the numbers of those they may attend (None:
     all). ``credit`` are roles in the paper that somebody corrected.
     """
-
-    LAYOUT: ClassVar = Layout(first="id role name cluster")
 
     key: Annotated[str, KEY, Named("id")]
     role: Annotated[Role, Choice(Role)]
@@ -144,8 +148,6 @@ class Member:
 class Titled(Member):
     """A record of ``roles``: the role is told in words, the permission on its own."""
 
-    LAYOUT: ClassVar = Layout(first="id role! cluster * name permission")
-
     role: Annotated[Role, Choice(Role), Named("permission")] = Role.MEMBER
     title: Annotated[str | None, Line(100), Named("role")] = None
 
@@ -159,21 +161,21 @@ class Titled(Member):
 class Stakeholder(Titled):
     """A record of ``external_stakeholders``."""
 
-    LAYOUT: ClassVar = Layout(
-        first="id role! kind country sponsor cluster? tz * name permission"
-    )
-
     @property
     def usual_role(self) -> Role:
         """The role in the group that goes without saying."""
         return Role.EXTERNAL
 
 
+lay_out(Member, "id role name cluster")
+lay_out(Titled, "id role! cluster * name permission")
+lay_out(Stakeholder, "id role! kind country sponsor cluster? tz * name permission")
+
+
 @checked.register
 def _member(member: Member, given: Fields) -> Member:
     if (member.user_id is None) != (member.team_id is None):
-        reason = "Give slack_team_id together with it."
-        given.complain_of([("slack_user_id", reason)])
+        given.complain_of({"slack_user_id": "Give slack_team_id together with it."})
     if member.state is PersonState.ERASED:
         given.complain("state", "Somebody who was erased cannot be in a file.")
     doubt_unknown(given, type(member), short(member.key))
@@ -196,20 +198,13 @@ def _shown_member(member: Member, said: Json) -> Json:
 
 @completed.register
 def _completed_member(new: Member, old: Member) -> Member:
-    has_left = old.state is not PersonState.ACTIVE
+    after = filled(new, old, "team_id", "user_id", "zone")
+    # The name somebody chose, and that they left, outlive an older file.
+    name = (new if new.is_named else old).name
+    state = (new if old.state is PersonState.ACTIVE else old).state
+    after = replace(after, name=name, state=state)
     # So do the roles in the paper that somebody chose.
-    credit = new if old.credit is None else old
-    changes: dict[str, Any] = {
-        "team_id": new.team_id or old.team_id,
-        "user_id": new.user_id or old.user_id,
-        "zone": new.zone or old.zone,
-        # The name somebody chose, and that they left, outlive an older file.
-        "name": (new if new.is_named else old).name,
-        "state": (old if has_left else new).state,
-        "credit": credit.credit,
-        "credit_by": credit.credit_by,
-    }
-    return replace(new, **changes)
+    return after if old.credit is None else taken(after, old, "credit", "credit_by")
 
 
 @followed.register

@@ -9,27 +9,29 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.attendance import MOST_GUESTS
 from bot.domain.decisions import Choice as Vote
-from bot.domain.exchange.agendas import completed_agenda
+from bot.domain.exchange.agendas import POINT, PointRecord, completed_agenda, note_point
 from bot.domain.exchange.fields import Fields
 from bot.domain.exchange.rules import (
     Voice,
     another,
     completed,
     followed,
+    in_order,
     kept,
     merged,
     not_taken,
     stays,
+    taken,
 )
-from bot.domain.exchange.shapes import checked, note_order
+from bot.domain.exchange.shapes import UNSAID, checked, lay_out
 from bot.domain.meetings import (
-    AgendaItem,
     Attendance,
     Decision,
     DecisionStatus,
     Meeting,
     MeetingStatus,
     MinutesStatus,
+    Votes,
 )
 from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
 from bot.domain.records import (
@@ -51,12 +53,9 @@ from bot.domain.records import (
     Words,
 )
 from bot.domain.references import Kind
+from bot.domain.sigs import DEFAULT_ZONE
 
-_MOST = 100_000
-# The place of a point in the agenda of the meeting, from 1.
-POINT = Count(1, _MOST)
-_SO_MANY = Count(0, _MOST)
-_MEETING = Refers(Kind.MEETING)
+_SO_MANY = Count(0, 100_000)
 _PAST = len(MeetingStatus) - 2
 _STATUS = {status: min(at, _PAST) for at, status in enumerate(MeetingStatus)}
 _MINUTES = {status: at for at, status in enumerate(MinutesStatus)}
@@ -107,26 +106,8 @@ class ApprovalRecord:
 
     revision: Annotated[int, REVISION]
     approved_on: Annotated[date, Day()]
-    approved_in: Annotated[int | None, _MEETING] = None
+    approved_in: Annotated[int | None, Refers(Kind.MEETING)] = None
     person: Annotated[str | None, PERSON] = None
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class FromPoint:
-    """A point of the agenda of another meeting."""
-
-    meeting: Annotated[int, _MEETING]
-    point: Annotated[int, POINT]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class PointRecord(AgendaItem):
-    """A point of an agenda, who proposed it, and which one it goes on from."""
-
-    proposer: Annotated[
-        str | None, PERSON, Named("proposed_by"), Column("proposed_by")
-    ] = None
-    carried_from: Annotated[FromPoint | None, Record(FromPoint)] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -165,19 +146,19 @@ class MeetingRecord(Meeting):
     series: Annotated[str | None, Refers("series")] = None
 
 
-def note_point(
-    given: Fields, point: int | None, points: int, name: str = "point"
-) -> None:
-    """Note a point that is not on an agenda of so many points."""
-    if point is not None and point > points:
-        given.complain(name, f"There is no point {point} on this agenda.")
-
-
-@checked.register
-def _from_point(value: FromPoint, given: Fields) -> FromPoint:
-    if value.meeting:
-        note_point(given, value.point, given.scene.points.get(value.meeting, 0))
-    return value
+lay_out(Votes, in_favour=0, against=0, abstain=0)
+lay_out(Attendance, "present apologies absent external_present")
+lay_out(Decision, "id! number? text kind status votes supersedes", kind="consensus")
+lay_out(
+    Meeting,
+    "id! number title starts_local tz starts_utc duration_min mode status "
+    "minutes_status agenda decisions attendance note moved_from",
+    zone=DEFAULT_ZONE,
+    starts_at=UNSAID,
+    duration_minutes=90,
+    mode="online",
+    minutes_status=MinutesStatus.NONE,
+)
 
 
 @checked.register
@@ -198,7 +179,7 @@ def _attendance(value: Attendance, given: Fields) -> Attendance:
 @checked.register
 def _meeting(meeting: MeetingRecord, given: Fields) -> MeetingRecord:
     starts_at = _start(meeting, given)
-    note_order(given, meeting, "began_at", "ended_at")
+    given.note_order(meeting, "began_at", "ended_at")
     points = len(meeting.agenda)
     for place, decision in enumerate(meeting.decisions):
         note_point(given, decision.point, points, f"decisions[{place}].point")
@@ -236,15 +217,10 @@ def _start(meeting: Meeting, given: Fields) -> datetime:
     return derived
 
 
-def _keeps(new: Decision, old: Decision | None) -> bool:
+def _keeps(new: Decision, old: Decision) -> bool:
     """Whether something was decided here that the file knows as proposed only."""
     is_open = new.status is DecisionStatus.PROPOSED
-    return (
-        old is not None
-        and is_open
-        and old.status is not new.status
-        and (old.decided_on is not None)
-    )
+    return is_open and old.status is not new.status and old.decided_on is not None
 
 
 @completed.register
@@ -252,8 +228,7 @@ def _completed_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRec
     ballots = merged(new.ballots, old.ballots, "cluster")
     after = replace(new, point=old.point, author=old.author, ballots=ballots)
     names = ("status", "votes", "quorum_met", "decided_on")
-    held = {name: getattr(old, name) for name in names}
-    return replace(after, **held) if _keeps(new, old) else after
+    return taken(after, old, *names) if _keeps(new, old) else after
 
 
 @kept.register
@@ -301,7 +276,7 @@ def _completed_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         occurs_on=old.occurs_on if old.series_id else new.occurs_on,
         agenda=completed_agenda(new.agenda, old.agenda, old.decisions),
         notes=merged(new.notes, old.notes, "position"),
-        minutes=tuple(sorted(minutes, key=lambda each: each.revision)),
+        minutes=in_order(minutes, "revision"),
         answers=merged(new.answers, old.answers, "name"),
         approval=old.approval or (new.approval if is_one else None),
         series=old.series or new.series,
@@ -328,5 +303,5 @@ def _kept_meeting(new: MeetingRecord, old: MeetingRecord, name: str) -> Iterator
         )
     if not _goes_on(new, old):
         yield another(f"A text of the minutes of {name}")
-    for key, _ in not_taken(new.notes, old.notes, "position"):
+    for key in not_taken(new.notes, old.notes, "position"):
         yield another(f"Note {key} of {name}")

@@ -11,12 +11,13 @@ from bot.domain.exchange.rules import (
     another,
     completed,
     followed,
+    in_order,
     kept,
     merged,
     named,
     not_taken,
 )
-from bot.domain.exchange.shapes import Json, checked, doubt_unknown, note_order, shown
+from bot.domain.exchange.shapes import Json, checked, doubt_unknown, lay_out, shown
 from bot.domain.records import (
     CLUSTER,
     KEY,
@@ -35,13 +36,7 @@ from bot.domain.records import (
     Verbatim,
     Words,
 )
-from bot.domain.whitepaper import (
-    Edition,
-    Paper,
-    Section,
-    holds_marker,
-    is_section_key,
-)
+from bot.domain.whitepaper import Edition, Paper, Section, holds_marker, is_section_key
 from bot.domain.whitepaper.comments import (
     ANSWER_LIMIT,
     COMMENT_LIMIT,
@@ -166,16 +161,25 @@ class PaperRecord(Paper):
     ] = ()
 
 
+lay_out(Paper, "id? title subtitle language licence status version sections")
+lay_out(
+    Section,
+    "key title mode owner locked? revision? state removed? due? template? body_md?",
+    position=0,
+)
+lay_out(Edition, "version as_of sha256 fingerprint summary markdown")
+
+
 @checked.register
 def _text(text: Text, given: Fields) -> Text:
     if text.body and holds_marker(text.body):
-        given.complain_of([("body_md", _MARKED)])
+        given.complain_of({"body_md": _MARKED})
     return text
 
 
 @checked.register
 def _window(window: WindowRecord, given: Fields) -> WindowRecord:
-    note_order(given, window, "opened_at", "closes_at")
+    given.note_order(window, "opened_at", "closes_at")
     return window
 
 
@@ -184,34 +188,29 @@ def _comment(comment: CommentRecord, given: Fields) -> CommentRecord:
     is_position = comment.kind is CommentKind.POSITION
     if is_position == bool(comment.key):
         reason = "A position has none." if is_position else "This is missing."
-        given.complain_of([("id", reason)])
+        given.complain_of({"id": reason})
     return comment
 
 
 @checked.register
 def _section(section: SectionRecord, given: Fields) -> SectionRecord:
     if section.key and not is_section_key(section.key):
-        reason = "Use letters, digits, dots, dashes and underscores."
-        given.complain_of([("key", reason)])
+        given.complain_of({"key": "Use letters, digits, dots, dashes and underscores."})
     if section.body and holds_marker(section.body):
-        given.complain_of([("body_md", _MARKED)])
+        given.complain_of({"body_md": _MARKED})
     newest = section.revision
     for place, text in enumerate(section.texts):
         is_newest, at = text.revision == newest, f"revisions[{place}]"
         if text.revision > newest:
-            reason = f"The newest text is revision {newest}."
-            given.complain(f"{at}.revision", reason)
+            given.complain(f"{at}.revision", f"The newest text is revision {newest}.")
         elif (text.body is None) != is_newest:
             reason = "The section says this." if is_newest else "This is missing."
             given.complain(f"{at}.body_md", reason)
         elif is_newest and section.body is None:
             given.complain("body_md", "This is missing.")
     doubt_unknown(given, SectionRecord, section.title)
-    return replace(
-        section,
-        state=section.state if given.says("state") else first_state(section.body),
-        texts=tuple(sorted(section.texts, key=lambda each: each.revision)),
-    )
+    state = section.state if given.says("state") else first_state(section.body)
+    return replace(section, state=state, texts=in_order(section.texts, "revision"))
 
 
 @shown.register
@@ -357,8 +356,8 @@ def _kept_paper(new: PaperRecord, old: PaperRecord, _name: str) -> Iterator[str]
         if not _is_one_history(section, known):
             yield another(f"The history of {known.title}")
     after = _completed_paper(new, old)
-    for name, _ in not_taken(new.windows, after.windows, "key"):
+    for name in not_taken(new.windows, after.windows, "key"):
         yield another(f"The time for comments {name}")
-    for name, _ in not_taken(new.comments, after.comments, "name"):
+    for name in not_taken(new.comments, after.comments, "name"):
         is_position = " " in str(name)
         yield another(f"The {name}" if is_position else f"Comment {name}")

@@ -6,11 +6,12 @@ from datetime import date
 from typing import Annotated
 
 from bot.domain.exchange.fields import Fields, short
-from bot.domain.exchange.rules import completed, kept, stays
+from bot.domain.exchange.rules import completed, filled, kept, stays
 from bot.domain.exchange.shapes import (
     Json,
     checked,
     doubt_unknown,
+    lay_out,
     refuse_unknown,
     shown,
     value,
@@ -19,9 +20,11 @@ from bot.domain.practices import (
     BEING_REVISED,
     STATUS_WORDS,
     Attribution,
+    Funding,
     Practice,
     PracticeContent,
     PracticeStatus,
+    Provenance,
     PublicationConsent,
     check_limits,
     check_submission,
@@ -30,15 +33,9 @@ from bot.domain.practices import (
 from bot.domain.records import PERSON, Line, Named, Record
 from bot.domain.sigs import DEFAULT_LICENCE
 
-# What has not passed a review may be incomplete; the rest may not.
-_MAY_BE_INCOMPLETE = {
-    PracticeStatus.IDEA,
-    PracticeStatus.CHANGES_REQUESTED,
-    PracticeStatus.REJECTED,
-    PracticeStatus.WITHDRAWN,
-    PracticeStatus.SUPERSEDED,
-}
 _FINAL = {PracticeStatus.REJECTED, PracticeStatus.WITHDRAWN, PracticeStatus.SUPERSEDED}
+# What has not passed a review may be incomplete; the rest may not.
+_MAY_BE_INCOMPLETE = [PracticeStatus.IDEA, PracticeStatus.CHANGES_REQUESTED, *_FINAL]
 # Whom a text names, most careful last.
 _CARE = (
     Attribution.NAME_AND_ORGANISATION,
@@ -67,15 +64,41 @@ class PracticeRecord(Practice):
     ] = None
 
 
+lay_out(Funding, "total eu currency programme")
+lay_out(Provenance, "field? claim status source")
+lay_out(
+    PracticeContent,
+    "title title_original language summary problem description organisation country "
+    "nuts nuts_name nuts_version scope type themes start end stakeholders "
+    "target_groups resources evidence evidence_level difficulties transfer "
+    "transfer_readiness trl networks links visibility valid_as_of submitter_role "
+    "funding stage? * attribution provenance",
+)
+lay_out(
+    PublicationConsent,
+    "publish attribution policy_version given_on",
+    licence="",
+    attribution=Attribution.ORGANISATION,
+    policy_version="",
+)
+lay_out(
+    Practice,
+    "id! number? cluster * status! attribution licence consent? provenance author? "
+    "submitted_at? accepted_at? label? ruling? reason? superseded_by? accepted_text? "
+    "unknown?",
+    sig_id=0,
+)
+
+
 @checked.register
 def _content(content: PracticeContent, given: Fields) -> PracticeContent:
     """Return a text of a practice, with the same rules as the form."""
     content = tidy(content)
-    is_lenient = given.raw.get("status") in list(_MAY_BE_INCOMPLETE)
+    is_lenient = given.raw.get("status") in _MAY_BE_INCOMPLETE
     found = (check_limits if is_lenient else check_submission)(content)
     if not content.title:
         found |= {"title": "Please give a title."}
-    given.complain_of(found.items())
+    given.complain_of(found)
     return content
 
 
@@ -88,8 +111,7 @@ def _consent(consent: PublicationConsent, given: Fields) -> PublicationConsent:
 @checked.register
 def _practice(practice: PracticeRecord, given: Fields) -> PracticeRecord:
     if practice.status is PracticeStatus.DRAFT:
-        reason = "Drafts are private and have no number yet."
-        given.complain_of([("status", reason)])
+        given.complain_of({"status": "Drafts are private and have no number yet."})
     licence = value(given, "licence", Line(40), DEFAULT_LICENCE)
     consent, content = practice.consent, practice.content
     if consent is not None:
@@ -144,10 +166,12 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
     accepted = old.accepted if is_kept else new.accepted
     if status in BEING_REVISED:
         accepted = accepted or old.accepted
-    consent = _last(new.consent, old.consent)
-    filled = {name: getattr(new, name) or getattr(old, name) for name in _FILLED}
-    after = replace(new, **filled, status=status, consent=consent, accepted=accepted)
-    is_newer = consent is not None and _is_later(consent, old.consent)
+    # The later word counts; of two of one day the one that publishes less.
+    words = filter(None, (new.consent, old.consent))
+    consent = max(words, key=lambda each: (_day(each), _care(each)), default=None)
+    after = replace(new, status=status, consent=consent, accepted=accepted)
+    after = filled(after, old, *_FILLED)
+    is_newer = consent and (not old.consent or _day(consent) > _day(old.consent))
     return after if is_newer else _named_as_before(after, old)
 
 
@@ -163,21 +187,6 @@ def _named_as_before(record: PracticeRecord, old: PracticeRecord) -> PracticeRec
         accepted = replace(accepted, attribution=most)
     content = replace(record.content, attribution=held)
     return replace(record, content=content, accepted=accepted)
-
-
-def _last(
-    new: PublicationConsent | None, old: PublicationConsent | None
-) -> PublicationConsent | None:
-    """Return the later word; of two of one day the one that publishes less."""
-    if new is None or old is None:
-        return new or old
-    if _day(new) != _day(old):
-        return new if _is_later(new, old) else old
-    return new if _care(new) >= _care(old) else old
-
-
-def _is_later(new: PublicationConsent, old: PublicationConsent | None) -> bool:
-    return old is None or _day(new) > _day(old)
 
 
 def _day(consent: PublicationConsent) -> date:

@@ -4,38 +4,47 @@ What a file does not say of a record that the group knows stays as it is. What i
 as ``null`` it does say: that is cleared.
 """
 
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import date
 from typing import Any
 
+from bot.domain.exchange import shapes
 from bot.domain.exchange.agendas import filled_agenda
 from bot.domain.exchange.documents import (
     LISTS,
+    NUMBERED,
+    PAPER,
+    PARTS,
     PEOPLE,
     REFERS_TO,
     SCHEMA_VERSION,
+    SERIES,
+    SIG,
     Document,
     Entry,
+    keys_of,
+    records_in,
+    storable,
+    surplus,
 )
-from bot.domain.exchange.fields import Fields, Scene, short
-from bot.domain.exchange.group import SigRecord
-from bot.domain.exchange.names import collect
+from bot.domain.exchange.fields import Fields, Scene, number_in, repeated, short
+from bot.domain.exchange.meetings import MeetingRecord
 from bot.domain.exchange.paper import PaperRecord
-from bot.domain.exchange.shapes import Json, names_in
-from bot.domain.exchange.shapes import read as read_record
-from bot.domain.exchange.surplus import storable, surplus
-from bot.domain.exchange.writing import listed
+from bot.domain.exchange.practices import MADE_HERE, PracticeRecord
+from bot.domain.exchange.registers import SUCCESSION, TWICE
+from bot.domain.exchange.shapes import Json, names_in, written
 from bot.domain.practices import FORMATTABLE, PracticeContent
+from bot.domain.records import Count
+from bot.domain.references import Kind
+from bot.domain.successions import Succession
 
-_OBJECTS = ("sig", "white_paper")
 _NOTHING_KNOWN = (
     "This file holds nothing that I know. It should be a file that convenor export "
     "wrote."
 )
-
-_PAPER, _MEETINGS, _PRACTICES = "white_paper", "meetings", "practices"
+_MEETINGS, _PRACTICES = "meetings", "practices"
 # Lists within records whose elements are told apart by this field.
-_PARTS = {_MEETINGS: ("decisions", "id"), _PAPER: ("sections", "key")}
+_WITHIN = {_MEETINGS: ("decisions", "id"), PAPER: ("sections", "key")}
 _REGION = ("nuts_name", "nuts_version")
 # What is said of the one field is not true of another value of it.
 _OF: Mapping[str, Mapping[str, Collection[str]]] = {
@@ -53,11 +62,25 @@ _OF_LIST = ("role", "permission")
 # These say how old a file is, or belong to an account: to be silent means something.
 _NEVER = {
     "sections": ("revision", "revisions"),
-    _PAPER: ("editions", "comment_windows", "comments", "edited_drafts"),
-    "sig": ("slack_team_id", "slack_channel_id"),
+    PAPER: ("editions", "comment_windows", "comments", "edited_drafts"),
+    SIG: ("slack_team_id", "slack_channel_id"),
 }
 # Of practices only these: what is decided in its workflow is kept elsewhere.
 _PRACTICE = {*names_in(PracticeContent), "number", "status", "licence", "consent"}
+# The lists whose records others refer to by these words.
+_WORDS = {
+    "theme": ("themes",),
+    "network": ("networks",),
+    "source": ("sources",),
+    "series": (SERIES,),
+    "person": PEOPLE,
+    "cluster": ("clusters",),
+}
+_IN_PAPER = {
+    "section": ("sections", "key"),
+    "window": ("comment_windows", "id"),
+    "comment": ("comments", "id"),
+}
 
 
 def read(
@@ -75,39 +98,30 @@ def read(
     if version not in [None, SCHEMA_VERSION]:
         reason = f"This is {short(str(version))}; I read {SCHEMA_VERSION}."
         top.complain("schema_version", reason)
-    elif not raw.keys() & {*LISTS, *_OBJECTS}:
+    elif not raw.keys() & PARTS.keys():
         top.complain("", _NOTHING_KNOWN)
-    top.raw = raw = fill(introduced(_with_sources(top), group), group)
-    lists = {name: _records(top, name) for name in LISTS}
-    collect(scene, lists, group, raw.get("white_paper"))
-    sig, paper = top.inner("sig"), top.inner("white_paper")
-    document = Document(
-        sig=Entry(value=read_record(SigRecord, sig)) if sig else None,
-        lists={
-            name: tuple(Entry(value=read_record(LISTS[name], each)) for each in found)
-            for name, found in lists.items()
-        },
-        paper=Entry(value=read_record(PaperRecord, paper)) if paper else None,
-    )
+    top.raw = _filled(_introduced(_with_sources(top), group), group)
+    lists = {name: _records(top, name) for name in PARTS}
+    _collect(scene, lists, group)
+    entries = {
+        name: tuple(Entry(value=shapes.read(PARTS[name], each)) for each in found)
+        for name, found in lists.items()
+    }
     if scene.problems:
-        return document, tuple(scene.problems), ()
-    return _with_extras(raw, document, group), (), tuple(scene.doubts)
+        return Document(lists=entries), tuple(scene.problems), ()
+    # What the program does not know of the file is kept with its records.
+    keys = keys_of(group, Document(lists=entries))
+    for name, found in lists.items():
+        entries[name] = tuple(
+            Entry(value=each.value, extra=surplus(given.raw, written(each.value, keys)))
+            for each, given in zip(entries[name], found, strict=True)
+        )
+    known = {*PARTS, "schema_version"}
+    extra = {name: storable(e) for name, e in top.raw.items() if name not in known}
+    return Document(lists=entries, extra=extra), (), tuple(scene.doubts)
 
 
-def fill(raw: Json, group: Document) -> Json:
-    """Return a file with what it leaves out of records that the group knows."""
-    held = listed(group, bare=True)
-    filled = dict(raw)
-    for name in LISTS.keys() - {"meeting_series"}:
-        if isinstance(raw.get(name), list):
-            filled[name] = _all(raw[name], _held(held, name), name, by="id")
-    for name in ("sig", _PAPER):
-        if name in held and isinstance(raw.get(name), dict):
-            filled[name] = _one(raw[name], held[name], name)
-    return filled
-
-
-def introduced(raw: Json, group: Document) -> Json:
+def _introduced(raw: Json, group: Document) -> Json:
     """Return a file with the registers that it refers to, where the group lacks them.
 
     Practices of another group name its themes, networks, clusters and sources.
@@ -116,10 +130,8 @@ def introduced(raw: Json, group: Document) -> Json:
     if not isinstance(named, dict):
         return raw
     said = {name: value for name, value in raw.items() if name != REFERS_TO}
-    cited = named.get("sources")
-    if isinstance(cited, dict):
-        found = [{"id": key, **e} for key, e in cited.items() if isinstance(e, dict)]
-        named = named | {"sources": found}
+    if isinstance(named.get("sources"), dict):
+        named = named | {"sources": records_in(named, "sources")}
     for name in ("sources", "themes", "networks", "clusters"):
         listed, others = said.get(name) or [], named.get(name)
         if isinstance(listed, list) and isinstance(others, list):
@@ -142,6 +154,8 @@ def _with_sources(top: Fields) -> Json:
 
 
 def _records(top: Fields, name: str) -> list[Fields]:
+    if name not in LISTS:
+        return [*filter(None, [top.inner(name)])]
     found = []
     for place, value in enumerate(top.get(name, list) or ()):
         key = value.get("id") if isinstance(value, dict) else None
@@ -152,43 +166,21 @@ def _records(top: Fields, name: str) -> list[Fields]:
     return found
 
 
-def _with_extras(raw: Json, document: Document, group: Document) -> Document:
-    """Return the document with what the program does not know, from the file."""
-    known = listed(document, refer_to=group)
-
-    def one(entry: Entry[Any] | None, name: str) -> Any:
-        extra = surplus(raw.get(name), known.get(name))
-        return entry and Entry(value=entry.value, extra=extra)
-
-    return Document(
-        sig=one(document.sig, "sig"),
-        lists={
-            name: tuple(
-                Entry(value=each.value, extra=surplus(said, written))
-                for each, said, written in zip(
-                    entries, raw.get(name) or (), known.get(name) or (), strict=True
-                )
-            )
-            for name, entries in document.lists.items()
-        },
-        paper=one(document.paper, "white_paper"),
-        extra={
-            name: storable(value)
-            for name, value in raw.items()
-            if name not in {*LISTS, *_OBJECTS, "schema_version"}
-        },
-    )
-
-
-def _held(held: Json, name: str) -> list[Json]:
-    """Return the records of a list; people may have been in another one."""
-    moved = [
-        {field: value for field, value in each.items() if field not in _OF_LIST}
-        for other in PEOPLE
-        if name in PEOPLE and other != name
-        for each in held.get(other) or ()
-    ]
-    return moved + (held.get(name) or [])
+def _filled(raw: Json, group: Document) -> Json:
+    """Return a file with what it leaves out of records that the group knows."""
+    keys, filled = keys_of(group), dict(raw)
+    for name in raw.keys() & PARTS.keys() - {SERIES}:
+        held = []
+        for entry in group.known(name).values():
+            held.append(said := written(entry.value, keys))
+            if name in PEOPLE and type(entry.value) is not PARTS[name]:
+                for field in _OF_LIST:
+                    said.pop(field, None)
+        if name not in LISTS:
+            filled[name] = _one(raw[name], next(iter(held), None), name)
+        elif isinstance(raw[name], list):
+            filled[name] = _all(raw[name], held, name, by="id")
+    return filled
 
 
 def _all(raw: list[Any], held: Iterable[Json], name: str, *, by: str) -> list[Any]:
@@ -208,7 +200,7 @@ def _one(raw: Any, held: Mapping[str, Any] | None, name: str) -> Any:
     for field, those in _OF.get(name, {}).items():
         if field in raw and raw[field] != held.get(field):
             left_out.update(those)
-    part, by = _PARTS.get(name, ("", ""))
+    part, by = _WITHIN.get(name, ("", ""))
     if isinstance(raw.get(part), list):
         raw = raw | {part: _all(raw[part], held[part], part, by=by)}
     if name == _MEETINGS and "agenda" in raw:
@@ -219,3 +211,77 @@ def _one(raw: Any, held: Mapping[str, Any] | None, name: str) -> Any:
         if field not in left_out and (name != _PRACTICES or field in _PRACTICE)
     }
     return raw | left
+
+
+def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -> None:
+    """Note what records are called, of the group and of a file; none may be twice."""
+    known = scene.known
+    for kind, name in NUMBERED.items():
+        _number(scene, kind, lists[name], group)
+    scene.points.update({e.number: len(e.agenda) for e in group.all(MeetingRecord)})
+    decisions = []
+    for meeting in lists[_MEETINGS]:
+        agenda = meeting.raw.get("agenda")
+        number = known[Kind.MEETING].get(meeting.identifier, 0)
+        scene.points[number] = len(agenda) if isinstance(agenda, list) else 0
+        decisions += meeting.objects("decisions")
+    _number(scene, Kind.DECISION, [*decisions, *lists["decisions"]], group)
+    # People and clusters share one set of identifiers: both can own an action.
+    parties: dict[str, str] = {}
+    for word, names in _WORDS.items():
+        seen = parties if word in {"person", "cluster"} else {}
+        for name in names:
+            list(_firsts(lists[name], seen))
+            said = filter(None, (each.identifier for each in lists[name]))
+            known[word] |= {key: key for key in (*group.known(name), *said)}
+    known["party"] = known["person"] | known["cluster"]
+    offers = repeated(each.identifier for each in lists["offers"])
+    scene.seen.update((TWICE, key) for key in offers)
+    list(_firsts(lists["calls"], {}))
+    people = group.known("members")
+    for each in lists["clusters"]:
+        if each.identifier in people:
+            each.complain("id", "A person of this group has this identifier.")
+    for word, (name, by) in _IN_PAPER.items():
+        listed = [e.raw.get(by) for paper in lists[PAPER] for e in paper.objects(name)]
+        for held in group.all(PaperRecord):
+            listed += [each.key for each in getattr(held, f"{word}s") if each.key]
+        known[word] = {key: key for key in listed if isinstance(key, str)}
+    known[SUCCESSION] = {each.nonce: each for each in group.all(Succession)}
+    known[MADE_HERE] = {e.ref: e for e in group.all(PracticeRecord) if e.key is None}
+
+
+def _number(
+    scene: Scene, kind: Kind, listed: Iterable[Fields], group: Document
+) -> None:
+    """Give each record the number that it has or says, and that nobody else has."""
+    owners = group.keys(kind)
+    known = scene.known[kind]
+    known |= {key: number for number, key in owners.items()}
+    for each in _firsts(listed, {}):
+        key = each.identifier
+        said = shapes.value(each, "number", Count(1, 999_999_999), None)
+        if key in known:
+            if said not in {None, known[key]}:
+                reason = f"{key} has the number {known[key]}; numbers never change."
+                each.complain("number", reason)
+            continue
+        number = said or number_in(key)
+        if number is None:
+            each.complain("id", "There is no number at its end, as in P-07.")
+            continue
+        owner = owners.setdefault(number, key)
+        if owner != key:
+            each.complain("id", f"The number {number} belongs to {owner}.")
+        known[key] = number
+
+
+def _firsts(listed: Iterable[Fields], seen: dict[str, str]) -> Iterator[Fields]:
+    """Yield the first record of each identifier; of the others that is noted."""
+    for each in listed:
+        if (key := each.identifier) in seen:
+            reason = f"{short(key)} is there twice; the first is {seen[key]}."
+            each.complain("id", reason)
+        elif key:
+            seen[key] = f"{each.record} {each.path}".rstrip(" .")
+            yield each

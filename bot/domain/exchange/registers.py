@@ -11,8 +11,8 @@ from typing import Annotated, Any
 
 from bot.domain.clusters import Cluster, Network, OrganisationStatus, Theme
 from bot.domain.exchange.fields import Fields, short
-from bot.domain.exchange.rules import Voice, completed, followed, kept
-from bot.domain.exchange.shapes import checked, note_order
+from bot.domain.exchange.rules import Voice, completed, followed, kept, taken
+from bot.domain.exchange.shapes import UNSAID, checked, lay_out
 from bot.domain.matching import Offer, OfferState, Statement, check_statement
 from bot.domain.records import PERSON, Column, Refers
 from bot.domain.registers import clusters, networks, places
@@ -20,9 +20,9 @@ from bot.domain.registers.typed import Typed, read_form
 from bot.domain.schemes import Scheme
 from bot.domain.successions import Lineage, Succession, shape_problem
 
-_TEXTS = ("acronym", "city", "website", "members_as_of", "membership_criteria")
 _PROFILE = (
-    *(*_TEXTS, "strategy_period", "strategy_url", "established", "members_research"),
+    *("acronym", "city", "website", "members_as_of", "membership_criteria"),
+    *("strategy_period", "strategy_url", "established", "members_research"),
     *("members_care", "members_public", "excellence_label", "staff_fte", "hubs"),
 )
 SUCCESSION, TWICE = "succession", "twice"
@@ -44,20 +44,47 @@ class OfferRecord(Offer):
     contact: Annotated[str | None, PERSON, Column("person_id")] = None
 
 
+lay_out(Theme, position=0)
+lay_out(
+    Network,
+    "id name kind relation source acronym? website? next_step? scope? liaison?",
+    kind="network",
+    relation="liaison",
+)
+lay_out(
+    Cluster,
+    "id name name_original language kind country nuts nuts_name scope members_total "
+    "members_companies tz s3_priorities networks legal_form? nuts_version? acronym? "
+    "city? website? members_as_of? membership_criteria? strategy_period? strategy_url? "
+    "established? members_research? members_care? members_public? excellence_label? "
+    "staff_fte? hubs? * status?",
+)
+lay_out(
+    Succession, "id! kind effective_on note made_at parts", made_at=UNSAID, parts=()
+)
+lay_out(
+    Offer,
+    "id! kind cluster theme practice text until stated_on may_print state",
+    sig_id=0,
+    cluster_id=0,
+    text="",
+)
+
+
 def _typed(record: Any, names: Iterable[str]) -> dict[str, str]:
     """Return values as somebody would type them into a form."""
     values = {name: getattr(record, name) for name in names}
     return {name: "" if each is None else str(each) for name, each in values.items()}
 
 
-def _said_in(form: Typed, names: Iterable[str]) -> list[tuple[str, str]]:
-    return [(name, form.problems[name]) for name in names if name in form.problems]
+def _said_in(form: Typed, names: Iterable[str]) -> dict[str, str]:
+    return {name: form.problems[name] for name in names if name in form.problems}
 
 
 @checked.register
 def _theme(theme: Theme, given: Fields) -> Theme:
     if theme.merged_into == theme.slug:
-        given.complain_of([("merged_into", "A theme cannot be merged with itself.")])
+        given.complain_of({"merged_into": "A theme cannot be merged with itself."})
     return theme
 
 
@@ -81,11 +108,10 @@ def _network(network: NetworkRecord, given: Fields) -> NetworkRecord:
     read = read_form(form, replace(network, website=None))
     if contact:
         networks.read_contact(form, network, today=given.scene.today)
-        given.complain_of(
-            ("last_contact_on", each) for _, each in _said_in(form, ["day"])
-        )
+    if problem := form.problems.get("day"):
+        given.complain_of({"last_contact_on": problem})
     given.complain_of(_said_in(form, _DETAILS))
-    return replace(network, **{name: getattr(read, name) for name in _DETAILS})
+    return taken(network, read, *_DETAILS)
 
 
 @completed.register
@@ -97,7 +123,7 @@ def _completed_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
 
 @checked.register
 def _scheme(scheme: Scheme, given: Fields) -> Scheme:
-    note_order(given, scheme, "starts_on", "ends_on")
+    given.note_order(scheme, "starts_on", "ends_on")
     return scheme
 
 
@@ -113,9 +139,8 @@ def _cluster(cluster: Cluster, given: Fields) -> Cluster:
     edition = cluster.nuts_version if cluster.nuts else None
     if edition and cluster.nuts:
         problem = places.check_nuts(cluster.nuts, cluster.country, edition)
-        given.complain_of([("nuts_version", problem)] if problem else ())
-    profile = {name: getattr(read, name) for name in _PROFILE}
-    return replace(cluster, **profile, nuts_version=edition or None)
+        given.complain_of({"nuts_version": problem} if problem else {})
+    return taken(replace(cluster, nuts_version=edition or None), read, *_PROFILE)
 
 
 @completed.register
@@ -142,7 +167,7 @@ def _succession(succession: Succession, given: Fields) -> Succession:
     else:
         lineage = Lineage(tuple(known.values()))
         problem = shape_problem(succession.kind, _pairs(succession), lineage)
-        given.complain_of([("parts", problem)] if problem else ())
+        given.complain_of({"parts": problem} if problem else {})
     given.scene.seen.add((SUCCESSION, nonce))
     known[nonce] = succession
     return succession
@@ -168,14 +193,14 @@ def _offer(offer: OfferRecord, given: Fields) -> OfferRecord:
     if (TWICE, offer.nonce) in given.scene.seen:
         given.complain("id", f"{short(offer.nonce)} is there twice.")
     if offer.stated_on > today:
-        given.complain_of([("stated_on", "That day is still to come.")])
+        given.complain_of({"stated_on": "That day is still to come."})
     elif not given.wrong:
         # What is over is fine in a file; the form counts from the day it is sent.
         day = max(offer.stated_on, min(offer.until, today))
         statement = Statement(
             kind=offer.kind, theme=offer.theme, text=offer.text, until=offer.until
         )
-        given.complain_of(check_statement(statement, day=day, themes=()).items())
+        given.complain_of(check_statement(statement, day=day, themes=()))
     return offer
 
 

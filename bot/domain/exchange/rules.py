@@ -9,11 +9,15 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import replace
 from functools import singledispatch
 from operator import attrgetter
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from bot.domain.records import PERSON, declared
 
+if TYPE_CHECKING:
+    from _typeshed import DataclassInstance
+
 P = TypeVar("P")
+R = TypeVar("R", bound="DataclassInstance")
 # Returns who speaks for a person or cluster now.
 Voice = Callable[[str | None], Any]
 
@@ -36,6 +40,16 @@ def followed(record: Any, _voice: Voice) -> Any:
     return record
 
 
+def taken(record: R, of: Any, *names: str) -> R:
+    """Return a record in which these fields are as another one has them."""
+    return replace(record, **{name: getattr(of, name) for name in names})
+
+
+def filled(new: R, old: R, *names: str) -> R:
+    """Return a record in which those of these fields that say nothing are as before."""
+    return taken(new, old, *(name for name in names if not getattr(new, name)))
+
+
 def stays(name: str, here: str, there: str) -> str:
     """Say that a status stays."""
     here, there = here.replace("_", " "), there.replace("_", " ")
@@ -50,20 +64,20 @@ def another(what: str) -> str:
 def merged(new: Iterable[P], old: Iterable[P], by: str) -> tuple[P, ...]:
     """Return the parts that there are: those known here as they are, then new ones."""
     held = named(old, by)
-    return (
-        *held.values(),
-        *(p for key, p in named(new, by).items() if key not in held),
-    )
+    return tuple((held | named(new, by) | held).values())
 
 
-def not_taken(
-    new: Iterable[P], after: Iterable[P], by: str
-) -> Iterator[tuple[Hashable, P]]:
-    """Yield what of a file is another thing than what is there after it."""
+def not_taken(new: Iterable[P], after: Iterable[P], by: str) -> Iterator[Hashable]:
+    """Yield the names of what in a file is another thing than is there after it."""
     held = named(after, by)
     for key, each in named(new, by).items():
         if key in held and _nameless(each) != _nameless(held[key]):
-            yield key, each
+            yield key
+
+
+def in_order(parts: Iterable[P], *by: str) -> tuple[P, ...]:
+    """Return parts sorted by these fields."""
+    return tuple(sorted(parts, key=attrgetter(*by)))
 
 
 def named(parts: Iterable[P], by: str) -> dict[Hashable, P]:

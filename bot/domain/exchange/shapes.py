@@ -2,25 +2,25 @@
 
 What a record's fields alone cannot say is ordinary code beside the record:
 ``@checked.register`` for what is particular when it is read, ``@shown.register`` when
-it is written.
+it is written, ``lay_out`` for how files have always shown it.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import MISSING
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, time
 from functools import partial, singledispatch
 from typing import Any, NamedTuple, TypeVar
 
-from bot.domain.exchange.fields import Fields, number_in
-from bot.domain.exchange.kinds import READ, blank, missing
-from bot.domain.exchange.layouts import LAYOUTS, Layout, needed, ordered
+from bot.domain.exchange.fields import READ, Fields, number_in
 from bot.domain.records import (
     Choice,
     Choices,
     Clock,
+    Count,
     Counts,
     Day,
     Declared,
+    Flag,
     Inline,
     Lines,
     Moment,
@@ -34,17 +34,41 @@ from bot.domain.records import (
     once,
 )
 from bot.domain.references import Kind
-from bot.domain.registers.typed import ENDS_FIRST
 from bot.domain.text import normalise_line
 
 R = TypeVar("R")
 Json = dict[str, Any]
 # What numbered records are called, by their numbers.
 Keys = Mapping[Kind, Mapping[int, str]]
-_SHOWN = 40
-_PLAIN = Layout()
 # Writes a value as JSON.
 Writer = Callable[[Any, Keys], Any]
+# Stands in where a file does not say when; it is derived from something else then.
+UNSAID = datetime(2000, 1, 1, tzinfo=UTC)
+# Stand in for what a file does not say and must: that was noted.
+_BLANKS: Mapping[type, Any] = {
+    Count: 0,
+    Day: date.min,
+    Flag: False,
+    Moment: UNSAID,
+    Records: (),
+    WallTime: UNSAID.replace(tzinfo=None),
+    Clock: time(),
+}
+# They have no name of their own in a file.
+_UNNAMED = {Inline, Numbered}
+_SHOWN = 40
+_LAYOUTS: dict[type[Any], tuple[str, Json]] = {object: ("", {})}
+
+
+def lay_out(record: type[Any], first: str = "", /, **usual: Any) -> None:
+    """Say how files have shown a record since the first of them, byte for byte.
+
+    A field in ``first`` is always there, one with a "?" only when it says something;
+    one with a "!" must say something. All others follow as they are declared, at the
+    "*" or last, where they say something: a new field needs no word here. ``usual`` is
+    what fields are where a file is silent.
+    """
+    _LAYOUTS[record] = first, usual
 
 
 class Shape(NamedTuple):
@@ -56,29 +80,43 @@ class Shape(NamedTuple):
     """
 
     usual: Mapping[str, Any]
-    written: tuple[tuple[str, str, Any, Writer | None], ...]
-    order: tuple[str, ...]
+    written: Sequence[tuple[str, str, Any, Writer | None]]
+    order: Sequence[str]
 
 
 @once
 def shape_of(record: type[Any]) -> Shape:
     """Return how files hold the records of a type."""
-    layout, fields = layout_of(record), declared(record)
-    order, must = ordered(layout.first, names_in(record)), needed(layout.first)
-    always = {name for name, is_always in order if is_always}
-    is_numbered = any(isinstance(each.kind, Numbered) for each in fields)
+    first, given = next(_LAYOUTS[each] for each in record.__mro__ if each in _LAYOUTS)
+    marks = {each.rstrip("?!"): each[-1] for each in first.split()}
+    is_numbered = any(isinstance(each.kind, Numbered) for each in declared(record))
     usual, written = {}, []
-    for each in fields:
-        is_named = type(each.kind) not in _UNNAMED
-        may_miss = is_named and each.name not in must
-        usual[each.attribute] = each.default if may_miss else MISSING
-        silent = each.default if is_named and each.name not in always else MISSING
-        write = _writer(each, is_always=each.name in always)
+    for each in declared(record):
+        name = "" if type(each.kind) in _UNNAMED else each.name
+        mark = marks.get(each.name, "?")
+        usual[each.attribute] = each.default if name and mark != "!" else MISSING
+        silent = each.default if name and mark == "?" else MISSING
         if each.name != "id" or not is_numbered:  # the number tells it
-            name = each.name if is_named else ""
+            write = _writer(each, is_always=mark != "?")
             written.append((each.attribute, name, silent, write))
-    names = tuple(name for name, _ in order)
-    return Shape({**usual, **layout.usual}, tuple(written), names)
+    order = [*(marks | {"*": ""})]
+    at = order.index("*")
+    order[at : at + 1] = [name for name in names_in(record) if name not in marks]
+    return Shape(usual | given, written, order)
+
+
+@once
+def names_in(record: type[Any]) -> tuple[str, ...]:
+    """Return what files call the fields of a record."""
+    found: list[str] = []
+    for each in declared(record):
+        if isinstance(each.kind, Inline):
+            found += shape_of(each.kind.of).order
+        else:
+            found += (
+                ["id", "number"] if isinstance(each.kind, Numbered) else [each.name]
+            )
+    return tuple(dict.fromkeys(found))
 
 
 @singledispatch
@@ -111,20 +149,16 @@ def value(given: Fields, name: str, kind: Any, default: Any = MISSING) -> Any:
         found = _READ[type(kind)](given, name, kind)
     if default is not MISSING:
         return default if found is None or (found == "" and default) else found
-    if found is None or found == "":
-        is_blank = found == "" and getattr(kind, "blank", True)
-        reason = "This is empty." if found == "" else missing(kind)
-        given.complain_of(() if is_blank else [(name, reason)])
-    return blank(kind) if found is None else found
-
-
-def _inline(given: Fields, _name: str, kind: Inline) -> Any:
-    return read(kind.of, given)
-
-
-def _numbered(given: Fields, _name: str, kind: Numbered) -> int:
-    found: int = given.scene.known[kind.kind].get(given.identifier, 0)
-    return found
+    if found == "" and not getattr(kind, "blank", True):
+        given.complain_of({name: "This is empty."})
+    if found is not None:
+        return found
+    if isinstance(kind, Choice):
+        choose = f"Choose one of: {', '.join(kind.of)}."
+        given.complain_of({name: f"This is missing. {choose}"})
+        return next(iter(kind.of))
+    given.complain_of({name: "This is missing."})
+    return _BLANKS.get(type(kind), "")
 
 
 def _record(given: Fields, name: str, kind: Record) -> Any:
@@ -141,13 +175,11 @@ def _records(given: Fields, name: str, kind: Records) -> tuple[Any, ...]:
 
 _READ: Mapping[type, Callable[[Fields, str, Any], Any]] = {
     **READ,
-    Inline: _inline,
-    Numbered: _numbered,
+    Inline: lambda given, _, kind: read(kind.of, given),
+    Numbered: lambda given, _, of: given.scene.known[of.kind].get(given.identifier, 0),
     Record: _record,
     Records: _records,
 }
-# They have no name of their own in a file.
-_UNNAMED = {Inline, Numbered}
 
 
 def written(record: Any, keys: Keys) -> Json:
@@ -188,13 +220,10 @@ def _names(found: Any, keys: Keys, *, kind: Kind) -> Any:
 
 
 def _moment(found: datetime, _keys: Keys) -> str:
-    return f"{_wall(found.astimezone(UTC))}Z" if found.tzinfo else _wall(found)
-
-
-def _wall(moment: datetime) -> str:
     """Return a time, with seconds only where it has some."""
-    exact = "minutes" if not (moment.second or moment.microsecond) else "auto"
-    return moment.replace(tzinfo=None).isoformat(timespec=exact)
+    exact = "auto" if found.second or found.microsecond else "minutes"
+    moment = found.astimezone(UTC) if found.tzinfo else found
+    return moment.isoformat(timespec=exact).replace("+00:00", "Z")
 
 
 def _exact(moment: datetime, _keys: Keys) -> str:
@@ -226,29 +255,7 @@ _TIMES: Mapping[str, Writer] = {
 }
 
 
-def layout_of(record: type[Any]) -> Layout:
-    """Return how files show a record: it says so itself, or ``LAYOUTS`` does."""
-    known = (LAYOUTS[each] for each in record.__mro__ if each in LAYOUTS)
-    found: Layout = getattr(record, "LAYOUT", None) or next(known, _PLAIN)
-    return found
-
-
-@once
-def names_in(record: type[Any]) -> tuple[str, ...]:
-    """Return what files call the fields of a record."""
-    found: dict[str, None] = {}
-    for each in declared(record):
-        if isinstance(each.kind, Inline):
-            found |= dict.fromkeys(shape_of(each.kind.of).order)
-        else:
-            names = (
-                ("id", "number") if isinstance(each.kind, Numbered) else (each.name,)
-            )
-            found |= dict.fromkeys(names)
-    return tuple(found)
-
-
-def unknown(given: Fields, record: type[Any], *others: str) -> list[str]:
+def _unknown(given: Fields, record: type[Any], *others: str) -> list[str]:
     """Return the fields of an object that its record does not have."""
     known = {*names_in(record), "number", *others}
     return [normalise_line(name)[:_SHOWN] for name in given.raw if name not in known]
@@ -256,7 +263,7 @@ def unknown(given: Fields, record: type[Any], *others: str) -> list[str]:
 
 def refuse_unknown(given: Fields, record: type[Any]) -> None:
     """Note a problem of each field that the record does not have."""
-    for name in unknown(given, record):
+    for name in _unknown(given, record):
         given.complain(name, "I do not know this field.")
 
 
@@ -264,13 +271,5 @@ def doubt_unknown(given: Fields, record: type[Any], who: str, *others: str) -> N
     """Note as a doubt each field that the record does not have: misspelt, perhaps."""
     given.scene.doubts.extend(
         f"{who}: I do not know the field {name}."
-        for name in unknown(given, record, *others)
+        for name in _unknown(given, record, *others)
     )
-
-
-def note_order(given: Fields, record: Any, first: str, *later: str) -> None:
-    """Note what ends before it begins; the fields have the same names in the file."""
-    for name in later:
-        begins, ends = getattr(record, first), getattr(record, name)
-        if begins and ends and ends < begins and not given.wrong & {first, name}:
-            given.complain(name, ENDS_FIRST)

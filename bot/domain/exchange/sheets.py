@@ -1,40 +1,87 @@
-"""Tables of an export (CSV), read back after somebody changed them in a spreadsheet."""
+"""A file as tables (CSV) and as a list to read, and a table that comes back changed."""
 
 import csv
 import io
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any
 
+from bot.domain.exchange.documents import LISTS, PAPER, as_part, records_in
 from bot.domain.exchange.shapes import Json
-from bot.domain.exchange.tables import (
-    ATTENDANCE,
-    LISTS,
-    PARTS,
-    cell,
-    owner_name,
-    unguarded,
-)
+from bot.domain.exchange.tables import cell, unguarded
+from bot.domain.text import normalise_line
 
+# Lists within records that are tables of their own: whose they are, and which field.
+_PARTS = {
+    "succession_parts": ("successions", "parts"),
+    "agenda_items": ("meetings", "agenda"),
+    **{name: ("meetings", name) for name in ("decisions", "notes", "minutes")},
+    "attendance": ("meetings", "attendance"),
+    "rounds": ("recommendations", "rounds"),
+    **{e: (PAPER, e) for e in ("sections", "editions", "comment_windows", "comments")},
+}
+_OWNERS = {parent for parent, _ in _PARTS.values()}
 _SEPARATORS = ",;\t"
-_PAPER = "white_paper"
 # What a record of a part is known by, where it has a name of its own.
 _NAMES = ("id", "key")
+# As references, because a backslash is not understood before each of these by each
+# reader of Markdown.
+_SPECIAL = {ord(sign): f"&#{ord(sign)};" for sign in "\\`*_{}[]<>()#+-=|~^$!:&@%"}
+
+
+def csv_files(file: Json) -> dict[str, str]:
+    """Return the text of each table by file name; the same tables for any group."""
+    tables = {name: records_in(file, name) for name in LISTS}
+    for name, (parent, part) in _PARTS.items():
+        tables[name] = [
+            {_first_column(name): owner.get("id"), **record}
+            for owner in records_in(file, parent)
+            for record in _within(owner, part)
+        ]
+    tables["decisions"] += [
+        {"meeting": None, **e} for e in records_in(file, "decisions")
+    ]
+    hidden = dict.fromkeys(_OWNERS, frozenset(part for _, part in _PARTS.values()))
+    # Older texts of sections are for the program, not for a spreadsheet.
+    hidden["sections"] = frozenset({"revisions"})
+    return {
+        f"{name}.csv": _csv(records, without=hidden.get(name, ()))
+        for name, records in sorted(tables.items())
+    }
+
+
+def _first_column(table: str) -> str:
+    """Return the column that names a record, or whose part it is."""
+    return _PARTS[table][0].removesuffix("s") if table in _PARTS else "id"
+
+
+def _within(owner: Json, part: str) -> list[Json]:
+    if part != "attendance":
+        return list(owner.get(part) or ())
+    states = (owner.get(part) or {}).items()
+    listed = ((state, keys) for state, keys in states if isinstance(keys, list))
+    return [{"who": key, "state": state} for state, keys in listed for key in keys]
+
+
+def _csv(records: list[Json], *, without: Collection[str]) -> str:
+    columns = dict.fromkeys(
+        name for record in records for name in record if name not in without
+    )
+    text = io.StringIO()
+    writer = csv.writer(text, lineterminator="\n")
+    if columns:
+        writer.writerow(cell(name) for name in columns)
+    for record in records:
+        writer.writerow(cell(record.get(name)) for name in columns)
+    return text.getvalue()
 
 
 def name_of(file_name: str, text: str) -> str | None:
     """Return which table a file holds: by its name, and by its first column."""
-    stem = file_name.lower().removesuffix(".csv")
-    first = next(iter(_rows(text)), [""])[0]
-    known = dict.fromkeys((*LISTS, "sources"), "id") | {
-        part: owner_name(parent)
-        for parent, parts in PARTS.items()
-        for part in parts.values()
-    }
-    known[ATTENDANCE] = owner_name("meetings")
     # A browser calls a second copy "practices (1).csv".
-    names = [name for name in known if stem == name or stem.startswith(f"{name} ")]
-    return next((name for name in names if known[name] == first), None)
+    name = file_name.lower().removesuffix(".csv").partition(" ")[0]
+    first = next(iter(_rows(text)), [""])[0]
+    return name if name in {*LISTS, *_PARTS} and first == _first_column(name) else None
 
 
 def read_sheet(name: str, text: str, held: Json) -> Json:
@@ -44,25 +91,15 @@ def read_sheet(name: str, text: str, held: Json) -> Json:
     through a cell. A changed one is read like the others in its column.
     """
     head, *cells = _rows(text)
-    if name == ATTENDANCE:
+    if name == "attendance":
         return _attendance(held, cells)
-    rows = [_named(head, row) for row in cells]
-    for parent, parts in PARTS.items():
-        for part, table in parts.items():
-            if table == name:
-                return _parts(parent, part, held, rows=rows)
-    return _records(name, held, rows)
-
-
-def _records(name: str, held: Json, rows: Sequence[Mapping[str, str]]) -> Json:
-    listed = held.get(name) or []
-    if name == "sources":
-        listed = [{"id": key, **each} for key, each in held.get(name, {}).items()]
+    rows = [dict(zip(head, [*row, *[""] * len(head)], strict=False)) for row in cells]
+    if name in _PARTS:
+        return _parts(name, held, rows)
+    listed = records_in(held, name)
     known = {each["id"]: each for each in listed}
     read = [_record(row, known.get(row["id"]), listed) for row in rows]
-    if name == "sources":
-        return {name: {each.pop("id"): each for each in read}}
-    return {name: read}
+    return {name: as_part(name, read)}
 
 
 def _rows(text: str) -> list[list[str]]:
@@ -70,11 +107,6 @@ def _rows(text: str) -> list[list[str]]:
     separator = max(_SEPARATORS, key=first.count)
     rows = csv.reader(io.StringIO(text.removeprefix("\ufeff")), delimiter=separator)
     return [row for row in rows if any(each.strip() for each in row)]
-
-
-def _named(head: Sequence[str], row: Sequence[str]) -> dict[str, str]:
-    cells = [*row, *[""] * (len(head) - len(row))]
-    return dict(zip(head, cells, strict=False))
 
 
 def _record(row: Mapping[str, str], old: Json | None, others: Sequence[Json]) -> Json:
@@ -105,19 +137,17 @@ def _value(text: str, like: Sequence[Any]) -> Any:
         return text  # whoever reads the record says what belongs there
 
 
-def _parts(parent: str, part: str, held: Json, *, rows: list[dict[str, str]]) -> Json:
+def _parts(table: str, held: Json, rows: list[dict[str, str]]) -> Json:
     """Return the owners of a table's records, each with all that it has."""
-    owner = owner_name(parent)
-    listed = [held[parent]] if parent == _PAPER else held.get(parent) or []
-    listed = [each for each in listed if each]
-    others = [each for one in listed for each in one.get(part) or ()]
-    changed = []
-    for one in listed:
-        mine = [row for row in rows if row[owner] == str(one.get("id") or "")]
-        if mine:
-            kept = list(one.get(part) or ())
-            changed.append(one | {part: list(_joined(mine, kept, others, owner))})
-    return {parent: changed[0] if parent == _PAPER else changed} if changed else {}
+    (parent, part), owner = _PARTS[table], _first_column(table)
+    listed = records_in(held, parent)
+    others = [each for one in listed for each in _within(one, part)]
+    changed = [
+        one | {part: list(_joined(mine, _within(one, part), others, owner))}
+        for one in listed
+        if (mine := [row for row in rows if row[owner] == str(one.get("id") or "")])
+    ]
+    return {parent: as_part(parent, changed)} if changed else {}
 
 
 def _attendance(held: Json, rows: Sequence[Sequence[str]]) -> Json:
@@ -126,7 +156,7 @@ def _attendance(held: Json, rows: Sequence[Sequence[str]]) -> Json:
     for meeting in held.get("meetings") or ():
         said = [row[1:3] for row in rows if row[0] == meeting["id"]]
         if said:
-            before = meeting.get(ATTENDANCE) or {}
+            before = meeting.get("attendance") or {}
             states = dict.fromkeys((*before, *(state for _, state in said)))
             now = {
                 state: [who for who, where in said if where == state]
@@ -134,7 +164,7 @@ def _attendance(held: Json, rows: Sequence[Sequence[str]]) -> Json:
                 else before[state]
                 for state in states
             }
-            changed.append({"id": meeting["id"], ATTENDANCE: now})
+            changed.append({"id": meeting["id"], "attendance": now})
     return {"meetings": changed}
 
 
@@ -155,3 +185,43 @@ def _joined(
             left.remove(old)
         yield _record(cells, old, others)
     yield from left
+
+
+def markdown(file: Json) -> str:
+    """Return practices, meetings, actions and recommendations as a list."""
+    parts = {
+        "Practices": _listed(file, "practices", "organisation", "country"),
+        "Meetings and decisions": _meetings(file),
+        "Action items": _listed(file, "action_items", "owner", "due"),
+        "Recommendations": _listed(file, "recommendations", "horizon"),
+    }
+    lines = [f"# {_plain((file.get('sig') or {}).get('name') or 'Group')}"]
+    for title, found in parts.items():
+        lines += ["", f"## {title}", "", *([*found] or ["None yet."])]
+    return "\n".join([*lines, ""])
+
+
+def _listed(file: Json, name: str, *shown: str) -> Iterator[str]:
+    for record in records_in(file, name):
+        facts = [record[each] for each in shown if record.get(each)]
+        facts.append(str(record.get("status")).replace("_", " "))
+        what = _plain(str(record.get("title")))
+        yield f"- **{_plain(record['id'])}** {what}. {_plain(', '.join(facts))}"
+
+
+def _meetings(file: Json) -> Iterator[str]:
+    for meeting in records_in(file, "meetings"):
+        when = _plain(f"{meeting['starts_local'].replace('T', ' ')} {meeting['tz']}")
+        what = _plain(meeting["title"])
+        yield f"- **{_plain(meeting['id'])}** {what}. {when}, {meeting['status']}"
+        yield from (f"    {_decision(each)}" for each in meeting["decisions"])
+    yield from map(_decision, records_in(file, "decisions"))
+
+
+def _decision(decision: Json) -> str:
+    said, name = _plain(decision["text"]), _plain(decision["id"])
+    return f"- **{name}** {said} {_plain(decision['status'])}"
+
+
+def _plain(text: str) -> str:
+    return normalise_line(text).translate(_SPECIAL)

@@ -1,26 +1,28 @@
 """Action items, recommendations with their rounds, series of meetings, and calls."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Annotated, ClassVar
+from typing import Annotated, TypeVar
 
 from bot.domain import public_holidays
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.calls import Answer, Call
+from bot.domain.exchange.agendas import POINT, note_point
 from bot.domain.exchange.fields import Fields
-from bot.domain.exchange.layouts import Layout
-from bot.domain.exchange.meetings import POINT, note_point
 from bot.domain.exchange.rules import (
     Voice,
     another,
     completed,
+    filled,
     followed,
+    in_order,
     kept,
     merged,
     stays,
+    taken,
 )
-from bot.domain.exchange.shapes import checked, note_order, refuse_unknown
+from bot.domain.exchange.shapes import checked, lay_out, refuse_unknown
 from bot.domain.meetings.recurrence import Cadence, Series
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import REASON_LIMIT, Stance
@@ -41,7 +43,7 @@ from bot.domain.records import (
 )
 from bot.domain.references import Kind
 
-_MISSING = "This is missing."
+Said = TypeVar("Said", "PositionRecord", "AnswerRecord")
 _NEEDED = {
     Cadence.WEEKDAY_OF_MONTH: ("weekday", "nth"),
     Cadence.DAY_OF_MONTH: ("month_day",),
@@ -91,6 +93,14 @@ class CallRecord(Call):
     ] = ()
 
 
+lay_out(
+    ActionItem,
+    "id! number? title owner meeting due status! done_on priority co_owners note "
+    "evidence decision? practice? section? detail? reason? permalink? snoozed_until? "
+    "point?",
+)
+
+
 @checked.register
 def _action(action: ActionRecord, given: Fields) -> ActionRecord:
     if action.point and not given.says("meeting"):
@@ -109,28 +119,13 @@ def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
 
 @completed.register
 def _completed_action(new: ActionRecord, old: ActionRecord) -> ActionRecord:
-    after = replace(
-        new,
-        point=old.point,
-        agenda_item=old.agenda_item,
-        said_by=old.said_by,
-        recorder=old.recorder,
-        recorded_by=old.recorded_by,
-        carries=merged(new.carries, old.carries, "meeting"),
-    )
+    after = replace(new, carries=merged(new.carries, old.carries, "meeting"))
+    origin = ("point", "agenda_item", "said_by", "recorder", "recorded_by")
+    after = taken(after, old, *origin, "done_by", "doer")
     if _is_done_here(new, old):
-        return replace(
-            after,
-            status=old.status,
-            done_on=old.done_on,
-            done_by=old.done_by,
-            doer=old.doer,
-            evidence=new.evidence or old.evidence,
-            reason=old.reason,
-        )
+        return taken(filled(after, old, "evidence"), old, "status", "done_on", "reason")
     is_done = new.status is ActionStatus.DONE
-    done_by, doer = (old.done_by, old.doer) if is_done else (None, None)
-    return replace(after, done_by=done_by, doer=doer)
+    return after if is_done else replace(after, done_by=None, doer=None)
 
 
 @followed.register
@@ -176,7 +171,7 @@ class RoundRecord:
 
 @checked.register
 def _round(value: RoundRecord, given: Fields) -> RoundRecord:
-    note_order(given, value, "opened_at", "closes_at", "ended_at")
+    given.note_order(value, "opened_at", "closes_at", "ended_at")
     return value
 
 
@@ -204,12 +199,17 @@ class RecommendationRecord(Recommendation):
         return (last.number, last.ended_at is not None) if last else (0, False)
 
 
+lay_out(
+    Recommendation,
+    "id! number? title statement rationale addressees evidence_practices themes "
+    "horizon status! decision dissent provenance",
+    rationale="",
+)
+
+
 @checked.register
-def _recommendation(
-    value: RecommendationRecord, _given: Fields
-) -> RecommendationRecord:
-    rounds = sorted(value.rounds, key=lambda each: each.number)
-    return replace(value, rounds=tuple(rounds))
+def _recommendation(value: RecommendationRecord, _: Fields) -> RecommendationRecord:
+    return replace(value, rounds=in_order(value.rounds, "number"))
 
 
 @completed.register
@@ -218,29 +218,24 @@ def _completed_recommendation(
 ) -> RecommendationRecord:
     rounds = {each.number: each for each in (*new.rounds, *old.rounds)}
     for each in new.rounds:
-        rounds[each.number] = _later(each, rounds[each.number])
-    after = replace(
-        new,
-        author=new.author or old.author,
-        author_cluster=new.author_cluster or old.author_cluster,
-        rounds=tuple(rounds[number] for number in sorted(rounds)),
-    )
+        held = rounds[each.number]
+        said = in_order(_later(each.positions, held.positions), "said_at", "cluster")
+        rounds[each.number] = replace(filled(held, each, "ended_at"), positions=said)
+    after = replace(new, rounds=in_order(rounds.values(), "number"))
+    after = filled(after, old, "author", "author_cluster")
     if new.progress >= old.progress:
         return after
     # The clusters were asked here about more than the file knows of.
-    names = ("status", "decision", "dissent", "other", "reason")
-    return replace(after, **{name: getattr(old, name) for name in names})
+    return taken(after, old, "status", "decision", "dissent", "other", "reason")
 
 
-def _later(new: RoundRecord, old: RoundRecord) -> RoundRecord:
-    """Return a round in which the later word of each cluster counts."""
-    last = {each.cluster: each for each in new.positions}
-    for each in old.positions:
-        if each.cluster not in last or last[each.cluster].said_at <= each.said_at:
+def _later(new: Iterable[Said], old: Iterable[Said]) -> tuple[Said, ...]:
+    """Return the later word of each cluster."""
+    last = {each.cluster: each for each in old}
+    for each in new:
+        if each.cluster not in last or last[each.cluster].said_at < each.said_at:
             last[each.cluster] = each
-    said = sorted(last.values(), key=lambda each: (each.said_at, each.cluster))
-    ended_at = old.ended_at or new.ended_at
-    return replace(old, ended_at=ended_at, positions=tuple(said))
+    return tuple(last.values())
 
 
 @kept.register
@@ -255,30 +250,30 @@ def _kept_recommendation(
 class SeriesRecord(Series):
     """The rule of a series; ``replaces`` is the one that it goes on from."""
 
-    LAYOUT: ClassVar = Layout(first="id")
-
     key: Annotated[str, KEY, Named("id")]
     replaces: Annotated[str | None, KEY] = None
+
+
+lay_out(SeriesRecord, "id")
 
 
 @checked.register
 def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
     refuse_unknown(given, SeriesRecord)
-    if (
-        series.replaces is not None
-        and ("series", series.replaces) not in given.scene.seen
-    ):
-        given.complain_of([("replaces", "No series before this one has this id.")])
+    if series.replaces and ("series", series.replaces) not in given.scene.seen:
+        given.complain_of({"replaces": "No series before this one has this id."})
     given.scene.seen.add(("series", series.key))
     needed = () if "cadence" in given.wrong else _NEEDED[series.cadence]
-    given.complain_of((name, _MISSING) for name in needed if not given.says(name))
+    given.complain_of(
+        {each: "This is missing." for each in needed if not given.says(each)}
+    )
     # One that was ended or changed from its first meeting on ends the day before.
     first, last = series.starts_on, series.ends_on
     if "starts_on" in given.wrong or not last or (first - last).days != 1:
-        note_order(given, series, "starts_on", "ends_on")
+        given.note_order(series, "starts_on", "ends_on")
     if not set(series.holiday_countries) <= set(public_holidays.countries()):
         reason = "I do not know the public holidays of one of these."
-        given.complain_of([("holiday_countries", reason)])
+        given.complain_of({"holiday_countries": reason})
     reminders = series.reminder_minutes
     if reminders is not None:
         reminders = tuple(sorted(reminders, reverse=True))
@@ -287,19 +282,15 @@ def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
 
 @checked.register
 def _call(call: CallRecord, given: Fields) -> CallRecord:
-    note_order(given, call, "opened_at", "closes_at")
+    given.note_order(call, "opened_at", "closes_at")
     return call
 
 
 @completed.register
 def _completed_call(new: CallRecord, old: CallRecord) -> CallRecord:
-    # What became of it is decided where it was asked; the later word of each counts.
-    last = {each.cluster: each for each in old.answers}
-    for each in new.answers:
-        if each.cluster not in last or last[each.cluster].said_at < each.said_at:
-            last[each.cluster] = each
+    # What became of it is decided where it was asked.
     shared = tuple(dict.fromkeys((*old.shared, *new.shared)))
-    return replace(old, answers=tuple(last.values()), shared=shared)
+    return replace(old, answers=_later(new.answers, old.answers), shared=shared)
 
 
 @kept.register

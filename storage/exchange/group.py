@@ -1,31 +1,76 @@
-"""People of a document with their places in the group."""
+"""The group of a document: its settings, its clusters, and its people."""
 
-from collections.abc import Iterable
 from typing import Any
 
-import sqlalchemy as sa
 from sqlmodel import col, select
 
+from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError
-from bot.domain.exchange.documents import LISTS, Entry
-from bot.domain.exchange.group import Member
+from bot.domain.exchange.documents import LISTS, PEOPLE, Document, Entry
+from bot.domain.exchange.group import Member, Purpose, SigRecord
 from bot.domain.permissions import Role
 from bot.domain.records import PERSON
 from bot.domain.sigs import Membership, Person, PersonState
+from bot.domain.successions import Succession
 from bot.domain.whitepaper.credit import CreditRole
-from storage import members
+from storage import clusters, members, sigs, successions
+from storage.conditions import Not
 from storage.directory import person_key
 from storage.exchange.rows import Rows
 from storage.mapping import record_of
+from storage.statements import update_rows
 from storage.tables import (
     ContributorCreditRow,
     MembershipRow,
     OrganisationRow,
     PersonRow,
+    SigObjectivesRow,
+    SigRow,
+    SuccessionRow,
 )
 
 
-def load_people(rows: Rows) -> dict[str, list[Entry[Member]]]:
+def load_sig(rows: Rows) -> SigRecord:
+    """Return the group with the texts that its objectives have had."""
+    history = rows.parts(Purpose, SigObjectivesRow.sig_id, "revision")[rows.sig_id]
+    return rows.record(SigRecord, sigs.get(rows.session, rows.sig_id), history=history)
+
+
+def save_sig(rows: Rows, document: Document) -> None:
+    """Store settings and older texts; the group's channels are Slack's matter."""
+    for sig in document.all(SigRecord):
+        row = rows.session.get_one(SigRow, rows.sig_id)
+        rows.update(row, sig, leave={"team_id", "channel_id"})
+        row.version += 1
+        for each in sig.history:
+            rows.row(SigObjectivesRow, each, "revision")
+
+
+def save_clusters(rows: Rows, document: Document) -> None:
+    """Store clusters, and what became of them: history that moves nothing here.
+
+    Of a change that is known only day and note are taken.
+
+    Raises:
+        InvalidInputError: a change was taken back here, which no file undoes.
+    """
+    for cluster in document.all(Cluster):
+        is_known = cluster.key in rows.ids("cluster")
+        save = clusters.update_cluster if is_known else clusters.add_cluster
+        save(rows.session, rows.sig_id, cluster)
+    known = rows.by(SuccessionRow, "nonce")
+    for each in document.all(Succession):
+        if (row := known.get(each.nonce)) is None:
+            successions.add(rows.session, rows.sig_id, each)
+        elif row.undone_at is None:
+            row.effective_on, row.note = each.effective_on, each.note
+            row.version += 1
+        else:
+            message = f"The change {each.nonce} was undone here. Take it out."
+            raise InvalidInputError({"successions": message})
+
+
+def load_people(rows: Rows) -> dict[str, tuple[Entry[Member], ...]]:
     """Return the people of a group by the list they belong to."""
     query = (
         select(MembershipRow, PersonRow, OrganisationRow, ContributorCreditRow)
@@ -44,8 +89,7 @@ def load_people(rows: Rows) -> dict[str, list[Entry[Member]]]:
         .order_by(col(MembershipRow.position), col(PersonRow.id))
         .execution_options(populate_existing=True)
     )
-    found: dict[str, list[Entry[Member]]] = {}
-    people = rows.who.people
+    found: dict[str, tuple[Entry[Member], ...]] = {}
     listed: Any = rows.session.exec(query)  # the last two may be missing
     for place, person, organisation, credit in listed:
         member = rows.record(
@@ -58,57 +102,50 @@ def load_people(rows: Rows) -> dict[str, list[Entry[Member]]]:
             country=(organisation.country or None) if organisation else None,
             credit=credit
             and tuple(each for each in CreditRole if each in credit.roles),
-            credit_by=people.get(credit.changed_by or 0) if credit else None,
+            credit_by=rows.who.people.get(credit.changed_by or 0) if credit else None,
         )
         entry = Entry(value=member, extra=place.extra or {})
-        found.setdefault(place.listed_as, []).append(entry)
+        found[place.listed_as] = (*found.get(place.listed_as, ()), entry)
     return found
 
 
-def save_people(rows: Rows, listed: Iterable[tuple[str, Member]]) -> None:
+def save_people(rows: Rows, document: Document) -> None:
     """Store people; a Slack account that is known anywhere stays one person.
 
     Raises:
         InvalidInputError: a Slack account belongs to somebody else.
     """
-    listed = list(listed)
+    listed = [(name, each) for name in PEOPLE for each in document.lists.get(name, ())]
     if not listed:
         return
-    ids = {key: person_id for person_id, key in rows.who.people.items()}
     position = max((row.position for row in rows.all(MembershipRow)), default=0)
-    for name, member in listed:
-        is_new = member.key not in ids
-        person_id = _save_person(rows, member, ids.get(member.key))
-        _save_place(rows, person_id, member)
-        position += is_new
-        place = rows.session.get_one(
-            MembershipRow, (rows.sig_id, person_id), populate_existing=True
-        )
+    places = []
+    for name, entry in listed:
+        member, known = entry.value, rows.ids("person").get(entry.value.key)
+        person_id = _save_person(rows, member, known) if known else _add(rows, member)
+        place = _save_place(rows, person_id, member)
         place.key, place.title, place.listed_as = member.key, member.title, name
-        place.position = position if is_new else place.position
+        place.extra = dict(entry.extra) or None
+        if not known:
+            place.position = position = position + 1
         place.organisation_id = _save_organisation(rows, place, member)
-        rows.session.flush()
+        places.append((place, member))
     # Who invited whom, and corrected roles, once all of them are there.
     rows = Rows(rows.session, rows.sig_id)
-    places = {row.person_id: row for row in rows.all(MembershipRow)}
-    corrected = {row.person_id for row in rows.all(ContributorCreditRow)}
-    for _, member in listed:
-        person_id = rows.who.find(member.key)[0] or 0
-        place = places[person_id]
-        before = place.invited_by
-        place.invited_by = rows.id_of(PERSON, member.invited_by, before)
-        if member.credit is not None and person_id not in corrected:
+    corrected = rows.by(ContributorCreditRow, "person_id")
+    for place, member in places:
+        place.invited_by = rows.id_of(PERSON, member.invited_by, place.invited_by)
+        if member.credit is not None and place.person_id not in corrected:
             row = ContributorCreditRow(
                 sig_id=rows.sig_id,
-                person_id=person_id,
+                person_id=place.person_id,
                 roles=list(member.credit),
                 changed_by=rows.id_of(PERSON, member.credit_by),
             )
             rows.session.add(row)
-    rows.session.flush()
 
 
-def _save_place(rows: Rows, person_id: int, member: Member) -> None:
+def _save_place(rows: Rows, person_id: int, member: Member) -> MembershipRow:
     known = members.place(rows.session, rows.sig_id, person_id)
     place = record_of(
         Membership,
@@ -121,18 +158,14 @@ def _save_place(rows: Rows, person_id: int, member: Member) -> None:
     )
     members.set_membership(rows.session, place)
     # Somebody who was erased here had this key, and needs it no more.
-    statement = sa.update(MembershipRow).where(
-        col(MembershipRow.sig_id) == rows.sig_id,
-        col(MembershipRow.key) == member.key,
-        col(MembershipRow.person_id) != person_id,
-    )
-    rows.session.connection().execute(statement.values(key=None))
+    others = {"sig_id": rows.sig_id, "key": member.key, "person_id": Not(person_id)}
+    update_rows(rows.session, MembershipRow, {"key": None}, **others)
+    key = rows.sig_id, person_id
+    return rows.session.get_one(MembershipRow, key, populate_existing=True)
 
 
-def _save_person(rows: Rows, member: Member, person_id: int | None) -> int:
+def _save_person(rows: Rows, member: Member, person_id: int) -> int:
     session = rows.session
-    if person_id is None:
-        return _add_person(rows, member)
     row = session.get_one(PersonRow, person_id)
     if member.user_id and member.team_id and row.user_id != member.user_id:
         if row.user_id is not None:
@@ -142,11 +175,10 @@ def _save_person(rows: Rows, member: Member, person_id: int | None) -> int:
             session, person_id, team_id=member.team_id, user_id=member.user_id
         )
     row.display_name, row.zone, row.state = member.name, member.zone, member.state
-    session.flush()
     return person_id
 
 
-def _add_person(rows: Rows, member: Member) -> int:
+def _add(rows: Rows, member: Member) -> int:
     session, known = rows.session, None
     if member.user_id and member.team_id:
         known = members.find_person(session, member.team_id, member.user_id)
@@ -161,7 +193,6 @@ def _add_person(rows: Rows, member: Member) -> int:
     if row.state is PersonState.ACTIVE:  # no file brings somebody back
         row.state = member.state
     row.display_name = member.name or row.display_name
-    session.flush()
     return known.id
 
 
@@ -175,17 +206,9 @@ def _save_organisation(rows: Rows, place: MembershipRow, member: Member) -> int 
         "country": member.country or "",
         "name": member.organisation or "",
     }
-    found = [
-        row
-        for row in rows.all(OrganisationRow)
-        if place.organisation_id in {None, row.id}
-        and (place.organisation_id or row.key == member.key)
-    ]
-    if found:
-        found[0].sqlmodel_update(values)
-        rows.session.flush()
-        return int(found[0].id)
-    new = OrganisationRow(sig_id=rows.sig_id, key=member.key, **values)
-    rows.session.add(new)
+    by = "id" if place.organisation_id else "key"
+    row = rows.by(OrganisationRow, by).get(place.organisation_id or member.key)
+    row = row or OrganisationRow(sig_id=rows.sig_id, key=member.key, **values)
+    rows.session.add(row.sqlmodel_update(values))
     rows.session.flush()
-    return new.id
+    return int(row.id)
