@@ -1,6 +1,5 @@
 """What the figures of a year are counted from."""
 
-from collections import defaultdict
 from typing import Any
 
 import sqlalchemy as sa
@@ -10,8 +9,9 @@ from bot.domain.actions import ActionStatus
 from bot.domain.reports import ClosedAction, Records, SharedPractice
 from bot.domain.sigs import Sig
 from storage import clusters, recommendations, status
+from storage.conditions import Not
 from storage.practices.outlines import outlines
-from storage.queries import columns
+from storage.queries import Query, columns
 from storage.tables import (
     ActionItemRow,
     AttendanceRow,
@@ -20,15 +20,22 @@ from storage.tables import (
     MembershipRow,
 )
 
+_PRESENT = Query(
+    lambda row: row.cluster_id,
+    AttendanceRow,
+    sig_id=(AttendanceRow.meeting_id, MeetingRow.sig_id),
+)
+
 
 def records(session: Session, sig: Sig) -> Records:
     """Return everything a year of the group is counted from."""
+    came = {"state": "present", "cluster_id": Not(None)}
     return Records(
         group=sig.name,
         zone=sig.zone,
         clusters=clusters.clusters(session, sig.id),
         meetings=status.meetings(session, sig.id),
-        present=_present(session, sig.id),
+        present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **came),
         practices=tuple(
             SharedPractice(
                 practice=each.practice,
@@ -43,22 +50,6 @@ def records(session: Session, sig: Sig) -> Records:
         ),
         heirs=status.heirs(session, sig.id),
     )
-
-
-def _present(session: Session, sig_id: int) -> dict[int, set[int]]:
-    query: Any = (
-        sa.select(col(AttendanceRow.meeting_id), col(AttendanceRow.cluster_id))
-        .join(MeetingRow, col(MeetingRow.id) == AttendanceRow.meeting_id)
-        .where(
-            col(MeetingRow.sig_id) == sig_id,
-            col(AttendanceRow.state) == "present",
-            col(AttendanceRow.cluster_id).is_not(None),
-        )
-    )
-    found: defaultdict[int, set[int]] = defaultdict(set)
-    for meeting_id, cluster_id in session.connection().execute(query):
-        found[meeting_id].add(cluster_id)
-    return found
 
 
 def _closed(session: Session, sig_id: int) -> tuple[ClosedAction, ...]:

@@ -1,16 +1,14 @@
 """`convenor import`, `export` and `migrate`: the group's data without Slack."""
 
-from collections.abc import Iterable
 from contextlib import closing
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from bot import workbooks
-from bot.cli import forms, keeping, returned
-from bot.cli.files import brought, read_up_to
-from bot.cli.opening import DatabaseUrl, Group
+from bot.cli import forms, keeping
+from bot.cli.files import read_up_to
+from bot.cli.opening import DatabaseUrl, Group, echo, opened
 from bot.domain import encodings
 from bot.domain.clock import system_clock
 from bot.domain.errors import UnavailableError
@@ -58,34 +56,23 @@ def import_command(
     becomes a draft of its sponsor, as with: convenor practice import.
     """
     url = load_database_url(database_url)
+    brought = forms.Brought(file, sponsor or "", yes, sig, encoding, kind)
     if file.suffix == ".zip":
         keeping.take_in(url, file)
-        return
-    if _is_table(file):
+    elif _is_table(file):
         _import_table(url, file, encoding, sig)
-        return
-    data = brought(file)[1] if file.exists() else b""
-    if returned.is_known(data[:_HEAD]) and not workbooks.is_table(data):
-        with closing(open_database(url)) as database:
-            _echo(returned.take_back(database, file, sponsor, yes=yes, sig_id=sig))
-        return
-    if forms.is_form(file):
-        forms.import_form(
-            url,
-            file,
-            sponsor=sponsor or "",
-            yes=yes,
-            sig_id=sig,
-            encoding=encoding,
-            kind=kind,
-        )
-        return
-    if sponsor is not None:
+    elif brought.is_returned:
+        with opened(url) as database:
+            brought.take_back(database)
+    elif brought.is_form:
+        with opened(url) as database:
+            brought.take_in(database)
+    elif sponsor is not None:
         raise UnavailableError(_NO_FORM.format(file=file))
-    _upgrade(url)
-    with closing(open_database(url)) as database:
-        report = exchange.import_file(database, system_clock, file, sig_id=sig)
-    _echo(report.lines)
+    else:
+        _upgrade(url)
+        with closing(open_database(url)) as database:
+            echo(exchange.import_file(database, system_clock, file, sig_id=sig).lines)
 
 
 def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -> None:
@@ -95,9 +82,8 @@ def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -
         if encoding
         else encodings.text_of(data, _SAVE_AS)
     )
-    with closing(open_database(url)) as db:
-        report = exchange.import_table(db, system_clock, file.name, text, sig_id=sig)
-    _echo(report.lines)
+    with opened(url) as db:
+        echo(exchange.import_table(db, system_clock, file.name, text, sig_id=sig).lines)
 
 
 def _is_table(file: Path) -> bool:
@@ -107,11 +93,6 @@ def _is_table(file: Path) -> bool:
     # The names of its columns are the same in every encoding of a spreadsheet.
     head = read_up_to(file, _HEAD).decode("utf-8-sig", "replace")
     return sheets.name_of(file.name, head) is not None
-
-
-def _echo(lines: Iterable[str]) -> None:
-    for line in lines:
-        typer.echo(line)
 
 
 def export_command(
@@ -131,18 +112,14 @@ def export_command(
 
     The files hold Slack ids and names of members: keep the folder private.
     """
-    url = load_database_url(database_url)
-    if not migrate.is_current(url):
-        message = "The database is empty or out of date. Run: convenor migrate"
-        raise UnavailableError(message)
-    with closing(open_database(url)) as database:
+    message = "The database is empty or out of date. Run: convenor migrate"
+    with opened(database_url, message) as database:
         written = exchange.export(database, sig, directory)
         if everything:
             written += (directory / "everything.zip",)
             chosen = sigs.only(database, sig).id
             backups.write(database, system_clock, written[-1], sig_id=chosen)
-    for path in written:
-        typer.echo(path)
+    echo(written)
 
 
 def migrate_command(*, database_url: DatabaseUrl = None) -> None:

@@ -165,12 +165,9 @@ def _prepare(
     """Make the group and its paper; return when it meets and the paper's page."""
     url, team_id = _database_url(folder), slack.team_id
     migrate.upgrade(url)
-    database = open_database(url)
-    try:
+    with contextlib.closing(open_database(url)) as database:
         meets_at = demo_group.settle(database, clock, team_id=team_id)
         paper = demo_group.write_paper(database, clock, team_id=team_id, folder=folder)
-    finally:
-        database.close()
     return meets_at, paper
 
 

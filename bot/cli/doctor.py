@@ -1,7 +1,7 @@
 """`convenor doctor`: is everything in place, and if not, what to do."""
 
 import logging
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing
 from dataclasses import dataclass
 from email.utils import parsedate_to_datetime
@@ -13,7 +13,6 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 import typer
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
-from slack_sdk.web import SlackResponse
 
 from bot import scopes, workspaces
 from bot import settings as configuration
@@ -37,6 +36,8 @@ _INSTALL = (
 )
 _ASK = "An admin of the workspace can tell more."
 _BAD_APP_TOKEN = refusals.WRONG_TOKEN | {"missing_scope"}
+_GONE = refusals.UNINSTALLED | refusals.WRONG_TOKEN
+_FAILED = (SlackApiError, *refusals.UNANSWERED)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 
@@ -158,13 +159,9 @@ def _hosted(settings: Settings) -> Iterator[Finding]:
                     name += f" removed the app and is erased on {each.due_at:%Y-%m-%d}"
             except SettingsError as error:
                 advice = str(error)
-            except SlackApiError as error:
+            except _FAILED as error:
                 again = f"If that lasts while the bot runs, its admin opens {address}"
-                advice = _said(
-                    error, refusals.UNINSTALLED | refusals.WRONG_TOKEN, again
-                )
-            except refusals.UNANSWERED as error:
-                advice = _reason(error)
+                advice = _said(error, _GONE, again)
             yield Finding(name, advice)
 
 
@@ -180,15 +177,11 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
         yield Finding("Bot token", f"{settings.slack_api_url}: {_reason(error)}")
         return
     yield Finding(f"Bot token (workspace {answer.get('team') or answer['team_id']})")
-    yield _clock_skew(answer, asked_at)
-    yield from _scopes(answer)
-    if settings.slack_app_token:
-        token = settings.slack_app_token.get_secret_value()
-        yield _app_token(client, token)
-    yield from _group(settings, client)
-
-
-def _group(settings: Settings, client: WebClient) -> Iterator[Finding]:
+    headers = {name.lower(): value for name, value in answer.headers.items()}
+    yield _clock_skew(headers, asked_at)
+    yield from _scopes(headers)
+    if token := settings.slack_app_token:
+        yield _app_token(client, token.get_secret_value())
     channel = settings.convenor_channel
     if channel is None:
         yield Finding(
@@ -205,11 +198,9 @@ def _chair(client: WebClient, chair: str) -> Finding:
     name = f"Chair {chair}"
     try:
         user = client.users_info(user=chair)["user"]
-    except SlackApiError as error:
+    except _FAILED as error:
         advice = "Nobody has this id. In Slack: profile, three dots, Copy member ID."
         return Finding(name, _said(error, {"user_not_found"}, advice))
-    except refusals.UNANSWERED as error:
-        return Finding(name, _reason(error))
     if user.get("deleted"):
         return Finding(name, "This account is deactivated. Choose another chair.")
     if user.get("is_bot") or user.get("is_restricted"):
@@ -221,19 +212,15 @@ def _channel(client: WebClient, channel: str) -> Finding:
     name = f"Channel {channel}"
     try:
         info = client.conversations_info(channel=channel)["channel"]
-    except SlackApiError as error:
+    except _FAILED as error:
         advice = "Is the id right, and the bot inside?"
         return Finding(name, _said(error, {"channel_not_found"}, advice))
-    except refusals.UNANSWERED as error:
-        return Finding(name, _reason(error))
     title = info.get("name", channel)
     if info.get("is_archived"):
         return Finding(name, f"#{title} is archived. Choose another one.")
     if not info.get("is_member"):
-        return Finding(
-            name,
-            f"The bot is not in #{title} yet. Type /invite @Convenor there.",
-        )
+        advice = f"The bot is not in #{title} yet. Type /invite @Convenor there."
+        return Finding(name, advice)
     return Finding(f"{name} (#{title})")
 
 
@@ -241,16 +228,16 @@ def _app_token(client: WebClient, token: str) -> Finding:
     name = "App-level token for Socket Mode"
     try:
         client.apps_connections_open(app_token=token)
-    except SlackApiError as error:
+    except _FAILED as error:
         advice = "It needs the permission connections:write (Basic Information)."
         return Finding(name, _said(error, _BAD_APP_TOKEN, advice))
-    except refusals.UNANSWERED as error:
-        return Finding(name, _reason(error))
     return Finding(name)
 
 
-def _said(error: SlackApiError, codes: Collection[str], advice: str) -> str:
+def _said(error: Exception, codes: Collection[str], advice: str) -> str:
     """Give the advice where Slack's answer calls for it, else say what helps."""
+    if not isinstance(error, SlackApiError):
+        return _reason(error)
     refusal = refusals.read(error)
     if refusal.code in codes:
         helps = advice
@@ -266,8 +253,7 @@ def _reason(error: Exception) -> str:
     return f"Slack does not answer: {said}. Is this machine online?"
 
 
-def _scopes(answer: SlackResponse) -> Iterator[Finding]:
-    headers = {name.lower(): value for name, value in answer.headers.items()}
+def _scopes(headers: Mapping[str, str]) -> Iterator[Finding]:
     granted = {each.strip() for each in headers.get("x-oauth-scopes", "").split(",")}
     if granted == {""}:
         yield Finding("Permissions (not told by this server)")
@@ -280,8 +266,7 @@ def _scopes(answer: SlackResponse) -> Iterator[Finding]:
             yield Finding(f"Permission {scope} is off (optional: {reason})")
 
 
-def _clock_skew(answer: SlackResponse, asked_at: float) -> Finding:
-    headers = {name.lower(): value for name, value in answer.headers.items()}
+def _clock_skew(headers: Mapping[str, str], asked_at: float) -> Finding:
     if "date" not in headers:
         return Finding("Clock (not told by this server)")
     skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - asked_at)

@@ -3,9 +3,7 @@
 from collections.abc import Mapping
 from pathlib import Path
 
-from bot import workbooks
 from bot.domain.errors import ConvenorError
-from bot.domain.whitepaper.incoming import MAX_BYTES
 
 
 def read_up_to(file: Path, most: int) -> bytes:
@@ -20,11 +18,6 @@ def read_up_to(file: Path, most: int) -> bytes:
     except OSError as error:
         reason = (error.strerror or str(error)).lower()
         raise ConvenorError(f"{file} cannot be read: {reason}.") from None
-
-
-def brought(file: Path) -> tuple[str, bytes]:
-    """Return name and bytes of a form or a table, whichever program saved it."""
-    return workbooks.as_written(file.name, read_up_to(file, MAX_BYTES))
 
 
 def write_all(folder: Path, files: Mapping[str, bytes]) -> list[Path]:

@@ -1,32 +1,50 @@
-"""`convenor practice`: the form for people without Slack, and taking it in."""
+"""Forms and tables that people filled in, taken in; and `convenor practice`."""
 
 import sys
+from dataclasses import dataclass
+from functools import cached_property, partial
 from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from bot import workbooks
-from bot.cli import spreadsheets
-from bot.cli.files import brought
-from bot.cli.opening import DatabaseUrl, Group, Yes, opened
-from bot.domain.clock import Clock, system_clock
+from bot import spreadsheets, workbooks
+from bot.cli.files import read_up_to
+from bot.cli.opening import DatabaseUrl, Group, Yes, echo, opened
+from bot.domain import returned
+from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.practices import outside
-from bot.domain.practices.outside import Reading
+from bot.domain.practices.outside import Outside, Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
+from bot.domain.returned import Returned
 from bot.domain.sigs import Sig
-from bot.domain.spreadsheets.columns import Kind
-from bot.services import practices, sigs
-from bot.services.practices import Kept
+from bot.domain.spreadsheets.columns import Kind, Told
+from bot.domain.whitepaper.incoming import MAX_BYTES
+from bot.services import exchange, practices, sigs
+from bot.services.actions import common
+from bot.services.members import today
+from bot.services.spreadsheets import for_operator
 from bot.settings import load_database_url
+from storage import actions as action_rows
 from storage import migrate
+from storage import practices as practice_rows
 from storage.database import Database
+from storage.directory import directory
+from templates import returned as returned_views
+from templates import spreadsheets as table_views
+from templates.actions import files as action_tables
+from templates.practices import files as practice_files
 from templates.practices import forms_outside
 from templates.practices import imports as views
+from templates.practices import returned as practice_tables
 
-_NAMELESS = "our group"
+commands = typer.Typer(
+    help="Practices from people without Slack.", no_args_is_help=True
+)
 _NO_GROUP = "There is no group here yet. Run: convenor import FILE.json"
+_NOTHING = "Nothing was imported."
+_HEAD = 10_000
 _PAPER = b"<!-- sig:begin "
 Encoding = Annotated[
     str | None,
@@ -34,6 +52,7 @@ Encoding = Annotated[
 ]
 
 
+@commands.command("form")
 def form_command(
     *,
     as_csv: Annotated[
@@ -43,31 +62,20 @@ def form_command(
     sig: Group = None,
 ) -> None:
     """Print the empty form: `convenor practice form > form.md`."""
-    data = form(load_database_url(database_url), as_csv=as_csv, sig_id=sig)
-    sys.stdout.buffer.write(data)
+    url = load_database_url(database_url)
+    themes, chosen = DEFAULT_THEMES, None
+    if migrate.is_current(url):  # with the group's themes, where there is a group
+        with opened(url) as database:
+            themes, chosen = practices.form_for(database, sig)
+    elif sig is not None:
+        raise NotFoundError(_NO_GROUP)
+    name = chosen.name if chosen else "our group"
+    markdown, table = forms_outside.files(forms_outside.questions(themes), group=name)
+    sys.stdout.buffer.write((table if as_csv else markdown).content)
     sys.stdout.buffer.flush()
 
 
-def form(
-    database_url: str, *, as_csv: bool = False, sig_id: int | None = None
-) -> bytes:
-    """Return the empty form, with the group's themes where there is a group.
-
-    Raises:
-        NotFoundError: there is no such group, or several and none was named.
-    """
-    themes, name = DEFAULT_THEMES, _NAMELESS
-    if migrate.is_current(database_url):
-        with opened(database_url) as database:
-            themes, chosen = practices.form_for(database, sig_id)
-            name = chosen.name if chosen else name
-    elif sig_id is not None:
-        raise NotFoundError(_NO_GROUP)
-    asked = forms_outside.questions(themes)
-    markdown, table = forms_outside.files(asked, group=name)
-    return table.content if as_csv else markdown.content
-
-
+@commands.command("import")
 def import_command(
     file: Annotated[Path, typer.Argument(help="A form that was filled in.")],
     *,
@@ -84,98 +92,119 @@ def import_command(
     They are told, and confirm rights and consent before it is submitted. All of the
     file is taken in, or nothing; the same file twice is the same draft.
     """
-    url = load_database_url(database_url)
-    import_form(url, file, sponsor=sponsor, yes=yes, sig_id=sig, encoding=encoding)
-
-
-def is_form(file: Path) -> bool:
-    """Whether it is a form by its name; the group's own files are JSON."""
-    try:
-        outside.require_form(file.name, 0)
-    except InvalidInputError:
-        return file.name.lower().endswith(workbooks.ENDINGS)
-    return True
-
-
-def import_form(
-    database_url: str,
-    file: Path,
-    *,
-    sponsor: str,
-    yes: bool,
-    sig_id: int | None,
-    encoding: str | None = None,
-    kind: Kind | None = None,
-) -> None:
-    """Read a form or a table, show what is in it, ask, and take it in.
-
-    Raises:
-        NotFoundError: there is no group, or no such cluster, or nobody in Slack
-            speaks for it.
-        ConvenorError: the file cannot be read, or is no form.
-    """
     with opened(database_url) as database:
-        name, data = brought(file) if kind else _form_in(file)
-        if kind or workbooks.is_table(data):
-            spreadsheets.take_in(
-                database,
-                data,
-                sponsor=sponsor,
-                yes=yes,
-                sig_id=sig_id,
-                encoding=encoding,
-                kind=kind,
-            )
+        Brought(file, sponsor, yes, sig, encoding).take_in(database)
+
+
+@dataclass(frozen=True)
+class Brought:
+    """A file, and what the operator said of it.
+
+    New practices are drafts of whoever speaks for the ``sponsor``.
+    """
+
+    file: Path
+    sponsor: str
+    yes: bool
+    sig_id: int | None
+    encoding: str | None
+    kind: Kind | None = None
+
+    @cached_property
+    def written(self) -> tuple[str, bytes]:
+        """Its name and bytes, whichever program saved it."""
+        return workbooks.as_written(self.file.name, read_up_to(self.file, MAX_BYTES))
+
+    @property
+    def is_returned(self) -> bool:
+        """Whether it is a table that somebody took out of Slack."""
+        data = self.written[1] if self.file.exists() else b""
+        is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_known(data[:_HEAD])
+        return is_ours and not workbooks.is_table(data)
+
+    @property
+    def is_form(self) -> bool:
+        """Whether it is a form or a table by its name; a group's own files are JSON."""
+        try:
+            outside.require_form(self.file.name, 0)
+        except InvalidInputError:
+            return self.file.name.lower().endswith(workbooks.ENDINGS)
+        return True
+
+    def take_in(self, db: Database) -> None:
+        """Read a form or a table, show what is in it, ask, and take it in.
+
+        Raises:
+            NotFoundError: there is no group, or no such cluster, or nobody in Slack
+                speaks for it.
+            ConvenorError: the file cannot be read, or is no form.
+        """
+        name, data = self.written
+        if _PAPER in data and not self.kind:
+            advice = f"Run: convenor whitepaper import {self.file}"
+            raise ConvenorError(f"{self.file} is a draft of the paper. {advice}")
+        if self.kind or workbooks.is_table(data):
+            self._take_table(db, data)
             return
-        chosen = sigs.only(database, sig_id)
-        themes, _ = practices.form_for(database, chosen.id)
-        asked = forms_outside.questions(themes)
-        reading = outside.read(name, data, asked, page=encoding)
-        typer.echo(views.plain_text(file.name, reading))
+        sig = sigs.only(db, self.sig_id)
+        asked = forms_outside.questions(practices.form_for(db, sig.id)[0])
+        reading = outside.read(name, data, asked, page=self.encoding)
+        typer.echo(views.plain_text(self.file.name, reading))
         if not reading.is_fine:
-            typer.echo("Nothing was imported.", err=True)
+            typer.echo(_NOTHING, err=True)
             raise typer.Exit(1)
-        found = practices.sponsor(database, chosen, sponsor)
-        question = f"Import for {found.cluster.name}?"
-        if not yes and not typer.confirm(question):
-            typer.echo("Nothing was imported.")
+        cluster = practices.sponsor(db, sig, self.sponsor).cluster
+        if self.yes or typer.confirm(f"Import for {cluster.name}?"):
+            self._draft(db, sig, reading)
+        else:
+            typer.echo(_NOTHING)
+
+    def _take_table(self, db: Database, data: bytes) -> None:
+        """Show what would become of each row of any table, ask, and save."""
+        sheets = workbooks.sheets(data, self.encoding)
+        who = for_operator(db, sigs.only(db, self.sig_id), self.sponsor)
+        told = Told(self.kind) if self.kind else None
+        take = partial(spreadsheets.take, db, system_clock, who, sheets, told=told)
+        report = take()
+        typer.echo(table_views.plain_text(report))
+        is_saved = report.taken and (self.yes or typer.confirm("Save?"))
+        typer.echo(table_views.saved(take(is_saved=True)) if is_saved else _NOTHING)
+
+    def take_back(self, db: Database) -> None:
+        """Show what a returned table changes, ask, save it, and say what came of it."""
+        sig = sigs.only(db, self.sig_id)
+        found = _read_returned(db, sig, self.written[1])
+        typer.echo(returned_views.plain_text(self.file.name, found))
+        if found.problems:
+            raise typer.Exit(1)
+        if not found.changes or not (self.yes or typer.confirm("Save?")):
             return
-        for line in take_in(database, chosen, sponsor, reading=reading):
-            typer.echo(line)
+        for new in found.changes:
+            if "content" in new.values and new.record is None:
+                draft = [Outside(content=new.values["content"])]
+                self._draft(db, sig, Reading(digest=new.digest, practices=draft))
+        if known := [e for e in found.changes if e.record or "title" in e.values]:
+            echo(exchange.import_changes(db, system_clock, known, sig_id=sig.id).lines)
+
+    def _draft(self, db: Database, sig: Sig, reading: Reading) -> None:
+        """Make the drafts; say of each what became of it."""
+        for kept in practices.take_in_for(
+            db, system_clock, sig=sig, cluster=self.sponsor, reading=reading
+        ):
+            said = "Draft saved" if kept.is_new else "There already, from the same file"
+            typer.echo(f"{said}: {kept.practice.content.title or '(without a title)'}")
 
 
-def take_in(
-    database: Database,
-    sig: Sig,
-    sponsor: str,
-    *,
-    reading: Reading,
-    clock: Clock = system_clock,
-) -> list[str]:
-    """Make the drafts; say of each what became of it."""
-    kept = practices.take_in_for(
-        database, clock, sig=sig, cluster=sponsor, reading=reading
-    )
-    return [_said(each) for each in kept]
+def _is_of_practices(data: bytes) -> bool:
+    return returned.is_table(data, practice_files.COLUMNS)
 
 
-def _said(kept: Kept) -> str:
-    title = kept.practice.content.title or "(without a title)"
-    if kept.is_new:
-        return f"Draft saved: {title}"
-    return f"There already, from the same file: {title}"
-
-
-def _form_in(file: Path) -> tuple[str, bytes]:
-    name, data = brought(file)
-    if _PAPER in data:
-        message = f"{file} is a draft of the paper. Run: convenor whitepaper import"
-        raise ConvenorError(f"{message} {file}")
-    return name, data
-
-
-commands = typer.Typer(
-    help="Practices from people without Slack.", no_args_is_help=True
-)
-commands.command("form")(form_command)
-commands.command("import")(import_command)
+def _read_returned(db: Database, sig: Sig, data: bytes) -> Returned:
+    with db.read() as session:
+        if not _is_of_practices(data):
+            who, day = directory(session, sig.id), today(system_clock, sig)
+            items = action_rows.all_actions(session, sig.id, who=who)
+            found = common.shown(session, sig.id, items, who=who)
+            return action_tables.read(data, found, who.names, today=day)
+        listed = practice_rows.numbered(session, sig.id)
+    return practice_tables.read(data, listed, practices.form_for(db, sig.id)[0])

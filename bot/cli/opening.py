@@ -1,6 +1,6 @@
 """What the commands without Slack share: which database, and which group in it."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager
 from typing import Annotated
 
@@ -28,11 +28,11 @@ _NO_GROUP = (
 
 
 @contextmanager
-def opened(url: str | None) -> Iterator[Database]:
+def opened(url: str | None, otherwise: str = _NO_GROUP) -> Iterator[Database]:
     """Give the database, or raise ``NotFoundError`` where it is not up to date."""
     url = load_database_url(url)
     if not migrate.is_current(url):
-        raise NotFoundError(_NO_GROUP)
+        raise NotFoundError(otherwise)
     with closing(open_database(url)) as database:
         yield database
 
@@ -42,3 +42,9 @@ def group_in(url: str | None, sig_id: int | None) -> Iterator[tuple[Database, Si
     """Give the database and the group that is named, or the only one."""
     with opened(url) as database:
         yield database, sigs.only(database, sig_id)
+
+
+def echo(lines: Iterable[object]) -> None:
+    """Print each on a line of its own."""
+    for line in lines:
+        typer.echo(line)

@@ -10,8 +10,8 @@ import typer
 
 from bot import redrafting
 from bot.cli.files import read_up_to, write_all
-from bot.cli.opening import DatabaseUrl, Group, Yes, group_in
-from bot.domain.clock import Clock, system_clock
+from bot.cli.opening import DatabaseUrl, Group, Yes, echo, group_in
+from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.pictures import ALT_LIMIT, Picture, name_of
 from bot.domain.pictures import MAX_BYTES as PICTURE_BYTES
@@ -25,14 +25,14 @@ from bot.services import pictures as brought
 from bot.services import whitepaper
 from bot.services.members import today
 from bot.services.whitepaper import importing
-from bot.settings import load_database_url, load_templates_folder
+from bot.settings import load_templates_folder
 from storage.database import Database
 from templates import documents
 from templates.documents import checking, pictures, publications
 from templates.documents.photos import made_small
 from templates.whitepaper import imports as views
 
-_DATE_FORMATS = ["%Y-%m-%d"]
+commands = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
 
 
 class FileFormat(StrEnum):
@@ -48,11 +48,12 @@ class FileFormat(StrEnum):
 _ALWAYS = [FileFormat.MARKDOWN, FileFormat.HTML]
 
 
+@commands.command()
 def draft(
     *,
     as_of: Annotated[
         datetime | None,
-        typer.Option(formats=_DATE_FORMATS, help="The day the paper speaks of."),
+        typer.Option(formats=["%Y-%m-%d"], help="The day the paper speaks of."),
     ] = None,
     output: Annotated[Path, typer.Option(help="Folder to write into.")] = Path(),
     formats: Annotated[
@@ -69,20 +70,20 @@ def draft(
     sig: Group = None,
 ) -> None:
     """Assemble the white paper from the database and write it as files."""
-    for path in write(
-        load_database_url(database_url),
+    written = write(
+        database_url,
         output,
         as_of=as_of.date() if as_of else None,
         formats=[Format(each) for each in formats or _ALWAYS],
         sig_id=sig,
         kind=publication,
         numbers=[parse(each, Kind.PRACTICE) for each in practice or ()],
-    ):
-        typer.echo(path)
+    )
+    echo(written)
 
 
 def write(
-    database_url: str,
+    database_url: str | None,
     output: Path,
     *,
     as_of: date | None,
@@ -120,6 +121,7 @@ def drafted(
     return paper, brought.printed(database, sig.id, numbers)
 
 
+@commands.command()
 def picture(
     of: Annotated[str, typer.Argument(help="A practice such as P-7, or: logo.")],
     file: Annotated[Path, typer.Argument(help="JPEG, PNG, WebP or GIF.")],
@@ -142,9 +144,7 @@ def picture(
     typer.echo("Saved, for the booklet, slides and the web pages.")
 
 
-_CHANGED = "The paper was changed meanwhile. Look again, and run it once more."
-
-
+@commands.command("import")
 def import_draft(
     file: Annotated[Path, typer.Argument(help="A draft that was edited (.md, .docx).")],
     *,
@@ -158,43 +158,26 @@ def import_draft(
     changed the same lines both texts are kept; one is chosen in Slack.
     """
     with group_in(database_url, sig) as (database, chosen):
-        typer.echo(take_back(database, chosen, file, yes=yes))
+        data = read_up_to(file, MAX_BYTES)
+        custom = checking.load(load_templates_folder())
+        data, notes = redrafting.received(database, chosen.id, data, custom)
+        looked = importing.look_for(
+            database, chosen, file_name=file.name, data=data, notes=notes
+        )
+        typer.echo(views.plain_text(looked.name, looked.plan))
+        if looked.plan.changes_nothing:
+            typer.echo("There is nothing to import.")
+        elif yes or typer.confirm("Import?"):
+            typer.echo(_take(database, chosen, looked.import_id))
+        else:
+            typer.echo("Nothing was imported.")
 
 
-def take_back(
-    database: Database,
-    sig: Sig,
-    file: Path,
-    *,
-    yes: bool,
-    clock: Clock = system_clock,
-) -> str:
-    """Do it, and return the sentence that says what became of it.
-
-    Raises:
-        ConvenorError: the file cannot be read.
-        ImportRejectedError: it is no draft of this group, or its markers are broken.
-    """
-    data = read_up_to(file, MAX_BYTES)
-    custom = checking.load(load_templates_folder())
-    data, notes = redrafting.received(database, sig.id, data, custom)
-    looked = importing.look_for(
-        database, sig, file_name=file.name, data=data, notes=notes
-    )
-    typer.echo(views.plain_text(looked.name, looked.plan))
-    if looked.plan.changes_nothing:
-        return "There is nothing to import."
-    if not yes and not typer.confirm("Import?"):
-        return "Nothing was imported."
-    taken = importing.take_for(database, clock, sig, import_id=looked.import_id)
+def _take(database: Database, sig: Sig, import_id: int) -> str:
+    taken = importing.take_for(database, system_clock, sig, import_id=import_id)
     if not taken.is_taken:
-        raise ConvenorError(_CHANGED)
+        advice = "Look again, and run it once more."
+        raise ConvenorError(f"The paper was changed meanwhile. {advice}")
     if taken.plan.conflicts:
         return "Imported. Choose the other texts in Slack: /whitepaper conflicts"
     return "Imported."
-
-
-commands = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
-commands.command()(draft)
-commands.command()(picture)
-commands.command("import")(import_draft)

@@ -5,9 +5,10 @@ keeps its row, under the name it had.
 """
 
 import re
-from collections.abc import Collection, Mapping
-from dataclasses import dataclass, replace
-from datetime import date, datetime
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
 from zoneinfo import ZoneInfo
 
 from bot.domain.clusters import Cluster, OrganisationStatus
@@ -146,127 +147,74 @@ def read_year(text: str, today: date) -> int:
 
 def count_year(records: Records, year: int, *, today: date) -> YearReport:
     """Count a year: per cluster, for the others, and all together."""
-    held = _held(records, year)
-    shown = {None: Figures()} | {each.id: Figures() for each in records.clusters}
-    counted = _Count(records, year, held, shown)
-    counted.add_meetings()
-    counted.add_practices()
-    counted.add_actions()
-    counted.add_recommendations()
+    zone = ZoneInfo(records.zone)
+    held = {
+        each.id
+        for each in records.meetings
+        if each.status is MeetingStatus.HELD
+        and each.starts_at.astimezone(zone).year == year
+    }
+    adopted = [
+        each
+        for each in records.recommendations
+        if each.status is RecommendationStatus.ADOPTED
+    ]
+    of_year = [e for e in adopted if records.decided_in.get(e.decision or 0) in held]
+    known = {each.id for each in records.clusters}
+    counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
+    for name, clusters in _things(records, year, held, of_year):
+        total[name] += 1
+        for cluster in {each if each in known else None for each in clusters}:
+            counts[cluster][name] += 1
+    figures = {each: Figures(**counts[each]) for each in (None, *known)}
     return YearReport(
         group=records.group,
         year=year,
         until=today if year == today.year else None,
         held=len(held),
-        clusters=_rows(records, counted.figures),
-        others=counted.figures[None],
-        total=counted.total,
-        undated=sum(
-            item.decision is None or item.decision not in records.decided_in
-            for item in _adopted(records)
-        ),
+        clusters=_rows(records, figures),
+        others=figures[None],
+        total=Figures(**total),
+        undated=sum(each.decision not in records.decided_in for each in adopted),
     )
 
 
-def _held(records: Records, year: int) -> dict[int, Meeting]:
-    zone = ZoneInfo(records.zone)
-    return {
-        each.id: each
-        for each in records.meetings
-        if each.status is MeetingStatus.HELD
-        and each.starts_at.astimezone(zone).year == year
-    }
+def _things(
+    records: Records, year: int, held: set[int], adopted: list[Recommendation]
+) -> Iterator[tuple[str, list[int | None]]]:
+    """Yield each thing that counts in a year: as which figure, and for whom."""
+    for meeting in held:
+        for cluster in set(records.present.get(meeting, ())):
+            yield "attended", [cluster]
+    givers = {}
+    for shared in records.practices:
+        giver = givers[shared.practice.number] = _giver(shared.practice)
+        years = _years(shared, ZoneInfo(records.zone))
+        yield from ((name, [giver]) for name in years if years[name] == year)
+    for action in records.actions:
+        if action.done_on and action.done_on.year == year:
+            name = "closed_late" if action.is_late else "closed_in_time"
+            yield name, [action.cluster_id]
+    for each in adopted:
+        yield "recommendations", [givers[e] for e in each.evidence if e in givers]
 
 
-def _adopted(records: Records) -> list[Recommendation]:
-    wanted = RecommendationStatus.ADOPTED
-    return [each for each in records.recommendations if each.status is wanted]
+def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
+    """Return the years of submission and acceptance.
 
-
-@dataclass(slots=True)
-class _Count:
-    """The count while it goes on; figures by cluster id, None for the others."""
-
-    records: Records
-    year: int
-    held: Mapping[int, Meeting]
-    figures: dict[int | None, Figures]
-    in_year: int = 0
-
-    def add_meetings(self) -> None:
-        for meeting in self.held:
-            for cluster in set(self.records.present.get(meeting, ())):
-                self._add(cluster, attended=1)
-
-    def add_practices(self) -> None:
-        for shared in self.records.practices:
-            given, accepted = self._years(shared)
-            cluster = _giver(shared.practice)
-            self._add(
-                cluster,
-                submitted=given == self.year,
-                accepted=accepted == self.year,
-            )
-
-    def add_actions(self) -> None:
-        for action in self.records.actions:
-            if action.done_on is None or action.done_on.year != self.year:
-                continue
-            late = action.is_late
-            self._add(action.cluster_id, closed_in_time=not late, closed_late=late)
-
-    def add_recommendations(self) -> None:
-        givers = {
-            each.practice.number: _giver(each.practice)
-            for each in self.records.practices
-        }
-        for item in _adopted(self.records):
-            if self.records.decided_in.get(item.decision or 0) not in self.held:
-                continue
-            self.in_year += 1
-            known = [givers[number] for number in item.evidence if number in givers]
-            for cluster in {each if each in self.figures else None for each in known}:
-                self._add(cluster, recommendations=1)
-
-    @property
-    def total(self) -> Figures:
-        """Everything once: a recommendation may rest on several clusters."""
-        rows = self.figures.values()
-        return Figures(
-            attended=sum(each.attended for each in rows),
-            submitted=sum(each.submitted for each in rows),
-            accepted=sum(each.accepted for each in rows),
-            closed_in_time=sum(each.closed_in_time for each in rows),
-            closed_late=sum(each.closed_late for each in rows),
-            recommendations=self.in_year,
-        )
-
-    def _add(self, cluster: int | None, **more: int) -> None:
-        key = cluster if cluster in self.figures else None
-        before = self.figures[key]
-        changed = {
-            name: getattr(before, name) + number for name, number in more.items()
-        }
-        self.figures[key] = replace(before, **changed)
-
-    def _years(self, shared: SharedPractice) -> tuple[int | None, int | None]:
-        """Return the years of submission and acceptance.
-
-        Where no moment is recorded, as in imported lists, it is the day the author
-        agreed to publish: without that word nothing is submitted.
-        """
-        practice = shared.practice
-        given = self._year_of(practice.submitted_at)
-        if given is None and shared.given_on:
-            given = shared.given_on.year
-        accepted = self._year_of(practice.accepted_at)
-        if accepted is None and is_accepted(practice):
-            accepted = given
-        return given, accepted
-
-    def _year_of(self, moment: datetime | None) -> int | None:
-        zone = ZoneInfo(self.records.zone)
-        return moment.astimezone(zone).year if moment else None
+    Where no moment is recorded, as in imported lists, it is the day the author agreed
+    to publish: without that word nothing is submitted.
+    """
+    practice = shared.practice
+    submitted, accepted = (
+        each.astimezone(zone).year if each else None
+        for each in (practice.submitted_at, practice.accepted_at)
+    )
+    if submitted is None and shared.given_on:
+        submitted = shared.given_on.year
+    if accepted is None and is_accepted(practice):
+        accepted = submitted
+    return {"submitted": submitted, "accepted": accepted}
 
 
 def _giver(practice: Practice) -> int | None:

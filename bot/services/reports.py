@@ -1,15 +1,10 @@
 """The figures of a year, for members and for the operator."""
 
-from datetime import date
-
-from sqlmodel import Session
-
 from bot.domain.clock import Clock
 from bot.domain.permissions import Permission
 from bot.domain.reports import YearReport, count_year, read_year
 from bot.domain.sigs import Sig
-from bot.services.callers import today
-from bot.services.work import Asked, reads
+from bot.services.work import Asked, Work, reads
 from storage import reports as rows
 from storage import sigs as sig_rows
 from storage.database import Database
@@ -18,7 +13,7 @@ from storage.database import Database
 @reads(Permission.READ_STATUS)
 def read(work: Asked, *, year: str = "") -> YearReport:
     """Return the figures of a year, as it was typed; of the present one without."""
-    return _counted(work.session, work.sig, work.today, year)
+    return _counted(work, year)
 
 
 def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearReport:
@@ -29,10 +24,10 @@ def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearRep
         InvalidInputError: that is no year, or not yet.
     """
     with db.read() as session:
-        return _counted(session, sig, today(clock, sig), year)
+        return _counted(Work(session=session, sig=sig, now=clock()), year)
 
 
-def _counted(session: Session, sig: Sig, day: date, year: str) -> YearReport:
-    wanted = read_year(year, day)
-    records = rows.records(session, sig_rows.get(session, sig.id))
-    return count_year(records, wanted, today=day)
+def _counted(work: Work, year: str) -> YearReport:
+    wanted = read_year(year, work.today)
+    records = rows.records(work.session, sig_rows.get(work.session, work.sig.id))
+    return count_year(records, wanted, today=work.today)

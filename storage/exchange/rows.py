@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
+from dataclasses import fields
 from operator import attrgetter, itemgetter
 from typing import Any, TypeVar
 
@@ -204,7 +205,7 @@ class Rows:
 
     def add_to(self, row: Any, record: Any, **more: Any) -> None:
         """Store what only files know of a record, where its row does not say it yet."""
-        leave = type(record).__mro__[1].__dataclass_fields__
+        leave = [each.name for each in fields(type(record).__mro__[1])]
         for name, value in (self.values(record, type(row), leave=leave) | more).items():
             if value is not None and getattr(row, name) is None:
                 setattr(row, name, value)

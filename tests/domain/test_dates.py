@@ -21,7 +21,7 @@ from hypothesis import strategies as st
 
 from bot.domain import dates
 from bot.domain.dates import Ambiguous, Impossible, Now, Past, Understood
-from bot.domain.dates.meanings import UNCLEAR
+from bot.domain.dates.days import UNCLEAR
 from templates.documents.words import long_date
 from templates.meetings import words
 

@@ -10,7 +10,7 @@ March and "next Friday" as the day after tomorrow without saying so, and find da
 where none is meant.
 """
 
-from bot.domain.dates.meanings import (
+from bot.domain.dates.days import (
     Ambiguous,
     Impossible,
     Now,

@@ -6,7 +6,7 @@ from datetime import date, time, timedelta
 
 from anyascii import anyascii
 
-from bot.domain.dates.meanings import Now, Understood
+from bot.domain.dates.days import Now, Understood
 from bot.domain.dates.phrases import read
 
 _YEAR_FIRST = re.compile(

@@ -15,9 +15,10 @@ from math import ceil
 from dateutil.easter import easter
 
 from bot.domain.dates import days, words
-from bot.domain.dates.days import DAY, WEEK
-from bot.domain.dates.meanings import (
+from bot.domain.dates.days import (
+    DAY,
     UNCLEAR,
+    WEEK,
     Ambiguous,
     Impossible,
     Meant,

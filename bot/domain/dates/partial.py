@@ -3,9 +3,8 @@
 import re
 from datetime import date
 
-from bot.domain.dates.days import day_of
+from bot.domain.dates.days import Impossible, day_of
 from bot.domain.dates.forms import values
-from bot.domain.dates.meanings import Impossible
 from bot.domain.dates.words import taken_apart
 
 _ISO = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)

@@ -9,7 +9,7 @@ from itertools import groupby
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.dates import days, forms, words
-from bot.domain.dates.meanings import (
+from bot.domain.dates.days import (
     UNCLEAR,
     Ambiguous,
     Impossible,
