@@ -120,7 +120,7 @@ def test_no_word_of_a_line_is_ever_lost(text, today):
         return
     assert found.reading is not None
     rest = found.whole.replace(found.title, "", 1)
-    signs = ' \t\n,;:.!?()[]"-\u2013\u2014'
+    signs = ' \t\n,;:.!?()[]/"-\u2013\u2014'
     assert rest.strip(signs) == found.reading.words.strip(signs)
 
 
