@@ -12,6 +12,8 @@ from handlers.callers import NewcomerError, newcomer
 from handlers.errors import Work
 from handlers.listeners import Listeners, asked
 from templates.members import lists, messages, welcome
+from templates.members.forms import About, read_about
+from templates.messages import paragraph
 
 
 def register(on: Asking) -> None:
@@ -22,14 +24,12 @@ def register(on: Asking) -> None:
         """Let somebody ask whom no group has to know yet."""
         return lambda args: then(Ask(args, deps))
 
-    def go_on(ask: Ask) -> None:
-        _go_on(ask, listeners)
-
+    go_on = asks(lambda ask: _go_on(ask, listeners))
     listeners.newcomers(
         then=lambda args, error: _welcome(Ask(args, deps), error, asked(args))
     )
-    listeners.view(welcome.WELCOME, take=asks(_take_welcome), then=asks(go_on))
-    listeners.view(welcome.NOT_LISTED, take=asks(_take_unlisted), then=asks(go_on))
+    listeners.view(welcome.WELCOME, take=asks(_take_welcome), then=go_on)
+    listeners.view(welcome.NOT_LISTED, take=asks(_take_unlisted), then=go_on)
     on.options(welcome.CLUSTER_SEARCH, take=_find_cluster)
     listeners.event("user_change", then=asks(_account_changed))
     on.action(messages.CHOOSE_CLUSTER, then=_choose)
@@ -49,7 +49,7 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
     if found.cluster is not None and not found.shows_notice:
         ask.tell(lists.speaks_already(found.cluster.name))
         return
-    about = welcome.About(
+    about = About(
         sig_id=found.sig.id,
         team=newcomer.origin.user_team_id,
         zone=newcomer.zone,
@@ -66,13 +66,13 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
 
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
-    return welcome.options(members.search_clusters(ask.deps.db, ask.origin, typed))
+    return welcome.found(members.search_clusters(ask.deps.db, ask.origin, typed))
 
 
 def _take_welcome(ask: Ask) -> None:
     chosen = welcome.read_chosen(ask.view)
     if chosen.is_unlisted:
-        again = welcome.not_listed(welcome.read_about(ask.view))
+        again = welcome.not_listed(read_about(ask.view))
         ask.args.ack(response_action="update", view=again)
     else:
         _join(ask, cluster_id=chosen.cluster_id)
@@ -85,7 +85,7 @@ def _take_unlisted(ask: Ask) -> None:
 def _join(
     ask: Ask, *, cluster_id: int | None = None, proposed: Values | None = None
 ) -> None:
-    about = welcome.read_about(ask.view)
+    about = read_about(ask.view)
     ask.args.context["joined"] = members.join(
         *ask.deps.given,
         newcomer(ask.args, ask.deps, team=about.team),
@@ -107,19 +107,19 @@ def _go_on(ask: Ask, listeners: Listeners) -> None:
         voter = joined.voice.user_id if joined.voice else None
         is_new = joined.has_proposed
         ask.tell(welcome.come_in(joined.cluster, voter=voter, has_proposed=is_new))
-    wanted = welcome.read_about(ask.view).asked
+    wanted = read_about(ask.view).asked
     if wanted:
         listeners.again(ask.args, wanted)
     elif wanted is not None:
-        ask.tell(welcome.asked_again())
+        ask.tell(paragraph(welcome.ASKED_AGAIN))
 
 
 def _decide(ask: Ask) -> None:
     """Let a proposed cluster in, or not."""
-    sig_id, proposal_id, version = messages.read_ids(ask.value)
+    sig_id, proposal_id, version = ask.numbers
     is_added = ask.pressed == messages.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster
-    news = ask.of(sig_id).save(decide, proposal_id=proposal_id, version=int(version))
+    news = ask.of(sig_id).save(decide, proposal_id=proposal_id, version=version)
     ask.tell(messages.decided_for_actor(news))
 
 

@@ -9,9 +9,9 @@ from bot.domain.matching import Statement
 from bot.services import matching
 from handlers.asking import Ask, Asking, Options
 from templates import help as helps
-from templates.matching import asking, form, lists
-from templates.matching.form import Filled, Form
-from templates.matching.lists import Place
+from templates.matching import asking
+from templates.matching import offers as views
+from templates.matching.offers import Filled, Form, Place
 from templates.messages import Post
 
 COMMAND = "/sig"
@@ -21,15 +21,15 @@ def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "offer", then=_offer)
     on.word(COMMAND, "match", then=lambda ask, _: _matches(ask))
-    on.form(form.OFFER_FORM, take=_take, whole=_whole)
-    on.options(form.PRACTICE_SEARCH, take=_search)
-    on.action(*lists.SHOW.values(), lists.BEFORE, lists.AFTER, then=_turn)
-    on.action(lists.NEW, then=_open)
-    on.action(lists.EDIT, then=_edit)
-    on.action(lists.CLOSE, then=_close)
-    on.action(lists.REOPEN, then=_reopen)
-    on.action(lists.MATCH_BEFORE, lists.MATCH_AFTER, then=_turn_matches)
-    on.action(lists.INTRODUCE, then=_introduce)
+    on.form(views.OFFER_FORM, take=_take, whole=_whole)
+    on.options(views.PRACTICE_SEARCH, take=_search)
+    on.action(*views.SHOW.values(), views.BEFORE, views.AFTER, then=_turn)
+    on.action(views.NEW, then=_open)
+    on.action(views.EDIT, then=_edit)
+    on.action(views.CLOSE, then=_close)
+    on.action(views.REOPEN, then=_reopen)
+    on.action(views.MATCH_BEFORE, views.MATCH_AFTER, then=_turn_matches)
+    on.action(views.INTRODUCE, then=_introduce)
     on.action(asking.YES, asking.NO, then=_answer)
 
 
@@ -47,26 +47,26 @@ def _open(ask: Ask) -> None:
     choices = ask.read(matching.choices)
     about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id)
     filled = Filled(statement=Statement(until=choices.until))
-    ask.open(form.view(about, filled, choices.themes))
+    ask.open(views.view(about, filled, choices.themes))
 
 
 def _edit(ask: Ask) -> None:
-    offer = ask.read(matching.editable, offer_id=lists.read_row(ask.value)[0])
+    offer = ask.read(matching.editable, offer_id=views.read_row(ask.value)[0])
     about = Form(sig_id=ask.who.sig.id, offer_id=offer.id, version=offer.version)
     themes = ask.read(matching.choices).themes
-    ask.open(form.view(about, form.filled_with(offer), themes))
+    ask.open(views.view(about, views.filled_with(offer), themes))
 
 
 def _whole(ask: Ask) -> View:
-    about, filled = form.read_form(ask.view), form.read_filled(ask.view)
+    about, filled = views.read_form(ask.view), views.read_filled(ask.view)
     if about.offer_id is not None and not filled.practice:
         offer = ask.read(matching.editable, offer_id=about.offer_id)
-        filled = replace(filled, practice=form.filled_with(offer).practice)
-    return form.view(about, filled, ask.read(matching.choices).themes)
+        filled = replace(filled, practice=views.filled_with(offer).practice)
+    return views.view(about, filled, ask.read(matching.choices).themes)
 
 
 def _take(ask: Ask) -> Post | View:
-    about, filled = form.read_form(ask.view), form.read_filled(ask.view)
+    about, filled = views.read_form(ask.view), views.read_filled(ask.view)
     said, confirmed = filled.statement, about.confirmed
     if about.offer_id is None:
         saved = ask.save(
@@ -81,57 +81,57 @@ def _take(ask: Ask) -> Post | View:
             confirmed=confirmed,
         )
     if saved.offer is not None:
-        return lists.saved(saved.offer)
+        return views.saved(saved.offer)
     if saved.newer is not None:
         about = replace(about, version=saved.newer.version)
     if saved.warned:
         about = replace(about, confirmed=fingerprint(said.text))
     themes = ask.read(matching.choices).themes
-    return form.view(about, filled, themes, warned=saved.warned, newer=saved.newer)
+    return views.view(about, filled, themes, warned=saved.warned, newer=saved.newer)
 
 
 def _search(ask: Ask, typed: str) -> Options:
-    return form.practice_options(ask.read(matching.practices_to_choose, typed=typed))
+    return views.practice_options(ask.read(matching.practices_to_choose, typed=typed))
 
 
 def _list(ask: Ask, place: Place, *, said: str = "") -> Post:
-    return lists.listing(ask.read(matching.listed, shown=place.shown), place, said=said)
+    return views.listing(ask.read(matching.listed, shown=place.shown), place, said=said)
 
 
 def _turn(ask: Ask) -> None:
-    ask.tell(_list(ask, lists.read_place(ask.value)), instead=True)
+    ask.tell(_list(ask, views.read_place(ask.value)), instead=True)
 
 
 def _close(ask: Ask) -> None:
-    offer_id, place = lists.read_row(ask.value)
-    said = lists.closed(ask.save(matching.close, offer_id=offer_id))
+    offer_id, place = views.read_row(ask.value)
+    said = views.closed(ask.save(matching.close, offer_id=offer_id))
     ask.tell(_list(ask, place, said=said), instead=True)
 
 
 def _reopen(ask: Ask) -> None:
-    offer_id, place = lists.read_row(ask.value)
-    said = lists.reopened(ask.save(matching.reopen, offer_id=offer_id))
+    offer_id, place = views.read_row(ask.value)
+    said = views.reopened(ask.save(matching.reopen, offer_id=offer_id))
     ask.tell(_list(ask, place, said=said), instead=True)
 
 
 def _matches(ask: Ask) -> None:
-    ask.tell(lists.matches(ask.read(matching.matches)))
+    ask.tell(views.matches(ask.read(matching.matches)))
 
 
 def _turn_matches(ask: Ask) -> None:
     found = ask.read(matching.matches)
-    ask.tell(lists.matches(found, offset=int(ask.value)), instead=True)
+    ask.tell(views.matches(found, offset=int(ask.value)), instead=True)
 
 
 def _introduce(ask: Ask) -> None:
-    need_id, offer_id, offset = lists.read_pair(ask.value)
+    need_id, offer_id, offset = ask.numbers
     match = ask.save(matching.propose, need_id=need_id, offer_id=offer_id)
-    found, said = ask.read(matching.matches), lists.asked(match)
-    ask.tell(lists.matches(found, offset=offset, said=said), instead=True)
+    found, said = ask.read(matching.matches), views.asked(match)
+    ask.tell(views.matches(found, offset=offset, said=said), instead=True)
 
 
 def _answer(ask: Ask) -> None:
-    introduction_id, sig_id = asking.read_answer(ask.value)
+    introduction_id, sig_id = ask.numbers
     yes = ask.pressed == asking.YES
     asked = ask.of(sig_id).save(
         matching.answer, introduction_id=introduction_id, yes=yes

@@ -1,6 +1,5 @@
 """`/sig members`: who is in the group, roles, and externals."""
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -8,15 +7,15 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.members import account_in
-from bot.domain.permissions import Permission
+from bot.domain.permissions import Permission, Role
 from bot.services import members
 from bot.services.members import Account
 from handlers.asking import Ask, Asking, Options
-from handlers.callers import account_of, origin_of
+from handlers.callers import account_of
 from handlers.listeners import Listeners
 from templates.members import forms, lists, messages
 from templates.members.forms import About
-from templates.messages import Post
+from templates.messages import Post, paragraph
 
 COMMAND = "/sig"
 PRACTICE = "/practice"
@@ -52,12 +51,12 @@ def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
     # The names of people are decoded in what follows the word.
     user = account_in(str(ask.args.body.get("text") or ""))
     match word:
-        case "show":
-            _of_person(ask, user, _card)
-        case "remove":
-            _of_person(ask, user, _ask_to_remove)
+        case "show" | "remove" if user is None:
+            ask.tell(paragraph(lists.WHO_IS_MEANT))
+        case "show" | "remove":
+            ask.tell(_about(ask, word, ask.read(members.id_of, user_id=str(user))))
         case "leave":
-            members.require_leavable(ask.deps.db, caller=ask.who)
+            ask.read(members.require_leavable)
             ask.tell(lists.ask_to_leave(ask.who.sig))
         case "change":
             _change(ask, user)
@@ -71,19 +70,10 @@ def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
             ask.tell(_list(ask, "" if word == "list" else rest[:_ONLY]))
 
 
-def _of_person(ask: Ask, user: str | None, show: Callable[[Ask, int], Post]) -> None:
-    """Show something about the person that a command names."""
-    if user is None:
-        ask.tell(lists.who_is_meant())
-    else:
-        ask.tell(show(ask, ask.read(members.id_of, user_id=user)))
-
-
-def _card(ask: Ask, person_id: int) -> Post:
-    return lists.card(ask.read(members.shown, person_id=person_id))
-
-
-def _ask_to_remove(ask: Ask, person_id: int) -> Post:
+def _about(ask: Ask, word: str, person_id: int) -> Post:
+    """Show the person that a command names, or ask before they are taken out."""
+    if word == "show":
+        return lists.card(ask.read(members.shown, person_id=person_id))
     return lists.ask_to_remove(ask.read(members.to_remove, person_id=person_id))
 
 
@@ -122,7 +112,7 @@ def _change(ask: Ask, user: str | None) -> None:
 def _change_form(ask: Ask, user: str) -> View:
     """Return the form for one account; Slack is asked only about a new one."""
     found = ask.read(members.place_form, user_id=user)
-    known = found.account or account_of(ask.args, user)
+    known = found.entry.member.person if found.entry else account_of(ask.args, user)
     about = About(
         sig_id=ask.who.sig.id,
         user=user,
@@ -134,21 +124,20 @@ def _change_form(ask: Ask, user: str) -> View:
 
 
 def _take_change(ask: Ask) -> Post:
-    about, (role, cluster_id) = forms.read_about(ask.view), forms.read_change(ask.view)
+    about, typed = forms.read_about(ask.view), ask.typed
     changed = ask.save(
         members.change,
         account=_account(about),
         version=about.version,
-        role=role,
-        cluster_id=cluster_id,
+        role=Role(typed.get("role") or ""),
+        cluster_id=int(typed.get("cluster") or 0) or None,
     )
     return lists.changed(changed)
 
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
     ask.require(Permission.MANAGE_MEMBERS)
-    origin = origin_of(ask.args)
-    found = members.search_clusters(ask.deps.db, origin, typed)
+    found = members.search_clusters(ask.deps.db, ask.origin, typed)
     return forms.options(found, ask.view)
 
 
@@ -156,12 +145,9 @@ def _invite(ask: Ask, *, user: str | None = None, person_id: int | None = None) 
     form = ask.read(members.invitation_form, person_id=person_id)
     about = About(sig_id=ask.who.sig.id, user=user)
     if form.entry is not None:
-        known = form.entry.member
+        person, version = form.entry.member.person, form.entry.member.place.version
         about = replace(
-            about,
-            user=known.person.user_id,
-            team=known.person.team_id,
-            version=known.place.version,
+            about, user=person.user_id, team=person.team_id, version=version
         )
     ask.open(forms.invite(about, form))
 

@@ -1,14 +1,15 @@
 """What registers do alike: words after `/sig`, buttons, pages, and the form."""
 
-from abc import ABC, abstractmethod
 from collections.abc import Callable
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Generic, TypeVar
 
 from slack_sdk.models.views import View
 
-from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers.edited import Card, Edited
 from bot.services import registers
+from bot.services.work import UseCase
 from handlers.asking import Ask, Asking
 from templates import growing, pages
 from templates import registers as views
@@ -16,86 +17,83 @@ from templates.forms import About
 from templates.messages import Post, sentence
 
 COMMAND = "/sig"
-F = TypeVar("F")
-Does = Callable[[Ask, F], None]
+C = TypeVar("C", bound=Card[Any])
+Does = Callable[[Ask, C], None]
 Save = Callable[..., Any]
-# Makes the form anew where somebody else saved meanwhile.
+# Makes the form of a record, or the empty one, for those who may fill it.
+Form = Callable[[Ask, About, C | None], View]
+# Makes it anew where somebody else saved meanwhile.
 Again = Callable[[Ask, About, Edited[Any]], View]
 
 
-class Register(ABC, Generic[F]):
-    """One register; ``F`` is what is found when somebody names or presses a record."""
+@dataclass(frozen=True, kw_only=True)
+class Register(Generic[C]):
+    """One register with its use cases and views; ``C`` is the card of a record.
 
+    ``own`` finds what `edit` without a name means; ``words`` are what else can be done
+    with a record that is named.
+    """
+
+    on: Asking
     noun: str
+    listed: UseCase[..., Any]
+    find: UseCase[..., C]
+    read: UseCase[..., C]
+    listing: Callable[[Any, int], Post]
+    card: Callable[[C, str], Post]
+    form: Form[C]
+    own: UseCase[..., C] | None = None
+    words: dict[str, Does[C]] = field(default_factory=dict)
 
-    def __init__(self, on: Asking) -> None:
-        self.on, many = on, f"{self.noun}s"
-        self.words: dict[str, Does[F]] = {"show": self.show, "edit": self.edit}
+    def __post_init__(self) -> None:
+        many = f"{self.noun}s"
         self.on.word(COMMAND, many, self.noun, then=self.typed)
-        self.press(f"{many}_show", self.show)
-        self.press(f"{many}_edit", self.edit)
-        self.on.action(f"{many}_add", then=self.add)
+        self.offer("show", f"{many}_show", self.show)
+        self.offer("edit", f"{many}_edit", self.edit)
+        self.on.action(f"{many}_add", then=self.edit)
         self.on.action(*pages.turns(many), then=self.turn)
 
-    @abstractmethod
-    def listing(self, ask: Ask, offset: int) -> Post:
-        """Return a page of the list."""
-
-    @abstractmethod
-    def find(self, ask: Ask, name: str) -> F:
-        """Return the record that somebody names."""
-
-    @abstractmethod
-    def read(self, ask: Ask, record_id: int) -> F:
-        """Return the record with this id."""
-
-    @abstractmethod
-    def card(self, found: F, *, saved: bool = False) -> Post:
-        """Show a record."""
-
-    @abstractmethod
-    def form(self, ask: Ask, about: About, found: F | None) -> View:
-        """Return the form, empty for a new record, for those who may fill it."""
+    def offer(self, word: str, action_id: str, does: Does[C]) -> None:
+        """Bind what is done with a record: to a word before its name, and a button."""
+        self.words[word] = does
+        self.on.action(
+            action_id,
+            then=lambda ask: does(ask, ask.read(self.read, record_id=int(ask.value))),
+        )
 
     def typed(self, ask: Ask, text: str) -> None:
         """Do what the words after the register's name say."""
         word, _, name = text.partition(" ")
         if word.lower() in {"", "list"}:
-            ask.tell(self.listing(ask, 0))
+            ask.tell(self.listing(ask.read(self.listed), 0))
         elif word.lower() == "add":
-            self.add(ask)
+            self.edit(ask)
+        elif self.own and text.lower() == "edit":
+            self.edit(ask, ask.read(self.own))
         elif does := self.words.get(word.lower()):
-            does(ask, self.find(ask, name.strip()))
+            does(ask, ask.read(self.find, name=name.strip()))
         else:
-            self.show(ask, self.find(ask, text))
+            self.show(ask, ask.read(self.find, name=text))
 
     def turn(self, ask: Ask) -> None:
         """Show another page of the list."""
-        ask.tell(self.listing(ask, int(ask.value)), instead=True)
+        offset = int(ask.value)
+        ask.tell(self.listing(ask.read(self.listed), offset), instead=True)
 
-    def show(self, ask: Ask, found: F) -> None:
+    def show(self, ask: Ask, found: C) -> None:
         """Show a record."""
-        ask.tell(self.card(found))
+        ask.tell(self.card(found, ""))
 
-    def add(self, ask: Ask) -> None:
-        """Open the empty form."""
-        ask.open(self.form(ask, ask.new(), None))
-
-    def edit(self, ask: Ask, found: F) -> None:
-        """Open the form of a record."""
-        ask.open(self.form(ask, ask.new(), found))
+    def edit(self, ask: Ask, found: C | None = None) -> None:
+        """Open the form of a record, or the empty one."""
+        about = ask.new().of(found.record) if found else ask.new()
+        ask.open(self.form(ask, about, found))
 
     def whole(self, ask: Ask) -> View:
         """Return the form that was used with all that it asks."""
         known = ask.about.record_id
-        found = self.read(ask, known) if known else None
+        found = ask.read(self.read, record_id=known) if known else None
         return growing.remembering(self.form(ask, ask.about, found), ask.view)
-
-    def press(self, action_id: str, does: Does[F]) -> None:
-        """Bind a button at a record."""
-        self.on.action(
-            action_id, then=lambda ask: does(ask, self.read(ask, int(ask.value)))
-        )
 
     def submitted(
         self,
@@ -110,9 +108,9 @@ class Register(ABC, Generic[F]):
 
         def take(ask: Ask) -> Post | View:
             edited = save(ask, edit=edit, add=add)
-            if edited.typed is None:
-                return self.card(self.read(ask, edited.stored.id), saved=True)
-            return again(ask, ask.about.of(edited.stored), edited)
+            if edited.typed is not None:
+                return again(ask, ask.about.of(edited.stored), edited)
+            return self.card(ask.read(self.read, record_id=edited.stored.id), "Saved. ")
 
         self.on.form(form_id, take=take, whole=whole)
 
@@ -129,51 +127,60 @@ def save(ask: Ask, *, edit: Save, add: Save) -> Edited[Any]:
     return edited
 
 
-class Plain(Register[Shelf[Any]]):
-    """A register that has nothing particular: its records say how they are shown."""
+def bind(
+    on: Asking,
+    register: registers.Register[Any],
+    *,
+    listing: Callable[[Any, int], Post],
+    card: Callable[[Any, str], Post],
+    form: Callable[[Ask, About, Edited[Any], Any], View],
+) -> Register[Any]:
+    """Bind a register whose use cases are those that registers share.
 
-    def __init__(self, on: Asking, register: registers.Register[Any]) -> None:
-        self.noun, self.register = register.rows.noun, register
-        super().__init__(on)
-        self.submitted(
-            f"{self.noun}_details",
-            self.again,
-            edit=partial(registers.edit, register=register),
-            add=partial(registers.add, register=register),
-            whole=self.whole,
-        )
-        self.on.action(f"{self.noun}s_remove", then=self.remove)
+    Its ``form`` is given the record, and the card where one was opened.
+    """
 
-    def listing(self, ask: Ask, offset: int) -> Post:
-        """Return a page of the list."""
-        found = ask.read(registers.listed, register=self.register)
-        return views.shelf(self.noun, found, offset)
+    def opened(ask: Ask, about: About, found: Card[Any] | None) -> View:
+        ask.require(register.manage)
+        record = found.record if found else register.blank
+        return form(ask, about, Edited(stored=record), found)
 
-    def find(self, ask: Ask, name: str) -> Shelf[Any]:
-        """Return the record that somebody names."""
-        return ask.read(registers.find, register=self.register, name=name)
+    return Register(
+        on=on,
+        noun=register.rows.noun,
+        listed=partial(registers.listed, register=register),
+        find=partial(registers.find, register=register),
+        read=partial(registers.read, register=register),
+        listing=listing,
+        card=card,
+        form=opened,
+    )
 
-    def read(self, ask: Ask, record_id: int) -> Shelf[Any]:
-        """Return the record with this id."""
-        return ask.read(registers.read, register=self.register, record_id=record_id)
 
-    def card(self, found: Shelf[Any], *, saved: bool = False) -> Post:
-        """Show a record."""
-        return views.one(self.noun, found, saved=saved)
+def bind_details(
+    bound: Register[Any], register: registers.Register[Any], again: Again
+) -> None:
+    """Bind the form that adds and edits its records."""
+    edit = partial(registers.edit, register=register)
+    add = partial(registers.add, register=register)
+    bound.submitted(
+        f"{bound.noun}_details", again, edit=edit, add=add, whole=bound.whole
+    )
 
-    def form(self, ask: Ask, about: About, found: Shelf[Any] | None) -> View:
-        """Return the form, for those who may fill it."""
-        ask.require(self.register.manage)
-        record = found.records[0] if found else self.register.blank
-        return views.form(self.noun, about.of(record) if found else about, record)
 
-    def again(self, _ask: Ask, about: About, edited: Edited[Any]) -> View:
-        """Return the form with what somebody else saved."""
-        return views.form(self.noun, about, edited.typed, edited.stored)
+def bind_plain(on: Asking, register: registers.Register[Any]) -> Register[Any]:
+    """Bind a register that has nothing particular: its records say how they look."""
+    noun = register.rows.noun
 
-    def remove(self, ask: Ask) -> None:
-        """Take the record out whose button was pressed."""
-        gone = ask.save(
-            registers.remove, register=self.register, record_id=int(ask.value)
-        )
+    def form(_: Ask, about: About, edited: Edited[Any], _card: object = None) -> View:
+        return views.form(noun, about, edited)
+
+    def remove(ask: Ask) -> None:
+        gone = ask.save(registers.remove, register=register, record_id=int(ask.value))
         ask.tell(sentence(f"{gone.name} is removed."), instead=True)
+
+    listing, card = partial(views.shelf, noun), partial(views.one, noun)
+    bound = bind(on, register, listing=listing, card=card, form=form)
+    bind_details(bound, register, form)
+    on.action(f"{noun}s_remove", then=remove)
+    return bound

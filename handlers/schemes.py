@@ -2,10 +2,9 @@
 
 from bot.services.schemes import REGISTER
 from handlers.asking import Asking
-from handlers.registers import COMMAND, Plain
+from handlers.registers import COMMAND, bind_plain
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    schemes = Plain(on, REGISTER)
-    schemes.on.word(COMMAND, "funding", then=schemes.typed)
+    on.word(COMMAND, "funding", then=bind_plain(on, REGISTER).typed)

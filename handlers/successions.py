@@ -2,10 +2,11 @@
 
 from slack_sdk.models.views import View
 
-from bot.domain.successions import Plan, Preview
+from bot.domain.successions import Plan
+from bot.domain.successions.plans import Preview
 from bot.services import successions
 from handlers.asking import Ask, Asking
-from templates.messages import Post
+from templates.messages import Post, paragraph
 from templates.successions import form
 from templates.successions import messages as views
 
@@ -26,7 +27,7 @@ def _merge(ask: Ask, rest: str) -> None:
     if rest.lower() == "list":
         ask.tell(_list(ask))
     elif rest:
-        ask.tell(views.usage())
+        ask.tell(paragraph(views.USAGE))
     else:
         _open(ask)
 
@@ -34,7 +35,7 @@ def _merge(ask: Ask, rest: str) -> None:
 def _open(ask: Ask) -> None:
     choices = ask.read(successions.choices)
     if not choices.clusters:
-        ask.tell(views.no_clusters())
+        ask.tell(paragraph(views.NO_CLUSTERS))
         return
     plan = Plan(effective_on=choices.today)
     about = form.Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id, plan=plan)
@@ -65,13 +66,13 @@ def _whole(ask: Ask) -> View:
 
 
 def _undo(ask: Ask) -> None:
-    sig_id, succession_id = views.read_pressed(ask.value)
+    sig_id, succession_id = ask.numbers
     undone = ask.of(sig_id).save(successions.undo, succession_id=succession_id)
     ask.tell(views.undone(undone), instead=True)
 
 
 def _turn(ask: Ask) -> None:
-    sig_id, offset = views.read_pressed(ask.value)
+    sig_id, offset = ask.numbers
     ask.tell(_list(ask.of(sig_id), offset), instead=True)
 
 

@@ -5,60 +5,39 @@ from slack_sdk.models.views import View
 from bot.domain.clusters import Theme
 from bot.domain.permissions import Permission
 from bot.domain.registers.edited import Edited
-from bot.domain.registers.themes import BLANK, ThemeCard
+from bot.domain.registers.themes import ThemeCard
 from bot.services import themes
 from handlers.asking import Ask, Asking
-from handlers.registers import Register
+from handlers.registers import bind
 from templates import themes as views
 from templates.forms import About
-from templates.messages import Post
+from templates.messages import Post, paragraph
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    bound = _Themes(on)
-    bound.words["merge"] = bound.ask_merge
-    bound.press(views.ASK_MERGE, bound.ask_merge)
-    bound.submitted(views.WORDS, _again, edit=themes.edit, add=themes.add)
+    own = themes.REGISTER
+    bound = bind(on, own, listing=views.listing, card=views.card, form=_form)
+    bound.offer("merge", views.ASK_MERGE, _ask_merge)
+    bound.submitted(views.WORDS, _form, edit=themes.edit, add=themes.add)
     on.form(views.MERGE, take=_merge)
     on.action(views.UNDO, then=_undo)
     on.action(views.REMOVE, then=_remove)
 
 
-class _Themes(Register[ThemeCard]):
-    noun = "theme"
-
-    def listing(self, ask: Ask, offset: int) -> Post:
-        return views.listing(ask.read(themes.listed), offset=offset)
-
-    def find(self, ask: Ask, name: str) -> ThemeCard:
-        return ask.read(themes.find, name=name)
-
-    def read(self, ask: Ask, record_id: int) -> ThemeCard:
-        return ask.read(themes.read, record_id=record_id)
-
-    def card(self, found: ThemeCard, *, saved: bool = False) -> Post:
-        return views.card(found, said="Saved. " if saved else "")
-
-    def form(self, ask: Ask, about: About, found: ThemeCard | None) -> View:
-        ask.require(Permission.MANAGE_THEMES)
-        theme = found.theme if found else BLANK
-        return views.form(about.of(theme), theme, _living(ask))
-
-    def ask_merge(self, ask: Ask, card: ThemeCard) -> None:
-        ask.require(Permission.MANAGE_THEMES)
-        found = _living(ask)
-        if card.successor:
-            self.show(ask, card)
-        elif found == (card.theme,):
-            ask.tell(views.alone())
-        else:
-            ask.open(views.merge_form(ask.new().of(card.theme), card, found))
+def _form(ask: Ask, about: About, edited: Edited[Theme], _card: object = None) -> View:
+    return views.form(about, edited, ask.read(themes.listed))
 
 
-def _again(ask: Ask, about: About, edited: Edited[Theme]) -> View:
-    mine, stored = edited.typed or BLANK, edited.stored
-    return views.form(about, mine, _living(ask), stored=stored)
+def _ask_merge(ask: Ask, card: ThemeCard) -> None:
+    ask.require(Permission.MANAGE_THEMES)
+    found = ask.read(themes.listed)
+    if card.successor:
+        ask.tell(views.card(card))
+    elif found == (card.record,):
+        ask.tell(paragraph(views.ALONE))
+    else:
+        ask.open(views.merge_form(ask.new().of(card.record), card, found))
 
 
 def _merge(ask: Ask) -> Post:
@@ -74,7 +53,3 @@ def _undo(ask: Ask) -> None:
 def _remove(ask: Ask) -> None:
     gone = ask.save(themes.remove, record_id=int(ask.value))
     ask.tell(views.removed(gone), instead=True)
-
-
-def _living(ask: Ask) -> tuple[Theme, ...]:
-    return ask.read(themes.listed).themes

@@ -1,12 +1,12 @@
 """Clusters of a group with their profiles, and its external stakeholders."""
 
 from collections import Counter
+from collections.abc import Iterable
 from dataclasses import replace
 
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Cluster, ExternalStakeholder, OrganisationStatus
-from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.practices import PracticeStatus
 from bot.domain.sigs import PersonState
@@ -14,12 +14,14 @@ from storage.conditions import Not
 from storage.directory import KEY, directory, person_key
 from storage.mapping import record_of, values_of
 from storage.members import MEMBERS
-from storage.networks import set_cluster_networks, slugs_by_cluster
-from storage.queries import Query, column
-from storage.statements import insert_record, lock_rows
+from storage.networks import network_ids
+from storage.queries import Query, column, linked, only
+from storage.statements import add_links, delete_rows, insert_record, lock_rows
 from storage.tables import (
+    ClusterNetworkRow,
     ClusterRow,
     MembershipRow,
+    NetworkRow,
     OrganisationRow,
     PersonRow,
     PracticeRow,
@@ -30,6 +32,7 @@ _OUT = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _CLUSTERS = Query(
     Cluster, ClusterRow, organisation=(ClusterRow.organisation_id, OrganisationRow)
 )
+_NETWORKS = linked(ClusterNetworkRow.network_id, NetworkRow.slug)
 _EXTERNALS = Query(
     ExternalStakeholder,
     MembershipRow,
@@ -45,7 +48,7 @@ _EXTERNALS = Query(
 def clusters(session: Session, sig_id: int) -> tuple[Cluster, ...]:
     """Return the group's clusters, first come first."""
     rows = _CLUSTERS.rows(session, sig_id=sig_id)
-    slugs = slugs_by_cluster(session, sig_id) if rows else {}
+    slugs = _NETWORKS.by(session, "cluster_id", sig_id=sig_id) if rows else {}
     return tuple(
         record_of(Cluster, e, e.organisation, networks=slugs[e.id]) for e in rows
     )
@@ -80,16 +83,14 @@ def cluster(session: Session, sig_id: int, cluster_id: int) -> Cluster:
     Raises:
         NotFoundError: there is none with this id in the group.
     """
-    for found in clusters(session, sig_id):
-        if found.id == cluster_id:
-            return found
-    raise NotFoundError("There is no such cluster in this group.")
+    found = [each for each in clusters(session, sig_id) if each.id == cluster_id]
+    return only(found, "There is no such cluster in this group.")
 
 
 def taken_keys(session: Session, sig_id: int) -> set[str]:
     """Return the keys of organisations and people: clusters share them."""
-    query = select(OrganisationRow.key).where(OrganisationRow.sig_id == sig_id)
-    return {*session.exec(query), *directory(session, sig_id).people.values()}
+    keys = column(session, OrganisationRow.key, sig_id=sig_id)
+    return {*keys, *directory(session, sig_id).names}
 
 
 def people_counts(session: Session, sig_id: int) -> dict[int, int]:
@@ -130,7 +131,7 @@ def add_cluster(session: Session, sig_id: int, cluster: Cluster) -> Cluster:
     require_new(cluster.key, column(session, OrganisationRow.key, sig_id=sig_id))
     of = insert_record(session, OrganisationRow, cluster, sig_id=sig_id)
     new = insert_record(session, ClusterRow, cluster, sig_id=sig_id, organisation_id=of)
-    set_cluster_networks(session, sig_id, cluster_id=new, slugs=cluster.networks)
+    _set_networks(session, sig_id, new, cluster.networks)
     return replace(cluster, id=new)
 
 
@@ -149,4 +150,13 @@ def update_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
     organisation.sqlmodel_update(values_of(cluster, OrganisationRow))
     row.sqlmodel_update(values_of(cluster, ClusterRow) | {"version": row.version + 1})
     session.flush()
-    set_cluster_networks(session, sig_id, cluster_id=row.id, slugs=cluster.networks)
+    _set_networks(session, sig_id, row.id, cluster.networks)
+
+
+def _set_networks(
+    session: Session, sig_id: int, cluster_id: int, slugs: Iterable[str]
+) -> None:
+    """Let a cluster take part in exactly these networks."""
+    ids, owner = network_ids(session, sig_id, slugs), {"cluster_id": cluster_id}
+    delete_rows(session, ClusterNetworkRow, **owner)
+    add_links(session, ClusterNetworkRow, owner, "network_id", ids)

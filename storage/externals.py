@@ -20,16 +20,15 @@ _PLACES = Query(
 )
 
 
+def represented(session: Session, sig_id: int) -> dict[int, tuple[str, str]]:
+    """Return name and sort of the organisations that externals come from, by person."""
+    found = _PLACES.rows(session, sig_id=sig_id, organisation_id=Not(None))
+    return {row.person_id: (row.name, row.kind) for row in found}
+
+
 def organisations(session: Session, sig_id: int) -> dict[int, str]:
     """Return the names of the organisations that externals come from, by person."""
-    found = _PLACES.rows(session, sig_id=sig_id, organisation_id=Not(None))
-    return {row.person_id: row.name for row in found}
-
-
-def kinds(session: Session, sig_id: int) -> dict[int, str]:
-    """Return what sort of organisations externals come from, by person."""
-    found = _PLACES.rows(session, sig_id=sig_id, organisation_id=Not(None))
-    return {row.person_id: row.kind for row in found}
+    return {person: name for person, (name, _) in represented(session, sig_id).items()}
 
 
 def set_organisation(

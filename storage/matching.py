@@ -7,7 +7,8 @@ from typing import Any
 from sqlmodel import Session
 
 from bot.domain.clusters import OrganisationStatus, Theme
-from bot.domain.matching import Holders, Introduction, Offer, holders
+from bot.domain.matching import Introduction, Offer
+from bot.domain.matching.pairs import Holders, holders
 from bot.domain.registers.themes import successors
 from storage import themes as theme_rows
 from storage.directory import CLUSTERS, NAME
@@ -51,23 +52,15 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
     return offer(session, before.sig_id, before.id)
 
 
-def offer(session: Session, sig_id: int, offer_id: int) -> Offer:
-    """Return a need or offer of the group.
+def offer(session: Session, sig_id: int, offer_id: int, *, lock: bool = False) -> Offer:
+    """Return a need or offer; with ``lock`` nobody else changes it until the commit.
 
     Raises:
         NotFoundError: the group has none with this id.
     """
+    if lock:
+        lock_rows(session, OfferRow, id=offer_id)
     return only(_find(session, sig_id, id=offer_id), _NO_OFFER)
-
-
-def lock_offer(session: Session, sig_id: int, offer_id: int) -> Offer:
-    """Return a need or offer that nobody else changes before this transaction ends.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    lock_rows(session, OfferRow, id=offer_id)
-    return offer(session, sig_id, offer_id)
 
 
 def offers(session: Session, sig_id: int) -> tuple[Offer, ...]:
@@ -90,33 +83,22 @@ def cluster_holders(session: Session, sig_id: int) -> Holders:
     return holders(statuses, [(old, new) for old, new in parts if old and new])
 
 
-def propose(session: Session, introduction: Introduction) -> tuple[Introduction, bool]:
+def propose(session: Session, new: Introduction) -> tuple[Introduction, bool]:
     """Store an introduction, locked, and say that it is new.
 
     The same pair again returns the first one.
     """
-    values = values_of(introduction, IntroductionRow)
+    values = values_of(new, IntroductionRow)
     is_new = insert_new(session, IntroductionRow, **values)
-    both = {"need_id": introduction.need_id, "offer_id": introduction.offer_id}
+    both = {"need_id": new.need_id, "offer_id": new.offer_id}
     (known,) = column(session, IntroductionRow.id, **both)
-    return lock_introduction(session, introduction.sig_id, known), is_new
+    return introduction(session, new.sig_id, known, lock=True), is_new
 
 
-def introduction(session: Session, sig_id: int, introduction_id: int) -> Introduction:
-    """Return an introduction of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return _INTRODUCTIONS.one(
-        session, _NO_INTRODUCTION, sig_id=sig_id, id=introduction_id
-    )
-
-
-def lock_introduction(
-    session: Session, sig_id: int, introduction_id: int
+def introduction(
+    session: Session, sig_id: int, known: int, *, lock: bool = False
 ) -> Introduction:
-    """Return an introduction that nobody else changes before this transaction ends.
+    """Return an introduction; with ``lock`` nobody else changes it until the commit.
 
     Two people who answer at the same moment then come one after the other, and the
     second sees what the first has said.
@@ -124,8 +106,9 @@ def lock_introduction(
     Raises:
         NotFoundError: the group has none with this id.
     """
-    lock_rows(session, IntroductionRow, id=introduction_id)
-    return introduction(session, sig_id, introduction_id)
+    if lock:
+        lock_rows(session, IntroductionRow, id=known)
+    return _INTRODUCTIONS.one(session, _NO_INTRODUCTION, sig_id=sig_id, id=known)
 
 
 def save_introduction(session: Session, changed: Introduction) -> Introduction:

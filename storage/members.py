@@ -110,9 +110,7 @@ def link_person(
 def actor(session: Session, sig_id: int, person_id: int) -> Actor | None:
     """Return the person as the group sees them, or None for a stranger."""
     place = membership(session, sig_id, person_id)
-    if place is None:
-        return None
-    return record_of(Actor, place)
+    return record_of(Actor, place) if place else None
 
 
 def membership(session: Session, sig_id: int, person_id: int) -> Membership | None:
@@ -166,6 +164,12 @@ def set_membership(session: Session, place: Membership) -> None:
             index_elements=["sig_id", "person_id"], set_=changes
         )
     )
+
+
+def admit(session: Session, place: Membership) -> None:
+    """Do the same, and forget that they had left or were taken out."""
+    set_membership(session, place)
+    forget(session, place.sig_id, place.person_id)
 
 
 def first_with(
@@ -239,8 +243,7 @@ def place_of(session: Session, sig_id: int, person_id: int) -> Membership | None
     former = _kept_row(session, sig_id, person_id)
     if former is None:
         return None
-    place = _unpacked(former.place)
-    row = MembershipRow(sig_id=sig_id, person_id=person_id, **place)
+    row = MembershipRow(sig_id=sig_id, person_id=person_id, **_unpacked(former.place))
     return record_of(Membership, row)
 
 

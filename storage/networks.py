@@ -1,21 +1,19 @@
 """Networks, projects and platforms a group keeps relations with."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from sqlmodel import Session
 
 from bot.domain.clusters import Network
 from storage.conditions import Not
-from storage.queries import Query, linked, pairs
+from storage.queries import Query, pairs
 from storage.registers import Rows
-from storage.statements import add_links, delete_rows
-from storage.tables import ClusterNetworkRow, NetworkRow, PersonRow
+from storage.tables import NetworkRow, PersonRow
 from storage.vocabulary import ids_of
 
 ROWS = Rows(Network, NetworkRow, "network")
 networks, lock = ROWS.all, ROWS.lock
 add_network, save_network = ROWS.add, ROWS.save
-_OF_CLUSTERS = linked(ClusterNetworkRow.network_id, NetworkRow.slug)
 _LIAISONS = Query(
     lambda row: (row.liaison_person_id, row.user_id),
     NetworkRow,
@@ -39,22 +37,3 @@ def network_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int
         return []
     known = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
     return ids_of("network", wanted, known=known)
-
-
-def set_cluster_networks(
-    session: Session, sig_id: int, *, cluster_id: int, slugs: Iterable[str]
-) -> None:
-    """Let a cluster take part in exactly these networks.
-
-    Raises:
-        InvalidInputError: one of them is not known.
-    """
-    ids = network_ids(session, sig_id, slugs)
-    delete_rows(session, ClusterNetworkRow, cluster_id=cluster_id)
-    owner = {"cluster_id": cluster_id}
-    add_links(session, ClusterNetworkRow, owner, "network_id", ids)
-
-
-def slugs_by_cluster(session: Session, sig_id: int) -> Mapping[int, tuple[str, ...]]:
-    """Return the networks that each cluster takes part in, by its id."""
-    return _OF_CLUSTERS.by(session, "cluster_id", sig_id=sig_id)

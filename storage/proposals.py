@@ -10,6 +10,10 @@ from storage.statements import insert_row, revise_rows
 from storage.tables import ClusterProposalRow
 
 _NONE = "There is no such proposal in this group."
+_PROPOSALS = Query(
+    lambda row: record_of(Proposal, row, cluster=record_of(ProposedCluster, row)),
+    ClusterProposalRow,
+)
 
 
 def get(session: Session, sig_id: int, proposal_id: int) -> Proposal:
@@ -39,21 +43,10 @@ def store(
 
 
 def decide(
-    session: Session,
-    proposal: Proposal,
-    *,
-    state: ProposalState,
-    by: int,
-    cluster_id: int | None = None,
+    session: Session, proposal: Proposal, *, by: int, cluster_id: int | None
 ) -> Proposal:
-    """Store what became of a proposal."""
+    """Store what became of a proposal: without a cluster it is declined."""
+    state = ProposalState.ACCEPTED if cluster_id else ProposalState.DECLINED
     values = {"state": state, "decided_by": by, "cluster_id": cluster_id}
     revise_rows(session, ClusterProposalRow, values, id=proposal.id)
     return get(session, proposal.sig_id, proposal.id)
-
-
-def _proposal(row: ClusterProposalRow) -> Proposal:
-    return record_of(Proposal, row, cluster=record_of(ProposedCluster, row))
-
-
-_PROPOSALS = Query(_proposal, ClusterProposalRow)

@@ -1,48 +1,45 @@
-"""Themes of a group; one that was merged still answers to its short name."""
+"""Themes of a group; one that was merged still answers to its short name.
 
-from collections.abc import Iterable, Sequence
-from dataclasses import replace
+What hangs on a theme is found through the tables' foreign keys, so that a feature which
+is added later cannot be forgotten when it is moved and put back.
+"""
 
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from typing import Any
+
+import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Theme
-from bot.domain.registers.themes import successors
-from storage import theme_links
-from storage.queries import Query, column
-from storage.statements import (
-    delete_rows,
-    insert_new,
-    insert_record,
-    lock_rows,
-    revise_rows,
+from bot.domain.practices import PracticeStatus
+from bot.domain.registers.themes import ThemeUse, successors
+from storage.conditions import Not
+from storage.queries import column, columns
+from storage.registers import Rows
+from storage.statements import insert_new, lock_rows, revise_rows
+from storage.tables import (
+    PracticeRevisionRow,
+    PracticeRow,
+    PracticeThemeRow,
+    ThemeRow,
+    metadata,
 )
-from storage.tables import ThemeRow
-from storage.vocabulary import ids_of, require_new
+from storage.tables.columns import Json
+from storage.vocabulary import ids_of
 
-_THEMES = Query(
-    Theme, ThemeRow, "position", merged_into=(ThemeRow.merged_into_id, ThemeRow.slug)
+ROWS = Rows(
+    Theme, ThemeRow, "theme", merged_into=(ThemeRow.merged_into_id, ThemeRow.slug)
 )
+all_themes, lock, add_theme, remove = ROWS.all, ROWS.lock, ROWS.add, ROWS.remove
+_Link = sa.Column[Any]
+_OUT = (PracticeStatus.DRAFT, PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
+_POSITION = "position"
 
 
 def themes(session: Session, sig_id: int) -> tuple[Theme, ...]:
     """Return the group's themes in their order, without those that were merged."""
     known = all_themes(session, sig_id)
     return tuple(theme for theme in known if theme.merged_into is None)
-
-
-def all_themes(session: Session, sig_id: int) -> tuple[Theme, ...]:
-    """Return the group's themes in their order, also those that were merged."""
-    return _THEMES.all(session, sig_id=sig_id)
-
-
-def add_theme(session: Session, sig_id: int, theme: Theme) -> Theme:
-    """Store a new theme and return it with its id.
-
-    Raises:
-        InvalidInputError: the group has a theme with this slug.
-    """
-    require_new(theme.slug, column(session, ThemeRow.slug, sig_id=sig_id))
-    return replace(theme, id=insert_record(session, ThemeRow, theme, sig_id=sig_id))
 
 
 def ensure_themes(session: Session, sig_id: int, wanted: Iterable[Theme]) -> None:
@@ -68,17 +65,6 @@ def save_successors(session: Session, sig_id: int, themes: Iterable[Theme]) -> N
     session.flush()
 
 
-def lock(session: Session, sig_id: int, theme_id: int) -> Theme:
-    """Return a theme, and let nobody else change it until the commit.
-
-    Raises:
-        NotFoundError: there is none with this id in the group.
-    """
-    lock_rows(session, ThemeRow, sig_id=sig_id, id=theme_id)
-    missing = "There is no such theme in this group."
-    return _THEMES.one(session, missing, sig_id=sig_id, id=theme_id)
-
-
 def save_words(session: Session, theme: Theme) -> None:
     """Store the name and the description of a theme that was locked before."""
     words = {"label": theme.label, "description": theme.description}
@@ -97,32 +83,29 @@ def reorder(session: Session, sig_id: int, slugs: Sequence[str]) -> None:
 def merge(session: Session, theme: Theme, into: Theme) -> None:
     """Let one theme take another's place, with everything that hangs on it."""
     row = session.get_one(ThemeRow, theme.id)
-    row.moved = theme_links.move(session, theme.id, into.id)
+    row.moved = _move(session, theme.id, into.id)
     row.merged_into_id = into.id
     row.version += 1
     session.flush()
 
 
 def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
-    """Return the practices whose text was changed since the theme was merged."""
-    moved = session.get_one(ThemeRow, theme.id).moved
-    return theme_links.written_since(session, moved) if moved else ()
+    """Return the numbers of practices that got a new text since it was merged."""
+    (moved,) = column(session, ThemeRow.moved, id=theme.id)
+    was = dict(moved["newest"]) if moved else {}
+    wanted = PracticeRow.id, PracticeRow.number, PracticeRow.revision
+    now = columns(session, *wanted, id=[*was], number=Not(None))
+    return tuple(number for each, number, text in now if text != was[each])
 
 
 def part(session: Session, theme: Theme) -> None:
     """Undo a merge: what came from the theme goes back to it."""
     row = session.get_one(ThemeRow, theme.id)
     if row.moved and row.merged_into_id:
-        new_id = row.merged_into_id
-        theme_links.put_back(session, row.moved, old_id=theme.id, new_id=new_id)
+        _put_back(session, row.moved, old_id=theme.id, new_id=row.merged_into_id)
     row.merged_into_id = row.moved = None
     row.version += 1
     session.flush()
-
-
-def remove(session: Session, theme: Theme) -> None:
-    """Forget a theme that nothing hangs on."""
-    delete_rows(session, ThemeRow, id=theme.id)
 
 
 def theme_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int]:
@@ -146,3 +129,134 @@ def ids_by_slug(session: Session, sig_id: int) -> dict[str, int]:
     known = all_themes(session, sig_id)
     ids = {theme.slug: theme.id for theme in known}
     return {slug: ids[last] for slug, last in successors(known).items()}
+
+
+def uses(session: Session, sig_id: int) -> dict[int, ThemeUse]:
+    """Return how much hangs on each theme of a group, by its id.
+
+    A practice counts under each theme that its newest text names.
+    """
+    ids = column(session, ThemeRow.id, sig_id=sig_id)
+    links = (*_links(), metadata.tables["theme"].c.merged_into_id)
+    by_table = {link.table.name: _counted(session, link, ids) for link in links}
+    theme = col(PracticeThemeRow.theme_id)
+    shared = _newest(theme, sa.func.count()).where(
+        col(PracticeRow.sig_id) == sig_id,
+        col(PracticeRow.number).is_not(None),
+        col(PracticeRow.status).not_in(_OUT),
+    )
+    counts = session.connection().execute(shared.group_by(theme))
+    practices = {row[0]: row[1] for row in counts}
+    return {
+        each: ThemeUse(
+            practices=practices.get(each, 0),
+            recommendations=by_table["recommendation_theme"].get(each, 0),
+            offers=by_table["offer"].get(each, 0),
+            is_used=any(each in found for found in by_table.values()),
+        )
+        for each in ids
+    }
+
+
+def _move(session: Session, old_id: int, new_id: int) -> Json:
+    """Let everything that names one theme name another; return what puts it back."""
+    texts = _newest(PracticeRow.id, PracticeRow.revision).where(
+        col(PracticeThemeRow.theme_id) == old_id
+    )
+    newest = [
+        list(each)
+        for each in session.connection().execute(texts.order_by(col(PracticeRow.id)))
+    ]
+    moved: Json = {"links": {}, "doubled": {}, "newest": newest}
+    for link in _links():
+        keys, there = _keys(session, link, old_id), _keys(session, link, new_id)
+        doubled = [key for key in keys if key in there] if link.primary_key else []
+        name = link.table.name
+        moved["doubled"][name] = [
+            [list(key), _join(session, link, key, old_id=old_id, new_id=new_id)]
+            for key in doubled
+        ]
+        moved["links"][name] = [list(key) for key in keys if key not in doubled]
+        statement = sa.update(link.table).where(link == old_id)
+        session.connection().execute(statement.values({link.name: new_id}))
+    return moved
+
+
+def _put_back(session: Session, moved: Json, *, old_id: int, new_id: int) -> None:
+    """Undo a move; links that are gone since stay gone."""
+    for link in _links():
+        name = link.table.name
+        for key in moved["links"].get(name, ()):
+            statement = sa.update(link.table).where(_is(link, key), link == new_id)
+            session.connection().execute(statement.values({link.name: old_id}))
+        for key, positions in moved["doubled"].get(name, ()):
+            _part(session, link, key, positions=positions, ids=(old_id, new_id))
+
+
+def _links() -> Iterator[_Link]:
+    for table in metadata.sorted_tables:
+        for key in table.foreign_keys:
+            if key.column.table.name == "theme" != table.name:
+                yield key.parent
+
+
+def _newest(*wanted: Any) -> sa.Select[Any]:
+    """Return a query of the themes that the newest texts of practices name."""
+    text = PracticeRevisionRow
+    return (
+        sa.select(*wanted)
+        .join_from(PracticeThemeRow, text, col(text.id) == PracticeThemeRow.revision_id)
+        .join(PracticeRow, col(PracticeRow.id) == text.practice_id)
+        .where(col(PracticeRow.revision) == text.revision)
+    )
+
+
+def _counted(session: Session, link: Any, ids: Collection[int]) -> dict[int, int]:
+    query = sa.select(link, sa.func.count()).where(link.in_(ids)).group_by(link)
+    return {row[0]: row[1] for row in session.connection().execute(query)}
+
+
+def _others(link: _Link) -> list[_Link]:
+    return [column for column in link.table.primary_key if column is not link]
+
+
+def _keys(session: Session, link: _Link, theme_id: int) -> list[tuple[int, ...]]:
+    keys = _others(link)
+    query = sa.select(*keys).where(link == theme_id).order_by(*keys)
+    return [tuple(row) for row in session.connection().execute(query)]
+
+
+def _is(link: _Link, key: Sequence[int]) -> Any:
+    pairs = zip(_others(link), key, strict=True)
+    return sa.and_(*(column == value for column, value in pairs))
+
+
+def _join(
+    session: Session, link: _Link, key: Sequence[int], *, old_id: int, new_id: int
+) -> list[int]:
+    """Leave one link of two, at the better place; return the places they had."""
+    table, connection = link.table, session.connection()
+    place = table.c[_POSITION]
+    found = sa.select(link, place).where(_is(link, key), link.in_((old_id, new_id)))
+    places = {row[0]: row[1] for row in connection.execute(found)}
+    connection.execute(sa.delete(table).where(_is(link, key), link == old_id))
+    kept = sa.update(table).where(_is(link, key), link == new_id)
+    connection.execute(kept.values({_POSITION: min(places.values())}))
+    return [places[old_id], places[new_id]]
+
+
+def _part(
+    session: Session,
+    link: _Link,
+    key: Sequence[int],
+    *,
+    positions: Sequence[int],
+    ids: tuple[int, int],
+) -> None:
+    table, connection = link.table, session.connection()
+    (old_id, new_id), (old_place, new_place) = ids, positions
+    kept = sa.update(table).where(_is(link, key), link == new_id)
+    if connection.execute(kept.values({_POSITION: new_place})).rowcount:
+        names = [column.name for column in _others(link)]
+        values = dict(zip(names, key, strict=True)) | {link.name: old_id}
+        connection.execute(sa.insert(table).values(values | {_POSITION: old_place}))

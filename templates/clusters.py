@@ -18,12 +18,15 @@ from bot.domain.languages import LANGUAGES
 from bot.domain.records import asked
 from bot.domain.registers import clusters as rules
 from bot.domain.registers.clusters import ClusterCard, ClusterList, is_former
+from bot.domain.registers.edited import Edited
 from templates import fields, forms, pages, registers
+from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
 from templates.messages import Post, button, row
 from templates.options import NOTHING, Words
-from templates.text import cut, link, mrkdwn
+from templates.registers import address, titled
+from templates.text import cut, mrkdwn
 
 BASICS = "cluster_basics"
 PROFILE = "cluster_profile"
@@ -36,43 +39,41 @@ _PROFILE_NOTE = "*2 of 2.* {name} is saved. What follows helps others to know it
 # Where an input takes more or less than what is kept.
 _ROOM = {"nuts": 106, "zone": 60, "established": 4, "strategy_period": 20}
 _EDITIONS = {edition: f"NUTS {edition}" for edition in nuts.EDITIONS}
+_NAME = 160
+_PART = 1200
+_KIND_COUNTS = (
+    ("members_companies", "companies"),
+    ("members_research", "research and education"),
+    ("members_care", "care providers"),
+    ("members_public", "public bodies"),
+)
 
 
-def basics(about: About, cluster: Cluster, *, stored: Cluster | None = None) -> View:
-    """Return the first step; ``stored`` is what somebody else saved meanwhile."""
+def basics(about: About, edited: Edited[Cluster]) -> View:
+    """Return the first step."""
     is_new = not about.record_id
-    blocks = [
-        *registers.meanwhile("cluster", cluster, stored, names=rules.BASICS),
-        forms.note(_ADD_NOTE if is_new else _EDIT_NOTE),
-        *_inputs(cluster, rules.BASICS),
-    ]
+    blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
-    view = forms.modal(BASICS, about, blocks, title=title, submit=submit)
+    view = forms.modal(BASICS, about, [*blocks], title=title, submit=submit)
     return Growing(view, Cluster)
 
 
-def profile(
-    about: About,
-    cluster: Cluster,
-    networks: Sequence[Network],
-    *,
-    stored: Cluster | None = None,
-) -> View:
-    """Return the second step; ``stored`` is what somebody else saved meanwhile."""
+def profile(about: About, edited: Edited[Cluster], networks: Sequence[Network]) -> View:
+    """Return the second step."""
     named = {network.slug: network.name for network in networks}
-    blocks = [
-        *registers.meanwhile("cluster", cluster, stored, names=rules.PROFILE),
-        forms.note(_PROFILE_NOTE.format(name=mrkdwn(cluster.name))),
-        *_inputs(cluster, rules.PROFILE, named),
-        *row(button("Back", BACK), block_id="profile_actions"),
-    ]
+    note = _PROFILE_NOTE.format(name=mrkdwn(edited.shown.name))
+    back = row(button("Back", BACK), block_id="profile_actions")
+    blocks = [*_inputs(edited, rules.PROFILE, note, named), *back]
     view = forms.modal(PROFILE, about, blocks, title="Profile", submit="Save")
     return Growing(view, Cluster)
 
 
 def _inputs(
-    cluster: Cluster, names: Sequence[str], networks: Words = NOTHING
+    edited: Edited[Cluster], names: Sequence[str], note: str, networks: Words = NOTHING
 ) -> Iterable[Block]:
+    cluster = edited.shown
+    yield from registers.meanwhile("cluster", edited, names=names)
+    yield forms.note(note)
     for each in asked(Cluster, names):
         name, value = each.attribute, getattr(cluster, each.attribute)
         if name == "networks":
@@ -86,24 +87,13 @@ def _inputs(
             yield fields.ask(each, shown, limit=_ROOM.get(name, 0), required=required)
 
 
-EDIT = "clusters_edit"
-_NAME = 160
-_PART = 1200
-_KIND_COUNTS = (
-    ("members_companies", "companies"),
-    ("members_research", "research and education"),
-    ("members_care", "care providers"),
-    ("members_public", "public bodies"),
-)
-
-
-def listing(found: ClusterList, *, offset: int = 0) -> Post:
+def listing(found: ClusterList, offset: int = 0) -> Post:
     """List the clusters of the group, a page at a time, those of the past last."""
     clusters = found.clusters
     active = sum(not is_former(each) for each in clusters)
-    head = f"*{_many(active, 'cluster')}*{pages.shown(len(clusters), offset)}"
+    head = f"*{count(active, 'cluster')}*{pages.shown(len(clusters), offset)}"
     if active < len(clusters):
-        head += f", and {_many(len(clusters) - active, 'former one')} at the end"
+        head += f", and {count(len(clusters) - active, 'former one')} at the end"
     if found.note:
         head += f"\n:information_source: {found.note}"
     rows = [(each.id, _line(each)) for each in clusters]
@@ -112,22 +102,19 @@ def listing(found: ClusterList, *, offset: int = 0) -> Post:
     )
 
 
-def card(shown: ClusterCard, *, saved: bool = False) -> Post:
+def card(shown: ClusterCard, said: str = "") -> Post:
     """Show one cluster: its profile, and in numbers what it does in the group."""
-    cluster = shown.cluster
-    title = f"*{_titled(cluster)}*"
-    head = f"Saved. {title}" if saved else title
+    cluster = shown.record
+    head = f"{said}*{titled(cluster)}*"
     if cluster.name_original:
         original = LANGUAGES.get(cluster.language or "", "")
         called = mrkdwn(cluster.name_original)
         head += f"\n{called} ({original})" if original else f"\n{called}"
-    parts = [(name, cut(value, _PART)) for name, value in _parts(shown)]
-    edit = button("Edit", EDIT, str(cluster.id))
     return registers.card(
         head,
         cut(_meta(cluster), _PART),
-        parts,
-        [edit] if shown.may_edit else [],
+        [(name, cut(value, _PART)) for name, value in _parts(shown)],
+        [button("Edit", "clusters_edit", str(cluster.id))] if shown.may_manage else [],
         [f":bulb: {mrkdwn(remark)}" for remark in shown.advice],
     )
 
@@ -136,16 +123,10 @@ def _line(cluster: Cluster) -> str:
     country = COUNTRIES.get(cluster.country, cluster.country)
     facts = [country, OrganisationKind.said(cluster.kind)]
     if cluster.members_total is not None:
-        facts.append(_many(cluster.members_total, "member"))
+        facts.append(count(cluster.members_total, "member"))
     if is_former(cluster):
         facts.append(f"former: {cluster.status.word}")
-    return f"*{cut(_titled(cluster), _NAME)}* — {mrkdwn(', '.join(facts))}"
-
-
-def _titled(cluster: Cluster) -> str:
-    name = mrkdwn(cluster.name)
-    is_longer = cluster.acronym and cluster.acronym not in cluster.name
-    return f"{name} ({mrkdwn(cluster.acronym or '')})" if is_longer else name
+    return f"*{cut(titled(cluster), _NAME)}* — {mrkdwn(', '.join(facts))}"
 
 
 def _meta(cluster: Cluster) -> str:
@@ -167,44 +148,31 @@ def _meta(cluster: Cluster) -> str:
 
 def _parts(shown: ClusterCard) -> Iterable[tuple[str, str]]:
     """Yield the parts of the profile, escaped; empty ones are left out later."""
-    cluster = shown.cluster
-    yield "In this group", _in_group(shown)
+    cluster = shown.record
+    people = count(shown.people, "person", "people")
+    yield "In this group", f"{people}, {count(shown.practices, 'practice')}"
     yield "Members", _members(cluster)
     if cluster.staff_fte is not None:
         yield "Team", f"{cluster.staff_fte:g} full posts"
     yield "Founded", str(cluster.established or "")
-    yield "Web page", _address(cluster.website)
+    yield "Web page", address(cluster.website)
     yield "Networks", mrkdwn(", ".join(each.name for each in shown.networks))
     yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
     yield "Who can become a member", mrkdwn(cluster.membership_criteria or "")
-    strategy = (mrkdwn(cluster.strategy_period or ""), _address(cluster.strategy_url))
+    strategy = (mrkdwn(cluster.strategy_period or ""), address(cluster.strategy_url))
     yield "Strategy", " ".join(filter(None, strategy))
     yield "Excellence label", ExcellenceLabel.said(cluster.excellence_label)
     yield "Hubs", mrkdwn("; ".join(map(str, cluster.hubs)))
 
 
-def _in_group(shown: ClusterCard) -> str:
-    people = "1 person" if shown.people == 1 else f"{shown.people} people"
-    return f"{people}, {_many(shown.practices, 'practice')}"
-
-
 def _members(cluster: Cluster) -> str:
     kinds = [
-        f"{count} {what}"
+        f"{number} {what}"
         for name, what in _KIND_COUNTS
-        if (count := getattr(cluster, name)) is not None
+        if (number := getattr(cluster, name)) is not None
     ]
     total = cluster.members_total
-    said = [] if total is None else [_many(total, "member")]
+    said = [] if total is None else [count(total, "member")]
     said += [", ".join(kinds)] if kinds else []
     as_of = f" (as of {cluster.members_as_of})" if cluster.members_as_of else ""
     return f"{': '.join(said)}{as_of}" if said else ""
-
-
-def _address(url: str | None) -> str:
-    address = link(url) if url else ""
-    return f"<{address}>" if address else ""
-
-
-def _many(count: int, noun: str) -> str:
-    return f"1 {noun}" if count == 1 else f"{count} {noun}s"

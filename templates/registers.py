@@ -3,18 +3,15 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-    InputBlock,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement, InputBlock, PlainTextObject
 from slack_sdk.models.views import View
 
+from bot.domain.clusters import Cluster, Network
 from bot.domain.countries import COUNTRIES
-from bot.domain.records import Address, Country, Day, Declared, asked, declared
-from bot.domain.registers.edited import Shelf
+from bot.domain.records import Address, Country, Day, asked, declared
+from bot.domain.registers.edited import Card, Edited, Shelf
 from templates import fields, forms, pages
+from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
 from templates.messages import Post, Sure, button, row, section
@@ -38,63 +35,75 @@ def inputs(record: Any, *names: str) -> list[InputBlock]:
 
 
 def meanwhile(
-    noun: str,
-    typed: Any,
-    stored: Any,
-    *more: str,
-    names: Collection[str] = (),
+    noun: str, edited: Edited[Any], *more: str, names: Collection[str] = ()
 ) -> list[Block]:
     """Return what somebody else saved, where it is not what is typed here."""
-    if stored is None:
+    if edited.typed is None:
         return []
-    shown = asked(type(stored), names) if names else declared(type(stored))
-    lines = [
-        f"*{each.label.text}:* {cut(mrkdwn(now), _SHOWN) if now else '_empty_'}"
-        for each in shown
-        if each.label.text
-        if (now := _said(each, stored)) != _said(each, typed)
-    ]
-    text = "\n".join((_MEANWHILE.format(noun), *lines, *more))
-    return [forms.note(cut(text, _ALL_SHOWN))]
+    record, lines = type(edited.stored), [_MEANWHILE.format(noun)]
+    for each in asked(record, names) if names else declared(record):
+        both = (getattr(one, each.attribute) for one in (edited.stored, edited.typed))
+        now, typed = (fields.said(each, value) for value in both)
+        if each.label.text and now != typed:
+            said = cut(mrkdwn(now), _SHOWN) if now else "_empty_"
+            lines.append(f"*{each.label.text}:* {said}")
+    return [forms.note(cut("\n".join((*lines, *more)), _ALL_SHOWN))]
 
 
-def _said(field: Declared, record: Any) -> str:
-    return fields.said(field, getattr(record, field.attribute))
+def titled(record: Cluster | Network) -> str:
+    """Return a name with its short form, escaped."""
+    name, short = record.name, record.acronym
+    is_longer = short and short not in name
+    return f"{mrkdwn(name)} ({mrkdwn(short or '')})" if is_longer else mrkdwn(name)
 
 
-def shelf(noun: str, found: Shelf[Any], offset: int) -> Post:
+def address(url: str | None) -> str:
+    """Return a link, or nothing where it is not safe."""
+    safe = link(url or "")
+    return f"<{safe}>" if safe else ""
+
+
+def shelf(noun: str, found: Shelf[Card[Any]], offset: int) -> Post:
     """List the records of a register that has nothing particular."""
-    count = len(found.records)
-    many = f"1 {noun}" if count == 1 else f"{count} {noun}s"
-    head = f"*{many}*{pages.shown(count, offset)}" if count else f"No {noun}s yet."
-    rows = [(each.id, _line(each)) for each in found.records]
+    rows = [(each.record.id, _line(each.record)) for each in found.cards]
+    head = counted(noun, len(rows), offset)
     return listing(noun, head, rows, offset=offset, may_add=found.may_manage)
 
 
-def one(noun: str, found: Shelf[Any], *, saved: bool) -> Post:
-    """Show one of them, with what can be done about it."""
-    record, value = found.records[0], str(found.records[0].id)
-    head = f"{'Saved. ' if saved else ''}*{mrkdwn(record.name)}*"
-    sure = Sure(
-        title=f"Remove this {noun}?",
-        text=PlainTextObject(text=f"{record.name} is taken out of the list."),
-        yes="Remove",
-        no="Keep",
-    )
+def counted(noun: str, total: int, offset: int) -> str:
+    """Say how many records there are, and which of them are on the page."""
+    many = f"*{count(total, noun)}*{pages.shown(total, offset)}"
+    return many if total else f"No {noun}s yet."
+
+
+def one(noun: str, found: Card[Any], said: str) -> Post:
+    """Show one of them, with what can be done about it; ``said`` comes first."""
+    record = found.record
+    question = f"{record.name} is taken out of the list."
     buttons = [
-        button("Edit", f"{noun}s_edit", value),
-        button("Remove", f"{noun}s_remove", value, sure=sure, style="danger"),
+        button("Edit", f"{noun}s_edit", str(record.id)),
+        remove(noun, record.id, question),
     ]
-    slug = f"short name {mrkdwn(record.slug)}"
+    head, slug = f"{said}*{mrkdwn(record.name)}*", f"short name {mrkdwn(record.slug)}"
     return card(head, slug, _facts(record), buttons if found.may_manage else [])
 
 
-def form(noun: str, about: About, record: Any, stored: Any = None) -> View:
-    """Return their form; ``stored`` is what somebody else saved meanwhile."""
+def remove(noun: str, record_id: int, said: str) -> ButtonElement:
+    """Return the button that removes a record; it asks first."""
+    sure = Sure(f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Keep")
+    return button(
+        "Remove", f"{noun}s_remove", str(record_id), sure=sure, style="danger"
+    )
+
+
+def form(
+    noun: str, about: About, edited: Edited[Any], asks: Sequence[Block] = ()
+) -> View:
+    """Return their form, or one that ``asks`` in another way."""
     title = noun.capitalize() if about.record_id else f"Add a {noun}"
-    blocks = [*meanwhile(noun, record, stored), *inputs(record)]
+    blocks = asks or [*meanwhile(noun, edited), *inputs(edited.shown)]
     view = forms.modal(f"{noun}_details", about, blocks, title=title, submit="Save")
-    return Growing(view, type(record))
+    return Growing(view, type(edited.stored))
 
 
 def _line(record: Any) -> str:
@@ -114,7 +123,7 @@ def _facts(record: Any, *kinds: type[Any]) -> Iterator[tuple[str, str]]:
 
 def _fact(kind: Any, value: str) -> str:
     if isinstance(kind, Address):
-        return f"<{address}>" if (address := link(value)) else mrkdwn(value)
+        return address(value) or mrkdwn(value)
     return mrkdwn(COUNTRIES.get(value, value) if isinstance(kind, Country) else value)
 
 

@@ -2,54 +2,45 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-    PlainTextObject,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Theme
-from bot.domain.registers.themes import (
-    FIRST,
-    ThemeCard,
-    ThemeList,
-    ThemeUse,
-    current_place,
-)
+from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers.themes import FIRST, ThemeCard, ThemeUse, current_place
 from templates import forms, pages, registers
+from templates.documents.words import count
 from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, Sure, button, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, section
 from templates.text import cut, mrkdwn
 
 WORDS = "theme_words"
 MERGE = "theme_merge"
-EDIT = "themes_edit"
 ASK_MERGE = "themes_ask_merge"
 UNDO = "themes_undo_merge"
 REMOVE = "themes_remove"
+ALONE = "There is no other theme to merge this one into."
 _MEANWHILE = (
     ":warning: Somebody else saved this theme while you were typing. Yours is below, "
     "not saved yet; press *Save* again to keep it. It now says: *{label}*\n{text}"
 )
 
 
-def listing(found: ThemeList, *, offset: int = 0) -> Post:
+def listing(found: Shelf[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
-    cards = (*found.cards, *found.merged)
-    many = "1 theme" if len(found.cards) == 1 else f"{len(found.cards)} themes"
-    head = f"*{many}*{pages.shown(len(cards), offset)}"
-    if found.merged:
-        head += f", and {len(found.merged)} merged at the end"
-    rows = [(card.theme.id, _line(card)) for card in cards]
+    total, gone = len(found.cards), sum(bool(each.successor) for each in found.cards)
+    head = f"*{count(total - gone, 'theme')}*{pages.shown(total, offset)}"
+    if gone:
+        head += f", and {gone} merged at the end"
+    rows = [(each.record.id, _line(each)) for each in found.cards]
     return registers.listing(
         "theme", head, rows, offset=offset, may_add=found.may_manage
     )
 
 
-def card(shown: ThemeCard, *, said: str = "") -> Post:
+def card(shown: ThemeCard, said: str = "") -> Post:
     """Show one theme with what can be done about it; ``said`` comes first."""
-    theme = shown.theme
+    theme = shown.record
     lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
     lines += [_used(shown.use)]
     if shown.successor:
@@ -64,11 +55,11 @@ def merged(shown: ThemeCard) -> Post:
     """Confirm a merge, with the way back."""
     into = mrkdwn(shown.successor.label) if shown.successor else ""
     said = (
-        f"*{mrkdwn(shown.theme.label)}* is now part of *{into}*. Its practices, "
+        f"*{mrkdwn(shown.record.label)}* is now part of *{into}*. Its practices, "
         "recommendations and offers are there; its old name still works in links and "
         "files. You can undo this until one of the practices gets a new text."
     )
-    return paragraph(said, _undo(shown.theme))
+    return paragraph(said, _undo(shown.record))
 
 
 def removed(theme: Theme) -> Post:
@@ -76,19 +67,17 @@ def removed(theme: Theme) -> Post:
     return paragraph(f"*{mrkdwn(theme.label)}* is removed. Nothing hung on it.")
 
 
-def form(
-    about: About, theme: Theme, themes: Sequence[Theme], *, stored: Theme | None = None
-) -> View:
-    """Return the form; ``stored`` is what somebody else saved meanwhile."""
-    places = {FIRST: "First"} | {
-        each.slug: f"After: {each.label}" for each in themes if each.slug != theme.slug
-    }
-    blocks: list[Block] = [
-        *_meanwhile(stored),
-        *registers.inputs(theme),
-    ]
+def form(about: About, edited: Edited[Theme], themes: Sequence[Theme]) -> View:
+    """Return the form, with what somebody else saved meanwhile."""
+    theme, stored = edited.shown, edited.stored
+    blocks: list[Block] = [*registers.inputs(theme)]
+    if edited.typed:
+        text = mrkdwn(stored.description) or "_without a description_"
+        said = _MEANWHILE.format(label=mrkdwn(stored.label), text=text)
+        blocks.insert(0, forms.note(cut(said, SECTION_LIMIT)))
     if theme.merged_into is None:
-        after = current_place(themes, theme.slug)
+        others = {e.slug: f"After: {e.label}" for e in themes if e.slug != theme.slug}
+        places, after = {FIRST: "First"} | others, current_place(themes, theme.slug)
         hint = "Lists and the chapters of the paper follow this order."
         blocks.append(forms.menu("after", "Its place", places, after, hint=hint))
     title = "Theme" if about.record_id else "Add a theme"
@@ -97,7 +86,7 @@ def form(
 
 def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
     """Ask which theme should take this one's place."""
-    theme = shown.theme
+    theme = shown.record
     others = {each.slug: each.label for each in themes if each.id != theme.id}
     said = (
         f"*{mrkdwn(theme.label)}* goes up in another theme. {_used(shown.use)} "
@@ -110,56 +99,31 @@ def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
     return forms.modal(MERGE, about, blocks, title="Merge a theme", submit="Merge")
 
 
-def alone() -> Post:
-    """Say that there is no second theme."""
-    return paragraph("There is no other theme to merge this one into.")
-
-
 def _line(shown: ThemeCard) -> str:
-    theme = shown.theme
+    theme = shown.record
     if shown.successor:
         return f"*{mrkdwn(theme.label)}* — merged into {mrkdwn(shown.successor.label)}"
-    return f"*{mrkdwn(theme.label)}* — {_many(shown.use.practices, 'practice')}"
+    return f"*{mrkdwn(theme.label)}* — {count(shown.use.practices, 'practice')}"
 
 
 def _used(use: ThemeUse) -> str:
     parts = (
-        _many(use.practices, "practice"),
-        _many(use.recommendations, "recommendation"),
-        _many(use.offers, "need or offer", "needs or offers"),
+        count(use.practices, "practice"),
+        count(use.recommendations, "recommendation"),
+        count(use.offers, "need or offer", "needs or offers"),
     )
     return f"{', '.join(parts)}."
 
 
-def _many(count: int, one: str, several: str = "") -> str:
-    return f"1 {one}" if count == 1 else f"{count} {several or one + 's'}"
-
-
 def _buttons(shown: ThemeCard) -> list[ButtonElement]:
-    value = str(shown.theme.id)
-    edit = button("Edit", EDIT, value)
+    theme = shown.record
+    edit = button("Edit", "themes_edit", str(theme.id))
     if shown.successor:
-        return [edit, _undo(shown.theme)]
-    merge = button("Merge", ASK_MERGE, value)
-    if shown.use.is_used:
-        return [edit, merge]
-    question = Sure(
-        title="Remove this theme?",
-        text=PlainTextObject(text=f"Nothing hangs on {shown.theme.label}."),
-        yes="Remove",
-        no="Keep",
-    )
-    remove = button("Remove", REMOVE, value, sure=question, style="danger")
-    return [edit, merge, remove]
+        return [edit, _undo(theme)]
+    merge = button("Merge", ASK_MERGE, str(theme.id))
+    remove = registers.remove("theme", theme.id, f"Nothing hangs on {theme.label}.")
+    return [edit, merge] if shown.use.is_used else [edit, merge, remove]
 
 
 def _undo(theme: Theme) -> ButtonElement:
     return button("Undo the merge", UNDO, str(theme.id))
-
-
-def _meanwhile(stored: Theme | None) -> list[Block]:
-    if stored is None:
-        return []
-    text = mrkdwn(stored.description) or "_without a description_"
-    said = _MEANWHILE.format(label=mrkdwn(stored.label), text=text)
-    return [forms.note(cut(said, SECTION_LIMIT))]

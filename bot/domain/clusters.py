@@ -146,6 +146,11 @@ class Listed:
     position: int = 0
     version: int = 1
 
+    @property
+    def called(self) -> tuple[str, ...]:
+        """The words by which people find it."""
+        return self.slug, self.name
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Theme:
@@ -161,6 +166,16 @@ class Theme:
     description: Annotated[str, Words(500), Label("What belongs to it?")] = ""
     merged_into: Annotated[str | None, Refers("theme")] = None
     version: int = 1
+
+    @property
+    def name(self) -> str:
+        """Its label, as other registers say."""
+        return self.label
+
+    @property
+    def called(self) -> tuple[str, ...]:
+        """The words by which people find it."""
+        return self.slug, self.label
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -183,6 +198,11 @@ class Network(Listed):
     ended_on: Annotated[date | None, Day(), Label("Ended on", _ENDED)] = None
     source: Annotated[str | None, Refers("source")] = None
     liaison_person_id: int | None = None
+
+    @property
+    def called(self) -> tuple[str, ...]:
+        """The words by which people find it."""
+        return self.slug, self.name, self.acronym or self.name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -288,6 +308,11 @@ class Cluster:
         Label("Places where the cluster has a hub", _HUBS),
     ] = ()
     version: int = 1
+
+    @property
+    def called(self) -> tuple[str, ...]:
+        """Its names, long and short."""
+        return tuple(filter(None, (self.name, self.name_original, self.acronym)))
 
     @property
     def region(self) -> str:

@@ -10,8 +10,8 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotAllowedError
-from bot.domain.members import Entry, Member, speaks_for_a_cluster
-from bot.domain.permissions import TABLE, Permission, Role
+from bot.domain.members import Entry, Member, first_with
+from bot.domain.permissions import CLUSTER_VOICES, TABLE, Permission, Role
 from bot.domain.records import Asks
 from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
@@ -23,7 +23,7 @@ USUAL = relativedelta(months=6)
 LONGEST = relativedelta(months=24)
 WARNED_BEFORE = timedelta(days=7)
 _MORNING = time(9)
-_MEETINGS_LIMIT = 200
+MEETINGS_LIMIT = 200
 LEADERS = TABLE[Permission.MANAGE_MEMBERS]
 
 
@@ -50,11 +50,6 @@ class InvitationForm:
     usual_end: date
     latest_end: date
     entry: Entry | None = None
-
-
-def usual_end(today: date) -> date:
-    """Return the last day that a new invitation proposes."""
-    return today + USUAL
 
 
 def latest_end(today: date) -> date:
@@ -126,15 +121,14 @@ def warned(members: Iterable[Member], place: Membership) -> tuple[Person, ...]:
     Whoever invited them; when they are gone the people of the sponsoring cluster;
     when there are none the chairs, and then all who lead the group.
     """
-    there = [m for m in members if m.is_active and m.person.user_id]
-    inside = [m for m in there if m.place.role is not Role.EXTERNAL]
-    ways = (
-        [m for m in inside if m.person.id == place.invited_by],
-        [m for m in inside if _speaks_for(m, place.sponsor_cluster_id)],
-        [m for m in inside if m.place.role is Role.CHAIR],
-        [m for m in inside if m.place.role in LEADERS],
+    known, sponsor = tuple(members), place.sponsor_cluster_id
+    inviting = [each for each in known if each.person.id == place.invited_by]
+    theirs = [each for each in known if sponsor and each.place.cluster_id == sponsor]
+    return tuple(
+        first_with(inviting, set(Role) - {Role.EXTERNAL})
+        or first_with(theirs, CLUSTER_VOICES)
+        or first_with(known, {Role.CHAIR}, LEADERS)
     )
-    return tuple(m.person for m in next(filter(None, ways), []))
 
 
 def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
@@ -142,12 +136,6 @@ def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     zone = person.zone or sig.zone
     morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
     return sig.when_awake(morning, zone)
-
-
-def _speaks_for(member: Member, cluster_id: int | None) -> bool:
-    place = member.place
-    is_theirs = cluster_id is not None and place.cluster_id == cluster_id
-    return is_theirs and speaks_for_a_cluster(place.role)
 
 
 def _check_end(last: date | None, today: date) -> str | None:
@@ -169,7 +157,7 @@ def _sponsor(typed: Typed, sponsors: Collection[int]) -> int:
 
 def _meetings(typed: Typed) -> tuple[int, ...] | None:
     """Read "M-4, 7": the numbers of meetings; nothing means all of them."""
-    given = typed.line("meetings", _MEETINGS_LIMIT)
+    given = typed.line("meetings", MEETINGS_LIMIT)
     if not given:
         return None
     parts = given.replace(",", " ").replace(";", " ").split()

@@ -47,6 +47,11 @@ class Proposal:
     decided_by: int | None = None
     version: int = 1
 
+    @property
+    def asked_version(self) -> int:
+        """The version that the question was about: deciding makes one more."""
+        return self.version if self.state is ProposalState.OPEN else self.version - 1
+
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
@@ -62,10 +67,9 @@ class Member:
         return self.person.state is PersonState.ACTIVE
 
     @property
-    def is_acting_chair(self) -> bool:
-        """Whether they lead the group and can be reached in Slack."""
-        is_there = self.is_active and self.person.user_id is not None
-        return is_there and self.place.role is Role.CHAIR
+    def is_in_slack(self) -> bool:
+        """Whether they can be reached in Slack."""
+        return self.is_active and self.person.user_id is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -106,14 +110,13 @@ class Card:
 class News:
     """What a message about a proposal says: who proposes what, what became of it.
 
-    ``cluster`` is the one it led to, ``decided_by`` whoever decided. ``version`` is
-    that of the question; ``has_voice``: the proposer speaks for the cluster now.
+    ``cluster`` is the one it led to, ``decided_by`` whoever decided; ``has_voice``:
+    the proposer speaks for the cluster now.
     """
 
     sig: Sig
     proposal: Proposal
     proposer: Person
-    version: int
     has_voice: bool = False
     cluster: Cluster | None = None
     decided_by: Person | None = None
@@ -154,17 +157,12 @@ def voting(members: Iterable[Member]) -> Mapping[int, int]:
     member; where there are several, of the one who has been there longest. Somebody
     with another task in the group comes after the members, an alternate last.
     """
-    found: dict[int, Member] = {}
+    voices: dict[int, list[Member]] = {}
     for each in members:
         cluster = each.place.cluster_id
-        if cluster is None or not each.is_active:
-            continue
-        if not speaks_for_a_cluster(each.place.role):
-            continue
-        known = found.get(cluster)
-        if known is None or _precedence(each) < _precedence(known):
-            found[cluster] = each
-    return {cluster: each.person.id for cluster, each in found.items()}
+        if cluster and each.is_active and speaks_for_a_cluster(each.place.role):
+            voices.setdefault(cluster, []).append(each)
+    return {key: min(found, key=_precedence).person.id for key, found in voices.items()}
 
 
 def asked_in_private(members: Iterable[Member]) -> Mapping[int, Member]:
@@ -193,14 +191,30 @@ def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
     return Role.ALTERNATE if cluster_id is not None and has_member else Role.MEMBER
 
 
+def speaking_for(
+    place: Membership, cluster_id: int | None, members: Iterable[Member]
+) -> Membership:
+    """Return the place of somebody who comes in for a cluster, or gets one."""
+    others = [each for each in members if each.person.id != place.person_id]
+    is_member = place.role is Role.MEMBER
+    role = role_of_newcomer(others, cluster_id) if is_member else place.role
+    return replace(place, role=role, cluster_id=cluster_id)
+
+
+def first_with(members: Iterable[Member], *choices: Collection[Role]) -> list[Person]:
+    """Return those in Slack who have one of the first roles, else of the next."""
+    there = [each for each in members if each.is_in_slack]
+    ways = ([e.person for e in there if e.place.role in roles] for roles in choices)
+    return next(filter(None, ways), [])
+
+
 def require_chair_left(members: Iterable[Member], person_id: int) -> None:
     """Let pass whoever stops being chair while another one is there.
 
     Raises:
         NotAllowedError: it is the last chair whom Slack can reach.
     """
-    chairs = {each.person.id for each in members if each.is_acting_chair}
-    if chairs == {person_id}:
+    if [each.id for each in first_with(members, {Role.CHAIR})] == [person_id]:
         raise NotAllowedError(LAST_CHAIR)
 
 
@@ -242,7 +256,7 @@ def read_proposed(typed: Typed, known: Iterable[Cluster]) -> ProposedCluster:
 
 def same_cluster(name: str, known: Iterable[Cluster]) -> Cluster | None:
     """Return the cluster that has this name, but for case, accents or script."""
-    owned = [(other, each) for each in known for other in _names_of(each)]
+    owned = [(other, each) for each in known for other in each.called]
     return names.same_as(name, owned)
 
 
@@ -263,11 +277,6 @@ def account_in(text: str) -> str | None:
 
 
 def _fits(cluster: Cluster, word: frozenset[str]) -> bool:
-    said = (*_names_of(cluster), COUNTRIES.get(cluster.country, ""))
+    said = (*cluster.called, COUNTRIES.get(cluster.country, ""))
     known = [key for name in said for key in names.keys(name)]
     return any(part in key for part in word for key in known)
-
-
-def _names_of(cluster: Cluster) -> tuple[str, ...]:
-    given = (cluster.name, cluster.name_original, cluster.acronym)
-    return tuple(name for name in given if name)

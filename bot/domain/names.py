@@ -102,12 +102,6 @@ def matches(typed: str, known: Collection[tuple[str, H]]) -> tuple[H, ...]:
     return met
 
 
-def find(typed: str, known: Collection[tuple[str, H]]) -> H | None:
-    """Return the one that somebody means, or None where there are none or several."""
-    found = matches(typed, known)
-    return found[0] if len(found) == 1 else None
-
-
 def index(known: Iterable[tuple[str, H]]) -> Index[H]:
     """Return who has which name, for ``named``."""
     found: dict[str, tuple[H, ...]] = {}

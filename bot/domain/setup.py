@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import time
-from functools import cache
+from functools import cache, partial
 from typing import Any
 from zoneinfo import available_timezones
 
@@ -13,7 +14,8 @@ from anyascii import anyascii
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
 from bot.domain.languages import LANGUAGES
-from bot.domain.sigs import Sig
+from bot.domain.records import Declared, Line, declared
+from bot.domain.sigs import USUAL_CLUSTERS, Sig
 from bot.domain.text import normalise, normalise_line
 
 # What was typed, by the name of the field of Sig; countries are several.
@@ -26,14 +28,10 @@ STEPS: Sequence[tuple[str, ...]] = (
     ("chairs_channel_id",),
 )
 FIELDS = tuple(name for step in STEPS for name in step)
+DECLARED = {each.attribute: each for each in declared(Sig)}
+OBJECTIVES_LIMIT: int = DECLARED["objectives"].kind.limit
 LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has words for
-NAME_LIMIT = 150
-OBJECTIVES_LIMIT = 3000
 MAX_HOLIDAY_COUNTRIES = 30
-MAX_CLUSTERS = 1000
-HIGHEST_PERCENT = 100
-# What the guidance for special interest groups recommends; others only get a remark.
-USUAL_CLUSTERS = (5, 10)
 _SHOWN = 40
 _NUMBER = re.compile(r"\d{1,6}", re.ASCII)
 _CLOCK = re.compile(r"\d\d:\d\d", re.ASCII)
@@ -49,20 +47,13 @@ class _WrongError(Exception):
 
 def typed_of(sig: Sig) -> dict[str, str | tuple[str, ...]]:
     """Return a group's settings as the form shows them."""
-    return {
-        "name": sig.name,
-        "objectives": sig.objectives,
-        "licence": sig.licence,
-        "language": sig.language,
-        "min_clusters": str(sig.min_clusters),
-        "max_clusters": str(sig.max_clusters),
-        "quorum_percent": str(sig.quorum_percent),
-        "zone": sig.zone,
-        "holiday_countries": sig.holiday_countries,
-        "quiet_from": sig.quiet_from.strftime("%H:%M"),
-        "quiet_until": sig.quiet_until.strftime("%H:%M"),
-        "chairs_channel_id": sig.chairs_channel_id or "",
-    }
+    return {name: _typed(getattr(sig, name)) for name in FIELDS}
+
+
+def _typed(value: Any) -> str | tuple[str, ...]:
+    if isinstance(value, time):
+        return f"{value:%H:%M}"
+    return value if isinstance(value, tuple) else "" if value is None else str(value)
 
 
 def applied(typed: Typed, names: Collection[str], *, to: Sig) -> Sig:
@@ -122,56 +113,35 @@ def _precedence(zone: str) -> tuple[int, str]:
     return (_REGIONS.index(region) if known else len(_REGIONS)), zone
 
 
-def _name(given: Any) -> str:
-    name = normalise_line(str(given))
-    if not name:
+def _text(field: Declared, given: Any) -> str:
+    is_line, limit = isinstance(field.kind, Line), field.kind.limit
+    text = normalise_line(str(given)) if is_line else normalise(str(given))
+    if is_line and not text:
         raise _WrongError("Please give the group a name.")
-    if len(name) > NAME_LIMIT:
-        raise _WrongError(f"That is {len(name)} characters; {NAME_LIMIT} fit here.")
-    return name
-
-
-def _objectives(given: Any) -> str:
-    text = normalise(str(given))
-    if len(text) > OBJECTIVES_LIMIT:
-        message = f"That is {len(text)} characters; {OBJECTIVES_LIMIT} fit here."
-        raise _WrongError(message)
+    if len(text) > limit:
+        raise _WrongError(f"That is {len(text)} characters; {limit} fit here.")
     return text
 
 
-def _licence(given: Any) -> str:
-    if given not in LICENCES:
-        raise _WrongError(f"Please choose one of {', '.join(LICENCES)}.")
+def _one_of(offered: Collection[str], says: str, given: Any) -> str:
+    if given not in offered:
+        raise _WrongError(says)
     return str(given)
 
 
-def _language(given: Any) -> str:
-    if given not in LANGUAGES:
-        raise _WrongError("I do not know this language. Please choose it in the list.")
-    return str(given)
-
-
-def _number(given: Any) -> int:
-    text = str(given).strip()
-    if not _NUMBER.fullmatch(text) or not 1 <= int(text) <= MAX_CLUSTERS:
-        raise _WrongError(f"Please write a whole number from 1 to {MAX_CLUSTERS}.")
-    return int(text)
-
-
-def _percent(given: Any) -> int:
-    text = str(given).strip().removesuffix("%").strip()
-    if not _NUMBER.fullmatch(text) or not 1 <= int(text) <= HIGHEST_PERCENT:
-        raise _WrongError("Please write a whole number from 1 to 100.")
+def _number(field: Declared, given: Any, *, unit: str = "") -> int:
+    text, high = str(given).strip().removesuffix(unit).strip(), field.kind.high
+    if not _NUMBER.fullmatch(text) or not 1 <= int(text) <= high:
+        raise _WrongError(f"Please write a whole number from 1 to {high}.")
     return int(text)
 
 
 def _zone(given: Any) -> str:
-    if given not in zones():
-        raise _WrongError(
-            f"I do not know the time zone {_cut(given)}. Type the name of a large city "
-            "in your country and choose it in the list, for example Europe/Brussels."
-        )
-    return str(given)
+    says = (
+        f"I do not know the time zone {_cut(given)}. Type the name of a large city "
+        "in your country and choose it in the list, for example Europe/Brussels."
+    )
+    return _one_of(zones(), says, given)
 
 
 def _countries(given: Any) -> tuple[str, ...]:
@@ -194,19 +164,16 @@ def _unknown_country(code: str) -> str:
 
 
 def _clock(given: Any) -> time:
-    text = str(given).strip()
-    try:
-        return time.fromisoformat(_CLOCK.fullmatch(text)[0])  # type: ignore[index]
-    except (TypeError, ValueError):
-        raise _WrongError("Please choose a time such as 20:00.") from None
+    if match := _CLOCK.fullmatch(str(given).strip()):
+        with suppress(ValueError):
+            return time.fromisoformat(match[0])
+    raise _WrongError("Please choose a time such as 20:00.")
 
 
 def _private_channel(given: Any) -> str | None:
-    if not given:
-        return None
-    if not _PRIVATE_CHANNEL.fullmatch(str(given)):
+    if given and not _PRIVATE_CHANNEL.fullmatch(str(given)):
         raise _WrongError("Please choose a private channel in the list.")
-    return str(given)
+    return str(given) if given else None
 
 
 def _cut(given: Any) -> str:
@@ -214,14 +181,17 @@ def _cut(given: Any) -> str:
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"
 
 
+_NO_LANGUAGE = "I do not know this language. Please choose it in the list."
 _READ: Mapping[str, Callable[[Any], Any]] = {
-    "name": _name,
-    "objectives": _objectives,
-    "licence": _licence,
-    "language": _language,
-    "min_clusters": _number,
-    "max_clusters": _number,
-    "quorum_percent": _percent,
+    "name": partial(_text, DECLARED["name"]),
+    "objectives": partial(_text, DECLARED["objectives"]),
+    "licence": partial(
+        _one_of, LICENCES, f"Please choose one of {', '.join(LICENCES)}."
+    ),
+    "language": partial(_one_of, LANGUAGES, _NO_LANGUAGE),
+    "min_clusters": partial(_number, DECLARED["min_clusters"]),
+    "max_clusters": partial(_number, DECLARED["max_clusters"]),
+    "quorum_percent": partial(_number, DECLARED["quorum_percent"], unit="%"),
     "zone": _zone,
     "holiday_countries": _countries,
     "quiet_from": _clock,

@@ -13,6 +13,7 @@ from bot.domain.records import (
     Clock,
     Code,
     Count,
+    Label,
     Line,
     Lines,
     Named,
@@ -32,6 +33,26 @@ QUIET_UNTIL = time(7)
 QUORUM_PERCENT = 50
 _QUIET = Clock("Please choose a time such as 20:00.")
 _SLACK_ID = Code(r"[A-Z0-9]{2,20}")
+# What the guidance for special interest groups recommends; others only get a remark.
+USUAL_CLUSTERS = _LOW, _HIGH = 5, 10
+_NAME = "As the white paper should print it, for example: Digitalisation SIG."
+_OBJECTIVES = (
+    "A few sentences; they open the white paper. Earlier texts are kept with their day."
+)
+_LICENCE = "Authors agree to it when they share a practice."
+_ZONE = "Meetings keep their time on the clocks of this place, in summer and in winter."
+_USUAL = f"Most groups have {_LOW} to {_HIGH}. Other numbers are fine too."
+_HOLIDAYS = (
+    "The countries of your members: no meeting is planned on their public holidays."
+)
+_MORNING = (
+    "In everybody's own time zone; private reminders wait until then. The same time "
+    "twice: no quiet hours."
+)
+_QUORUM = (
+    "So many have to be there for a decision to count; each cluster has one voice, "
+    "however many of its people come."
+)
 
 
 class SigState(StrEnum):
@@ -87,22 +108,38 @@ class Sig:
     """
 
     id: int = 0
-    name: Annotated[str, Line(150)] = DEFAULT_NAME
-    objectives: Annotated[str, Words(3000)] = ""
-    licence: Annotated[str, Line(40)] = DEFAULT_LICENCE
-    zone: Annotated[str, Zone(), Named("tz")] = DEFAULT_ZONE
-    language: Annotated[str, LANGUAGE] = "en"
-    min_clusters: Annotated[int, Count(1, 1000)] = 5
-    max_clusters: Annotated[int, Count(1, 1000)] = 10
+    name: Annotated[str, Line(150), Label("Name of the group", _NAME)] = DEFAULT_NAME
+    objectives: Annotated[
+        str, Words(3000), Label("What is the group for?", _OBJECTIVES)
+    ] = ""
+    licence: Annotated[str, Line(40), Label("Licence of the white paper", _LICENCE)] = (
+        DEFAULT_LICENCE
+    )
+    zone: Annotated[str, Zone(), Named("tz"), Label("Home time zone", _ZONE)] = (
+        DEFAULT_ZONE
+    )
+    language: Annotated[str, LANGUAGE, Label("Language of the white paper")] = "en"
+    min_clusters: Annotated[
+        int, Count(1, 1000), Label("Clusters you expect: at least")
+    ] = 5
+    max_clusters: Annotated[
+        int, Count(1, 1000), Label("Clusters you expect: at most", _USUAL)
+    ] = 10
     team_id: Annotated[str | None, _SLACK_ID, Named("slack_team_id")] = None
     channel_id: Annotated[str | None, _SLACK_ID, Named("slack_channel_id")] = None
     chairs_channel_id: str | None = None
     state: SigState = SigState.ACTIVE
     is_shared: bool = False
-    holiday_countries: Annotated[tuple[str, ...], Lines()] = ()
-    quiet_from: Annotated[time, _QUIET] = QUIET_FROM
-    quiet_until: Annotated[time, _QUIET] = QUIET_UNTIL
-    quorum_percent: Annotated[int, Count(1, 100)] = QUORUM_PERCENT
+    holiday_countries: Annotated[
+        tuple[str, ...], Lines(), Label("Public holidays to avoid", _HOLIDAYS)
+    ] = ()
+    quiet_from: Annotated[time, _QUIET, Label("Quiet hours: from")] = QUIET_FROM
+    quiet_until: Annotated[time, _QUIET, Label("Quiet hours: until", _MORNING)] = (
+        QUIET_UNTIL
+    )
+    quorum_percent: Annotated[
+        int, Count(1, 100), Label("Quorum: percent of the clusters", _QUORUM)
+    ] = QUORUM_PERCENT
     version: int = 1
 
     def end_of(self, day: date) -> datetime:

@@ -1,6 +1,5 @@
 """The register of clusters: list, show, add, edit."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain import names
@@ -37,10 +36,18 @@ def listed(work: Asked) -> ClusterList:
 
 @reads(Permission.READ_GROUP)
 def find(work: Asked, *, name: str) -> ClusterCard:
-    """Return the cluster that somebody means: by key, name, acronym or a part."""
-    known = _meant(name, rules.ordered(rows.clusters(work.session, work.sig.id)))
-    words = [(word, each.name, each) for each in known for word in _words(each)]
-    return _card(work, find_in("cluster", name, words))
+    """Return the cluster that somebody means: by key, name, acronym or a part.
+
+    Where a former cluster has the same name as one of now, that one is meant.
+    """
+    known = rules.ordered(rows.clusters(work.session, work.sig.id))
+    words = [(word, e.name, e) for e in known for word in (e.key, *e.called)]
+    of_now = [
+        (word, title, each)
+        for word, title, each in words
+        if not rules.is_former(each) and names.are_same(name, word)
+    ]
+    return _card(work, find_in("cluster", name, of_now or words))
 
 
 @reads(Permission.READ_GROUP)
@@ -69,9 +76,7 @@ def networks(work: Asked) -> tuple[Network, ...]:
 @reads(Permission.READ_GROUP)
 def editable(work: Asked, *, record_id: int) -> Cluster:
     """Return a cluster that the caller may change: their own, or any as a leader."""
-    cluster = rows.cluster(work.session, work.sig.id, record_id)
-    _require_editable(work, cluster)
-    return cluster
+    return _editable(work, rows.cluster(work.session, work.sig.id, record_id))
 
 
 @saves(Permission.MANAGE_CLUSTERS)
@@ -79,10 +84,9 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Cluster:
     """Add a cluster from the first step of the form; the same nonce adds it once."""
     alone(work.session)
     form, sig_id = Typed(typed), work.sig.id
-    new = rules.read_basics(form, Cluster(key="", name="", country=""))
+    new = rules.read_basics(form, rules.BLANK)
     if not inbound.first_time(work.session, f"cluster:{sig_id}:{nonce}", work.now):
-        known = rows.clusters(work.session, sig_id)
-        return added_before("cluster", new.name, [(each.name, each) for each in known])
+        return added_before("cluster", new.name, rows.clusters(work.session, sig_id))
     _check_names(work, form, new)
     word = names.slug(new.acronym or new.name, _KEY) or "cluster"
     key = names.unused(f"cl-{word}", rows.taken_keys(work.session, sig_id))
@@ -97,8 +101,8 @@ def edit_basics(
 ) -> Edited[Cluster]:
     """Save the first step of the form: name, place, kind."""
     alone(work.session)
-    form, stored = Typed(typed), rows.lock(work.session, work.sig.id, record_id)
-    _require_editable(work, stored)
+    form = Typed(typed)
+    stored = _editable(work, rows.lock(work.session, work.sig.id, record_id))
     changed = rules.read_basics(form, stored)
     _check_names(work, form, changed)
     return _save(work, stored, changed, version=version)
@@ -109,8 +113,8 @@ def edit_profile(
     work: Asked, *, record_id: int, version: int, typed: Values
 ) -> Edited[Cluster]:
     """Save the second step of the form: the profile."""
-    form, stored = Typed(typed), rows.lock(work.session, work.sig.id, record_id)
-    _require_editable(work, stored)
+    form = Typed(typed)
+    stored = _editable(work, rows.lock(work.session, work.sig.id, record_id))
     known = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
     changed = rules.read_profile(form, stored, networks=known, today=work.today)
     form.require()
@@ -120,12 +124,12 @@ def edit_profile(
 def _card(work: Asked, cluster: Cluster) -> ClusterCard:
     networks = network_rows.networks(work.session, work.sig.id)
     return ClusterCard(
-        cluster=cluster,
+        record=cluster,
         networks=tuple(each for each in networks if each.slug in cluster.networks),
         people=rows.people_counts(work.session, work.sig.id).get(cluster.id, 0),
         practices=rows.practice_counts(work.session, work.sig.id).get(cluster.id, 0),
         advice=rules.advice(cluster, work.today),
-        may_edit=_may_edit(work, cluster),
+        may_manage=_may_edit(work, cluster),
     )
 
 
@@ -161,25 +165,10 @@ def _check_names(work: Asked, form: Typed, cluster: Cluster) -> None:
     form.require()
 
 
-def _meant(name: str, known: Sequence[Cluster]) -> Sequence[Cluster]:
-    """Where a former cluster has the same name as one of now, mean that one."""
-    same = [
-        each
-        for each in known
-        if any(names.are_same(name, word) for word in _words(each))
-    ]
-    of_now = [each for each in same if not rules.is_former(each)]
-    return of_now or known
-
-
-def _words(cluster: Cluster) -> list[str]:
-    words = (cluster.key, cluster.name, cluster.name_original, cluster.acronym)
-    return [word for word in words if word]
-
-
-def _require_editable(work: Asked, cluster: Cluster) -> None:
+def _editable(work: Asked, cluster: Cluster) -> Cluster:
     if not _may_edit(work, cluster):
         work.require(Permission.MANAGE_CLUSTERS)
+    return cluster
 
 
 def _may_edit(work: Asked, cluster: Cluster) -> bool:

@@ -1,18 +1,17 @@
-"""The register of networks: list, show, note a contact; and who keeps it."""
+"""The register of networks: what is known around each, and the note of a contact."""
 
+from collections.abc import Iterator
 from dataclasses import replace
 
 from bot.domain.clusters import Network
-from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers import clusters as cluster_rules
 from bot.domain.registers import networks as rules
 from bot.domain.registers.edited import Edited
-from bot.domain.registers.edited import find as find_in
-from bot.domain.registers.networks import NetworkCard, NetworkList
+from bot.domain.registers.networks import NetworkCard
 from bot.domain.registers.typed import Typed, Values
 from bot.services.registers import Register
-from bot.services.work import Asked, reads, saves
+from bot.services.work import Asked, saves
 from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import networks as rows
@@ -22,35 +21,6 @@ _NOT_HERE = (
     "channel first."
 )
 _EXTERNAL = "An external cannot keep contact for the group. Please choose a member."
-
-
-@reads(Permission.READ_GROUP)
-def listed(work: Asked) -> NetworkList:
-    """Return all networks of the group."""
-    return _listed(work)
-
-
-@reads(Permission.READ_GROUP)
-def find(work: Asked, *, name: str) -> NetworkList:
-    """Return the network that somebody means: by short name, name or a part."""
-    known = _listed(work)
-    words = [
-        (word, card.network.name, card)
-        for card in known.cards
-        for word in (card.network.slug, card.network.name, card.network.acronym)
-        if word
-    ]
-    return replace(known, cards=(find_in("network", name, words),))
-
-
-@reads(Permission.READ_GROUP)
-def read(work: Asked, *, record_id: int) -> NetworkList:
-    """Return one network of the group."""
-    known = _listed(work)
-    cards = tuple(card for card in known.cards if card.network.id == record_id)
-    if not cards:
-        raise NotFoundError("There is no such network in this group.")
-    return replace(known, cards=cards)
 
 
 @saves(Permission.RECORD_CONTACT)
@@ -67,26 +37,19 @@ def note_contact(
     return REGISTER.save(work, stored, changed, version=version, verb="noted contact")
 
 
-def _listed(work: Asked) -> NetworkList:
-    day, sig_id = work.today, work.sig.id
-    liaisons = rows.liaisons(work.session, sig_id)
-    clusters = cluster_rules.ordered(cluster_rows.active(work.session, sig_id))
-    cards = (
-        NetworkCard(
-            network=each,
+def _cards(work: Asked) -> Iterator[NetworkCard]:
+    """Yield first those that nobody has talked to for long."""
+    liaisons = rows.liaisons(work.session, work.sig.id)
+    clusters = cluster_rules.ordered(cluster_rows.active(work.session, work.sig.id))
+    for each in rules.ordered(rows.networks(work.session, work.sig.id), work.today):
+        yield NetworkCard(
+            record=each,
+            today=work.today,
             liaison=liaisons.get(each.liaison_person_id or 0),
             clusters=tuple(one.name for one in clusters if each.slug in one.networks),
-            is_silent=rules.is_silent(each, day),
-            is_ended=rules.is_ended(each, day),
+            may_manage=work.may(Permission.MANAGE_NETWORKS),
+            may_record=work.may(Permission.RECORD_CONTACT),
         )
-        for each in rules.ordered(rows.networks(work.session, sig_id), day)
-    )
-    return NetworkList(
-        cards=tuple(cards),
-        today=day,
-        may_manage=work.may(Permission.MANAGE_NETWORKS),
-        may_record=work.may(Permission.RECORD_CONTACT),
-    )
 
 
 def _with_liaison(work: Asked, form: Typed, network: Network) -> Network:
@@ -112,4 +75,5 @@ REGISTER = Register(
     blank=rules.BLANK,
     manage=Permission.MANAGE_NETWORKS,
     also=_with_liaison,
+    cards=_cards,
 )

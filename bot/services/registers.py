@@ -5,20 +5,21 @@ from dataclasses import dataclass, replace
 from typing import Generic, TypeVar
 
 from bot.domain import names
-from bot.domain.clusters import Listed
-from bot.domain.errors import InvalidInputError, NotFoundError
+from bot.domain.clusters import Cluster, Listed, Theme
+from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers.edited import Card, Edited, Shelf
 from bot.domain.registers.edited import find as find_in
 from bot.domain.registers.typed import Typed, Values, read_form
 from bot.services.work import Asked, reads, saves
 from storage import inbound
 from storage.database import alone
 from storage.practices.indexing import reindex
+from storage.queries import only
 from storage.registers import Rows
 
-T = TypeVar("T")
-R = TypeVar("R", bound=Listed)
+N = TypeVar("N", bound=Listed | Theme | Cluster)
+R = TypeVar("R", bound=Listed | Theme)
 Also = Callable[[Asked, Typed, R], R]
 _KEY = 40
 _SENT = "This form was sent already: look at /sig {}s. Open it new for another."
@@ -28,23 +29,32 @@ _SENT = "This form was sent already: look at /sig {}s. Open it new for another."
 class Register(Generic[R]):
     """A register: its table, an empty record, and who may change it.
 
-    ``also`` reads and checks what the fields of a form alone do not say.
+    ``also`` reads and checks what the fields of a form alone do not say. ``cards``
+    returns the records in their order with what is known around them, where there is
+    more to say than they do themselves.
     """
 
     rows: Rows[R]
     blank: R
     manage: Permission
     also: Also[R] = lambda _work, _typed, record: record
+    cards: Callable[[Asked], Iterable[Card[R]]] | None = None
+
+    def shown(self, work: Asked) -> tuple[Card[R], ...]:
+        """Return the cards of the group's records."""
+        if self.cards:
+            return tuple(self.cards(work))
+        found = self.rows.all(work.session, work.sig.id)
+        by_name = sorted(found, key=lambda each: each.name.casefold())
+        may_manage = work.may(self.manage)
+        return tuple(Card(record=each, may_manage=may_manage) for each in by_name)
 
     def read(self, work: Asked, typed: Values, *, known: R) -> R:
         """Return a record with what its form says."""
         form = Typed(typed)
         new = self.also(work, form, read_form(form, known))
-        others = [
-            (each.name, each)
-            for each in self.rows.all(work.session, work.sig.id)
-            if each.id != new.id
-        ]
+        there = self.rows.all(work.session, work.sig.id)
+        others = [(each.name, each) for each in there if each.id != new.id]
         if found := names.same_as(new.name, others):
             look = f"See /sig {self.rows.noun}s show {found.slug}."
             form.complain("name", f"This reads the same as {found.name}. {look}")
@@ -67,31 +77,24 @@ class Register(Generic[R]):
 
 
 @reads(Permission.READ_GROUP)
-def listed(work: Asked, *, register: Register[R]) -> Shelf[R]:
-    """Return all records, by name."""
-    found = register.rows.all(work.session, work.sig.id)
-    by_name = sorted(found, key=lambda each: each.name.casefold())
-    return Shelf(records=tuple(by_name), may_manage=work.may(register.manage))
+def listed(work: Asked, *, register: Register[R]) -> Shelf[Card[R]]:
+    """Return all records of the group."""
+    return Shelf(cards=register.shown(work), may_manage=work.may(register.manage))
 
 
 @reads(Permission.READ_GROUP)
-def find(work: Asked, *, register: Register[R], name: str) -> Shelf[R]:
+def find(work: Asked, *, register: Register[R], name: str) -> Card[R]:
     """Return the record that somebody means: by short name, name or a part."""
-    found = register.rows.all(work.session, work.sig.id)
-    words = [
-        (word, each.name, each) for each in found for word in (each.slug, each.name)
-    ]
-    record = find_in(register.rows.noun, name, words)
-    return Shelf(records=(record,), may_manage=work.may(register.manage))
+    cards = register.shown(work)
+    words = [(word, e.record.name, e) for e in cards for word in e.record.called]
+    return find_in(register.rows.noun, name, words)
 
 
 @reads(Permission.READ_GROUP)
-def read(work: Asked, *, register: Register[R], record_id: int) -> Shelf[R]:
+def read(work: Asked, *, register: Register[R], record_id: int) -> Card[R]:
     """Return one record."""
-    for each in register.rows.all(work.session, work.sig.id):
-        if each.id == record_id:
-            return Shelf(records=(each,), may_manage=work.may(register.manage))
-    raise NotFoundError(f"There is no such {register.rows.noun} in this group.")
+    found = [each for each in register.shown(work) if each.record.id == record_id]
+    return only(found, register.rows.missing)
 
 
 @saves(Permission.READ_GROUP)
@@ -102,8 +105,7 @@ def add(work: Asked, *, register: Register[R], nonce: str, typed: Values) -> R:
     sig_id, noun = work.sig.id, register.rows.noun
     known = register.rows.all(work.session, sig_id)
     if not inbound.first_time(work.session, f"{noun}:{sig_id}:{nonce}", work.now):
-        named = [(each.name, each) for each in known]
-        return added_before(noun, Typed(typed).raw("name"), named)
+        return added_before(noun, Typed(typed).raw("name"), known)
     new = register.read(work, typed, known=register.blank)
     slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun
     slug = names.unused(slug, {each.slug for each in known})
@@ -136,11 +138,9 @@ def remove(work: Asked, *, register: Register[R], record_id: int) -> R:
     return found
 
 
-def added_before(
-    noun: str, name: str, known: Iterable[tuple[str, T]], *, field: str = "name"
-) -> T:
+def added_before(noun: str, name: str, known: Iterable[N], *, field: str = "name") -> N:
     """Return what the same form added when it was sent the first time."""
-    found = names.same_as(name, list(known))
+    found = names.same_as(name, [(each.name, each) for each in known])
     if found is None:
         raise InvalidInputError({field: _SENT.format(noun)})
     return found

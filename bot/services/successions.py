@@ -1,8 +1,8 @@
 """Merging, splitting, renaming and replacing clusters; and taking it back."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime, timedelta
+from datetime import date, timedelta
 
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidTransitionError
@@ -10,23 +10,27 @@ from bot.domain.names import slug, unused
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission
 from bot.domain.successions import (
+    IMPORTED,
     Lineage,
+    Listed,
+    Page,
     Part,
-    Parties,
     Plan,
-    Preview,
     Succession,
+    name_problem,
+    why_not,
+)
+from bot.domain.successions.plans import (
+    Parties,
+    Preview,
     check,
     founded,
-    heir,
     joined_hubs,
     joined_networks,
-    plans,
     tidied,
 )
-from bot.domain.successions.plans import Listed, Page
 from bot.services.members import replan
-from bot.services.members.reassigning import asking_for_owners
+from bot.services.members.following import asking_for_owners
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
@@ -49,17 +53,6 @@ class Choices:
     today: date
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Found:
-    """What a plan is checked against, and what it was found to mean."""
-
-    plan: Plan
-    parties: Parties
-    lineage: Lineage
-    day: date
-    preview: Preview
-
-
 @reads(Permission.MERGE_CLUSTERS)
 def choices(work: Asked) -> Choices:
     """Return what the form offers."""
@@ -70,7 +63,7 @@ def choices(work: Asked) -> Choices:
 @reads(Permission.MERGE_CLUSTERS)
 def preview(work: Asked, *, plan: Plan) -> Preview:
     """Return what a plan would do; nothing is changed."""
-    return _look(work, plan).preview
+    return _look(work, tidied(plan))[1]
 
 
 @saves(Permission.MERGE_CLUSTERS)
@@ -84,11 +77,12 @@ def commit(work: Asked, *, plan: Plan, nonce: str, digest: str) -> Succession | 
     rows.lock(work.session, work.sig.id)
     if known := rows.by_nonce(work.session, work.sig.id, nonce):
         return known
-    found = _look(work, plan)
-    if found.preview.digest != digest:
-        return found.preview
+    plan = tidied(plan)
+    parties, seen = _look(work, plan)
+    if seen.digest != digest:
+        return seen
     with asking_for_owners(work, f"succession:{nonce}"):
-        made = _carry_out(work, found, nonce)
+        made = _carry_out(work, plan, parties, nonce)
     _follow(work, made, MessageKind.CLUSTERS_CHANGED, made.kind.value)
     return made
 
@@ -141,132 +135,86 @@ def for_message(work: Work, message: Message) -> Succession | None:
     return found if is_news else None
 
 
-def _look(work: Asked, plan: Plan) -> _Found:
+def _look(work: Asked, plan: Plan) -> tuple[Parties, Preview]:
     """Check a plan and find out what it would change."""
-    plan, sig_id = tidied(plan), work.sig.id
-    lineage = rows.lineage(work.session, sig_id)
-    known = cluster_rows.clusters(work.session, sig_id)
+    session, sig_id = work.session, work.sig.id
+    lineage, known = (
+        rows.lineage(session, sig_id),
+        cluster_rows.clusters(session, sig_id),
+    )
     parties = check(plan, known, lineage, today=work.today)
     old = parties.predecessors
-    networks = network_rows.networks(work.session, sig_id)
-    names = {each.slug: each.name for each in networks}
+    names = {each.slug: each.name for each in network_rows.networks(session, sig_id)}
     stock = replace(
-        rows.stock(work.session, sig_id, [each.id for each in old]),
+        rows.stock(session, sig_id, [each.id for each in old]),
         networks=tuple(names[slug] for slug in joined_networks(old)),
         hubs=joined_hubs(old),
     )
     new_names = (*(each.name for each in parties.existing), *plan.new)
-    day = plan.effective_on or work.today  # checked: it is there
-    return _Found(
-        plan=plan,
-        parties=parties,
-        lineage=lineage,
-        day=day,
-        preview=Preview(
-            kind=plan.kind,
-            effective_on=day,
-            old_names=tuple(each.name for each in old),
-            new_names=new_names,
-            voices_before=len(old) + len(parties.existing),
-            voices_after=len(new_names),
-            sample=_sample(plan, parties, new_names, lineage, day=day, now=work.now),
-            stock=stock,
-        ),
-    )
-
-
-def _sample(
-    plan: Plan,
-    parties: Parties,
-    new_names: tuple[str, ...],
-    lineage: Lineage,
-    *,
-    day: date,
-    now: datetime,
-) -> str:
-    """Return how the paper will name one of the clusters that end."""
-    first = parties.predecessors[0]
-    imagined = Succession(
-        kind=plan.kind,
-        effective_on=day,
-        parts=tuple(
-            Part(
-                predecessor=first.key,
-                successor=f"\0{place}",
-                predecessor_name=first.name,
-                successor_name=name,
-            )
-            for place, name in enumerate(new_names)
-        ),
-        made_at=now,
-    )
+    # How the paper will name one of the clusters that end.
+    imagined = _made(work, plan, old, {f"\0{at}": e for at, e in enumerate(new_names)})
     after = Lineage((*lineage.successions, imagined), lineage.names)
-    return after.historic_name(first.key)
-
-
-def _carry_out(work: Asked, found: _Found, nonce: str) -> Succession:
-    plan, old = found.plan, found.parties.predecessors
-    created = _found_new(work, found)
-    new = (*found.parties.existing, *created)
-    moved = rows.move(
-        work.session,
-        work.sig.id,
+    return parties, Preview(
         kind=plan.kind,
-        old=old,
-        new=new,
-        created=[each.id for each in created],
-        heir=heir(plan.kind, new, plan.heir),
-        left=plan.left,
+        effective_on=imagined.effective_on,
+        old_names=tuple(each.name for each in old),
+        new_names=new_names,
+        voices_before=len(old) + len(parties.existing),
+        voices_after=len(new_names),
+        sample=after.historic_name(old[0].key),
+        stock=stock,
     )
-    succession = Succession(
+
+
+def _made(
+    work: Asked, plan: Plan, old: Sequence[Cluster], new: Mapping[str, str]
+) -> Succession:
+    """Return the succession of a plan; ``new`` are the names of those that follow."""
+    parts = (
+        Part(
+            predecessor=e.key,
+            successor=key,
+            predecessor_name=e.name,
+            successor_name=name,
+        )
+        for e in old
+        for key, name in new.items()
+    )
+    return Succession(
         kind=plan.kind,
-        effective_on=found.day,
+        effective_on=plan.effective_on or work.today,  # checked: it is there
         note=plan.note,
-        parts=tuple(
-            Part(
-                predecessor=before.key,
-                successor=after.key,
-                predecessor_name=before.name,
-                successor_name=after.name,
-            )
-            for before in old
-            for after in new
-        ),
-        nonce=nonce,
+        parts=tuple(parts),
         made_by=work.actor_id,
         made_at=work.now,
     )
-    return rows.add(work.session, work.sig.id, succession, moved=moved)
 
 
-def _found_new(work: Asked, found: _Found) -> list[Cluster]:
-    taken = set(rows.taken_keys(work.session, work.sig.id))
-    created = []
-    for name in found.plan.new:
-        key = unused(slug(name, _MAX_KEY) or "cluster", taken)
-        taken.add(key)
-        cluster = founded(found.plan, name, key=key, parents=found.parties.predecessors)
-        created.append(cluster_rows.add_cluster(work.session, work.sig.id, cluster))
-    return created
+def _carry_out(work: Asked, plan: Plan, parties: Parties, nonce: str) -> Succession:
+    session, sig_id, old = work.session, work.sig.id, parties.predecessors
+    taken, created = cluster_rows.taken_keys(session, sig_id), []
+    for name in plan.new:
+        taken.add(key := unused(slug(name, _MAX_KEY) or "cluster", taken))
+        cluster = founded(plan, name, key=key, parents=old)
+        created.append(cluster_rows.add_cluster(session, sig_id, cluster))
+    new, ids = (*parties.existing, *created), [each.id for each in created]
+    moved = rows.move(session, sig_id, plan, old=old, new=new, created=ids)
+    made = _made(work, plan, old, {each.key: each.name for each in new})
+    return rows.add(session, sig_id, replace(made, nonce=nonce), moved=moved)
 
 
 def _obstacle(work: Asked, succession: Succession, lineage: Lineage) -> str:
     """Return what speaks against undoing it, if anything does."""
     if not rows.is_made_here(work.session, succession.id):
-        return plans.IMPORTED
+        return IMPORTED
     found = rows.dependents(work.session, succession, lineage=lineage)
     known = cluster_rows.clusters(work.session, work.sig.id)
-    return plans.why_not(found) or plans.name_problem(succession, known)
-
-
-_SUFFIXES: Mapping[MessageKind, str] = {
-    MessageKind.CLUSTERS_CHANGED: "channel",
-    MessageKind.CLUSTERS_RESTORED: "undone:channel",
-}
+    return why_not(found) or name_problem(succession, known)
 
 
 def _key(made: Succession, kind: MessageKind) -> str:
-    return f"succession:{made.id}:{_SUFFIXES[kind]}"
+    is_undoing = kind is MessageKind.CLUSTERS_RESTORED
+    return f"succession:{made.id}:{'undone:' if is_undoing else ''}channel"
 
 
 def _follow(work: Asked, made: Succession, kind: MessageKind, verb: str) -> None:

@@ -1,24 +1,19 @@
-"""The register of themes: list, show, add, edit, merge, remove."""
+"""The register of themes: what hangs on each; add, edit, merge, remove."""
 
 from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.domain import names
 from bot.domain.clusters import Theme
-from bot.domain.errors import (
-    InvalidInputError,
-    InvalidTransitionError,
-    NotFoundError,
-)
+from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.permissions import Permission
 from bot.domain.registers import themes as rules
 from bot.domain.registers.edited import Edited
-from bot.domain.registers.edited import find as find_in
-from bot.domain.registers.themes import ThemeCard, ThemeList, ThemeUse
+from bot.domain.registers.themes import ThemeCard, ThemeUse
 from bot.domain.registers.typed import Typed, Values, read_form
-from bot.services.registers import added_before
+from bot.services.registers import Register, added_before
 from bot.services.work import Asked, reads, saves
-from storage import inbound, theme_links
+from storage import inbound
 from storage import themes as rows
 from storage.database import alone
 from storage.practices.indexing import reindex
@@ -27,31 +22,9 @@ _SLUG = 40
 
 
 @reads(Permission.READ_GROUP)
-def listed(work: Asked) -> ThemeList:
-    """Return all themes of the group."""
-    cards = _cards(work)
-    return ThemeList(
-        cards=tuple(card for card in cards if card.successor is None),
-        merged=tuple(card for card in cards if card.successor),
-        may_manage=work.may(Permission.MANAGE_THEMES),
-    )
-
-
-@reads(Permission.READ_GROUP)
-def find(work: Asked, *, name: str) -> ThemeCard:
-    """Return the theme that somebody means: by name, short name or a part."""
-    words = [
-        (word, each.theme.label, each)
-        for each in _cards(work)
-        for word in (each.theme.slug, each.theme.label)
-    ]
-    return find_in("theme", name, words)
-
-
-@reads(Permission.READ_GROUP)
-def read(work: Asked, *, record_id: int) -> ThemeCard:
-    """Return one theme of the group."""
-    return _card(work, record_id)
+def listed(work: Asked) -> tuple[Theme, ...]:
+    """Return the themes in their order, without those that were merged."""
+    return rows.themes(work.session, work.sig.id)
 
 
 @saves(Permission.MANAGE_THEMES)
@@ -62,8 +35,7 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Theme:
     new = read_form(form, rules.BLANK)
     known = rows.all_themes(session, sig_id)
     if not inbound.first_time(session, f"theme:{sig_id}:{nonce}", work.now):
-        named = [(each.label, each) for each in known]
-        return added_before("theme", new.label, named, field="label")
+        return added_before("theme", new.label, known, field="label")
     _check_name(form, new, known)
     slug = names.slug(new.label, _SLUG, between="_") or "theme"
     slug = names.unused(slug, {each.slug for each in known}, between="_")
@@ -152,26 +124,21 @@ def remove(work: Asked, *, record_id: int) -> Theme:
 
 def _cards(work: Asked) -> list[ThemeCard]:
     """Return all themes, those that were merged last."""
-    known = rows.all_themes(work.session, work.sig.id)
-    uses = theme_links.uses(work.session, work.sig.id)
-    by_slug = {theme.slug: theme for theme in known}
-    cards = [
+    known = {each.slug: each for each in rows.all_themes(work.session, work.sig.id)}
+    uses = rows.uses(work.session, work.sig.id)
+    return [
         ThemeCard(
-            theme=theme,
+            record=theme,
             use=uses.get(theme.id, ThemeUse()),
-            successor=by_slug.get(theme.merged_into or ""),
+            successor=known.get(theme.merged_into or ""),
             may_manage=work.may(Permission.MANAGE_THEMES),
         )
-        for theme in known
+        for theme in sorted(known.values(), key=lambda each: bool(each.merged_into))
     ]
-    return sorted(cards, key=lambda card: card.successor is not None)
 
 
 def _card(work: Asked, theme_id: int) -> ThemeCard:
-    for card in _cards(work):
-        if card.theme.id == theme_id:
-            return card
-    raise NotFoundError("There is no such theme in this group.")
+    return next(each for each in _cards(work) if each.record.id == theme_id)
 
 
 def _target(work: Asked, theme: Theme, into: str) -> Theme:
@@ -208,3 +175,8 @@ def _check_name(form: Typed, theme: Theme, known: Iterable[Theme]) -> None:
         merged = ", which was merged" if found.merged_into else ""
         said = f"This reads the same as {found.label}{merged}."
         form.complain("label", f"{said} See /sig themes show {found.slug}.")
+
+
+REGISTER = Register(
+    rows=rows.ROWS, blank=rules.BLANK, manage=Permission.MANAGE_THEMES, cards=_cards
+)

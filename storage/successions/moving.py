@@ -9,13 +9,8 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Cluster, OrganisationStatus
-from bot.domain.successions import (
-    Succession,
-    SuccessionKind,
-    joined_hubs,
-    joined_networks,
-)
-from bot.domain.successions.plans import Holding
+from bot.domain.successions import Holding, Plan, Succession, SuccessionKind
+from bot.domain.successions.plans import heir, joined_hubs, joined_networks
 from storage.directory import CLUSTERS
 from storage.networks import network_ids
 from storage.queries import column
@@ -26,7 +21,7 @@ from storage.statements import (
     revise_rows,
     update_rows,
 )
-from storage.successions.loading import OPEN, Movable, get, movables
+from storage.successions.loading import OPEN, Link, brought, get, links
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -64,41 +59,30 @@ def add(
 def move(
     session: Session,
     sig_id: int,
+    plan: Plan,
     *,
-    kind: SuccessionKind,
     old: Sequence[Cluster],
     new: Sequence[Cluster],
     created: Collection[int],
-    heir: Cluster | None,
-    left: Collection[int],
 ) -> Json:
-    """Give what the old clusters have to the heir and return what was changed.
-
-    ``left`` are the numbers of open actions that wait for another owner.
-    """
+    """Give what the old clusters have to the heir and return what was changed."""
     ids = [cluster.id for cluster in old]
-    is_split = kind is SuccessionKind.SPLIT
-    rows: dict[str, list[list[int | None]]] = {}
-    for holding, movable in movables().items():
-        to = heir.id if heir and not (is_split and movable.is_personal) else None
-        if to is None and movable.stays:
-            continue
-        rows[holding.value] = _move_rows(session, movable, ids, to=to, left=left)
+    taker, left = heir(plan.kind, new, plan.heir), plan.left
+    is_split = plan.kind is SuccessionKind.SPLIT
+    moved: Json = {"created": sorted(created), "rows": {}, "co_owned": []}
+    for holding, link in links().items():
+        to = taker.id if taker and not (is_split and link.is_personal) else None
+        if link.moves is not None and (to or not link.stays):
+            moved["rows"][holding.key] = _move_rows(
+                session, link, ids, to=to, left=left
+            )
     session.flush()
-    return {
-        "created": sorted(created),
-        "rows": rows,
-        "co_owned": _move_co_owners(
-            session, ids, to=heir.id, inherited=_ids_in(rows, Holding.ACTIONS)
-        )
-        if heir
-        else [],
-        "profiles": [
-            _join_profile(session, sig_id, cluster, old=old)
-            for cluster in new
-            if cluster.id not in created
-        ],
-    }
+    if taker:
+        inherited = brought(moved, Holding.ACTIONS)
+        moved["co_owned"] = _move_co_owners(session, ids, taker.id, inherited)
+    going_on = (each for each in new if each.id not in created)
+    moved["profiles"] = [_join_profile(session, sig_id, e, old) for e in going_on]
+    return moved
 
 
 def restore(
@@ -109,9 +93,8 @@ def restore(
     What somebody moved on since stays where it is now.
     """
     moved = column(session, SuccessionRow.moved, id=succession.id)[0] or {}
-    for holding, movable in movables().items():
-        rows = moved.get("rows", {}).get(holding.value, [])
-        _restore_rows(session, sig_id, movable, rows)
+    for holding, link in links().items():
+        _restore_rows(session, sig_id, link, moved.get("rows", {}).get(holding.key, []))
     _restore_co_owners(session, moved.get("co_owned", []))
     for profile in moved.get("profiles", []):
         _restore_profile(session, profile)
@@ -132,52 +115,38 @@ def _set_status(
 
 def _move_rows(
     session: Session,
-    movable: Movable,
+    link: Link,
     ids: Collection[int],
     *,
     to: int | None,
     left: Collection[int],
 ) -> list[list[int | None]]:
-    link = getattr(movable.table, movable.column)
-    query = (
-        select(movable.table)
-        .where(link.in_(ids), movable.which)
-        .order_by(getattr(movable.table, movable.identity))
-        .execution_options(populate_existing=True)
-    )
-    found: list[list[int | None]] = []
-    for row in session.exec(query).all():
-        is_left = movable.table is ActionItemRow and row.number in left
-        target = None if is_left else to
-        found.append(
-            [getattr(row, movable.identity), getattr(row, movable.column), target]
-        )
-        setattr(row, movable.column, target)
+    table, name, found = link.column.class_, link.column.key, []
+    query = select(table).where(link.column.in_(ids), link.moves)
+    query = query.order_by(getattr(table, link.identity))
+    for row in session.exec(query.execution_options(populate_existing=True)).all():
+        target = None if table is ActionItemRow and row.number in left else to
+        found.append([getattr(row, link.identity), getattr(row, name), target])
+        setattr(row, name, target)
         if hasattr(row, "version"):
             row.version += 1  # a form that was opened before says so
     return found
 
 
 def _restore_rows(
-    session: Session,
-    sig_id: int,
-    movable: Movable,
-    rows: Iterable[Sequence[int | None]],
+    session: Session, sig_id: int, link: Link, rows: Iterable[Sequence[int | None]]
 ) -> None:
-    change = revise_rows if hasattr(movable.table, "version") else update_rows
+    table, name = link.column.class_, link.column.key
+    change = revise_rows if hasattr(table, "version") else update_rows
     # A person has places in other groups too.
-    ours = {"sig_id": sig_id} if hasattr(movable.table, "sig_id") else {}
+    ours = {"sig_id": sig_id} if hasattr(table, "sig_id") else {}
     for row_id, before, after in rows:
-        unmoved = {movable.identity: row_id, movable.column: after}
-        change(session, movable.table, {movable.column: before}, **unmoved, **ours)
+        unmoved = {link.identity: row_id, name: after}
+        change(session, table, {name: before}, **unmoved, **ours)
 
 
 def _move_co_owners(
-    session: Session,
-    ids: Collection[int],
-    *,
-    to: int,
-    inherited: Collection[int | None],
+    session: Session, ids: Collection[int], to: int, inherited: Collection[int]
 ) -> list[dict[str, Any]]:
     """Let the heir help where one of the old clusters did, once in each action.
 
@@ -199,30 +168,27 @@ def _move_co_owners(
     )
     found: dict[int, dict[str, Any]] = {}
     for row, action in session.exec(query).all():
-        record = found.setdefault(
-            action.id,
-            {
+        if action.id not in found:
+            added = action.owner_cluster_id != to and not _helps(session, action.id, to)
+            found[action.id] = {
                 "action": action.id,
                 "to": to,
                 "removed": [],
-                "added": action.owner_cluster_id != to
-                and not _is_co_owner(session, action.id, to),
-            },
-        )
-        record["removed"].append([row.cluster_id, row.position])
+                "added": added,
+            }
+        found[action.id]["removed"].append([row.cluster_id, row.position])
         session.delete(row)
     session.flush()
     for record in found.values():
         if record["added"]:
-            heir = {"cluster_id": to, "position": record["removed"][0][1]}
-            insert_row(session, ActionCoOwnerRow, action_id=record["action"], **heir)
+            helper = {"cluster_id": to, "position": record["removed"][0][1]}
+            insert_row(session, ActionCoOwnerRow, action_id=record["action"], **helper)
     return list(found.values())
 
 
-def _is_co_owner(session: Session, action_id: int, cluster_id: int) -> bool:
-    return cluster_id in column(
-        session, ActionCoOwnerRow.cluster_id, action_id=action_id
-    )
+def _helps(session: Session, action_id: int, cluster_id: int) -> bool:
+    helping = column(session, ActionCoOwnerRow.cluster_id, action_id=action_id)
+    return cluster_id in helping
 
 
 def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -> None:
@@ -233,14 +199,14 @@ def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -
         if record["added"]:
             delete_rows(session, ActionCoOwnerRow, cluster_id=record["to"], **of)
         for old, place in record["removed"]:
-            if not _is_co_owner(session, record["action"], old):
+            if not _helps(session, record["action"], old):
                 insert_row(
                     session, ActionCoOwnerRow, cluster_id=old, position=place, **of
                 )
 
 
 def _join_profile(
-    session: Session, sig_id: int, cluster: Cluster, *, old: Sequence[Cluster]
+    session: Session, sig_id: int, cluster: Cluster, old: Sequence[Cluster]
 ) -> Json:
     """Add the networks and hubs of the old clusters to one that goes on."""
     slugs = [each for each in joined_networks(old) if each not in cluster.networks]
@@ -256,11 +222,7 @@ def _join_profile(
     row.hubs = [*row.hubs, *(asdict(hub) for hub in hubs)]
     row.version += 1
     session.flush()
-    return {
-        "cluster": cluster.id,
-        "networks": ids,
-        "hubs": [hub.city for hub in hubs],
-    }
+    return {"cluster": cluster.id, "networks": ids, "hubs": [hub.city for hub in hubs]}
 
 
 def _restore_profile(session: Session, record: Mapping[str, Any]) -> None:
@@ -269,14 +231,3 @@ def _restore_profile(session: Session, record: Mapping[str, Any]) -> None:
         kept = [hub for hub in hubs if hub["city"] not in record["hubs"]]
         revise_rows(session, ClusterRow, {"hubs": kept}, id=own)
     delete_rows(session, ClusterNetworkRow, cluster_id=own, network_id=networks)
-
-
-def touched(moved: Json, holding: Holding) -> list[int | None]:
-    """Return the ids of the rows of one kind that a succession moved."""
-    return _ids_in(moved.get("rows", {}), holding)
-
-
-def _ids_in(
-    rows: Mapping[str, Sequence[Sequence[int | None]]], holding: Holding
-) -> list[int | None]:
-    return [row[0] for row in rows.get(holding.value, ())]

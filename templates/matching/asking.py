@@ -5,7 +5,8 @@ from collections.abc import Mapping, Sequence
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.matching import Direct, Offer, OfferKind, Request, Standing, Together
+from bot.domain.matching import Offer, OfferKind, Standing
+from bot.domain.matching.pairs import Direct, Request, Together
 from bot.domain.references import Kind, label
 from templates.documents.words import long_date
 from templates.messages import Post, button, row, section
@@ -25,6 +26,38 @@ VERBS: Mapping[OfferKind, str] = {
 OUR_VERBS: Mapping[OfferKind, str] = {
     OfferKind.NEED: "Your cluster looks for",
     OfferKind.OFFER: "Your cluster offers",
+}
+YES = "introduction_yes"
+NO = "introduction_no"
+_ANSWERS: Mapping[Standing, str] = {
+    Standing.ASKED: (
+        "*May I introduce you to each other?* If both sides say yes, I open a message "
+        "for the two of you. Until then nobody learns who the other person is, and a "
+        "no ends it quietly."
+    ),
+    Standing.WAITING: (
+        "*You said yes.* When the other side agrees too, I open a message for the two "
+        "of you. You can change your mind until then."
+    ),
+    Standing.DECLINED: (
+        "*You said no.* That ends it quietly. You can change your mind as long as the "
+        "other side has not answered."
+    ),
+    Standing.INTRODUCED: "*You both agreed.* You hear from me in a message of its own.",
+    Standing.NOT_NOW: (
+        "*Thank you for saying yes.* It does not suit the other side now, so I leave "
+        "it at that. Nobody asks about these two again."
+    ),
+    Standing.OVER: "*You said no*, so nothing follows. Nobody asks about it again.",
+    Standing.CLOSED: (
+        "*There is nothing to decide any more:* one of the two was closed, or its last "
+        "day is over."
+    ),
+    Standing.GONE: (
+        "*I cannot introduce you:* whoever stated this for the other cluster does not "
+        "speak for it any more, or cannot be reached. Ask in the group's channel who "
+        "does now."
+    ),
 }
 
 
@@ -67,40 +100,6 @@ def statement(offer: Offer) -> str:
     return f"{head} ({facts(offer)}):\n{quoted(offer)}"
 
 
-YES = "introduction_yes"
-NO = "introduction_no"
-_ANSWERS: Mapping[Standing, str] = {
-    Standing.ASKED: (
-        "*May I introduce you to each other?* If both sides say yes, I open a message "
-        "for the two of you. Until then nobody learns who the other person is, and a "
-        "no ends it quietly."
-    ),
-    Standing.WAITING: (
-        "*You said yes.* When the other side agrees too, I open a message for the two "
-        "of you. You can change your mind until then."
-    ),
-    Standing.DECLINED: (
-        "*You said no.* That ends it quietly. You can change your mind as long as the "
-        "other side has not answered."
-    ),
-    Standing.INTRODUCED: "*You both agreed.* You hear from me in a message of its own.",
-    Standing.NOT_NOW: (
-        "*Thank you for saying yes.* It does not suit the other side now, so I leave "
-        "it at that. Nobody asks about these two again."
-    ),
-    Standing.OVER: "*You said no*, so nothing follows. Nobody asks about it again.",
-    Standing.CLOSED: (
-        "*There is nothing to decide any more:* one of the two was closed, or its last "
-        "day is over."
-    ),
-    Standing.GONE: (
-        "*I cannot introduce you:* whoever stated this for the other cluster does not "
-        "speak for it any more, or cannot be reached. Ask in the group's channel who "
-        "does now."
-    ),
-}
-
-
 def request(asked: Request) -> Post:
     """Ask one of the two, or say how it stands by now."""
     other = asked.other
@@ -108,14 +107,8 @@ def request(asked: Request) -> Post:
     their_words = f"{cluster(other)} {VERBS[other.kind]}"
     theirs = f"*{their_words}* ({facts(other)}):\n{quoted(other)}"
     said = _ANSWERS[asked.standing]
-    return Post(
-        text=f"{said} {their_words}:\n{quoted(other)}",
-        blocks=[
-            section(f"{own_words}\n{theirs}"),
-            section(said),
-            *row(*_buttons(asked)),
-        ],
-    )
+    blocks = [section(f"{own_words}\n{theirs}"), section(said), *row(*_buttons(asked))]
+    return Post(text=f"{said} {their_words}:\n{quoted(other)}", blocks=blocks)
 
 
 def together(both: Together) -> Post:
@@ -123,8 +116,8 @@ def together(both: Together) -> Post:
     need, offer = both.need, both.offer
     text = (
         f"Hello <@{both.need_user}> and <@{both.offer_user}>, you both agreed to be "
-        f"introduced.\n{_with_contact(both.need_user, OfferKind.NEED, both)}\n"
-        f"{_with_contact(both.offer_user, OfferKind.OFFER, both)}\n"
+        f"introduced.\n<@{both.need_user}>, {statement(need)}\n"
+        f"<@{both.offer_user}>, {statement(offer)}\n"
         "Over to you: this conversation is yours, I do not take part in it."
     )
     short = f"You both agreed to be introduced: {cluster(need)} and {cluster(offer)}."
@@ -153,17 +146,6 @@ def direct(told: Direct) -> Post:
                 "hear nothing, ask in the group's channel."
             )
     return Post(text=said, blocks=[section(said), section(f"{what}\n{theirs}")])
-
-
-def read_answer(value: str) -> tuple[int, int]:
-    """Read which introduction of which group a button is about."""
-    introduction_id, _, sig_id = value.partition(":")
-    return int(introduction_id), int(sig_id)
-
-
-def _with_contact(user_id: str, side: OfferKind, both: Together) -> str:
-    offer = both.need if side is OfferKind.NEED else both.offer
-    return f"<@{user_id}>, {statement(offer)}"
 
 
 def _buttons(asked: Request) -> list[ButtonElement]:

@@ -9,6 +9,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
 from bot.domain.externals import (
+    MEETINGS_LIMIT,
     ORGANISATION_LIMIT,
     PURPOSE_LIMIT,
     InvitationForm,
@@ -17,9 +18,10 @@ from bot.domain.externals import (
 from bot.domain.members import Entry
 from bot.domain.permissions import Role
 from templates import forms, labels
+from templates.documents.words import long_date
 from templates.forms import More
 from templates.growing import Growing
-from templates.members.messages import day
+from templates.members.messages import meetings_of
 from templates.messages import section
 from templates.options import MOST, NOTHING, Words, option
 
@@ -27,16 +29,9 @@ WHO = "members_change_who"
 CHANGE = "members_change_form"
 INVITE = "members_invite_form"
 CLUSTER_FIND = "members_cluster_find"
-_MEETINGS = 200
 _TYPE = "Type a few letters of its name"
 _NONE = {"0": "No cluster"}
-_LETTERS = {
-    "sig_id": "g",
-    "user": "u",
-    "team": "w",
-    "zone": "z",
-    "version": "v",
-}
+_LETTERS = {"sig_id": "g", "user": "u", "team": "w", "zone": "z", "version": "v"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,7 +39,8 @@ class About:
     """What a form is about; travels in the view's ``private_metadata``.
 
     ``user`` and ``team`` are the account, where it is chosen; ``version`` is that of
-    the place that was seen, 0 for none.
+    the place that was seen, 0 for none. ``asked`` is what a newcomer typed or pressed,
+    to go on with afterwards: nothing, or empty where it was too long to be kept.
     """
 
     sig_id: int
@@ -52,6 +48,7 @@ class About:
     team: str | None = None
     zone: str | None = None
     version: int = 0
+    asked: Mapping[str, Any] | None = None
 
 
 def who(about: About) -> View:
@@ -96,8 +93,8 @@ def invite(about: About, form: InvitationForm) -> View:
     sponsor = entry.sponsor if entry else None
     sponsors = named(form.sponsors, sponsor)
     only = next(iter(sponsors)) if len(sponsors) == 1 else None
-    meetings = ", ".join(f"M-{n}" for n in (place.meetings or ())) if place else ""
     last = (place.expires_on if place else None) or form.usual_end
+    latest = long_date(form.latest_end)
     blocks: list[Block] = [
         _person(about, entry),
         cluster_menu(
@@ -126,14 +123,14 @@ def invite(about: About, form: InvitationForm) -> View:
             "expires_on",
             "Last day",
             last,
-            hint=f"Until {day(form.latest_end)} at most. I ask you a week before.",
+            hint=f"Until {latest} at most. I ask you a week before.",
             required=True,
         ),
         forms.text(
             "meetings",
             "Only these meetings",
-            meetings,
-            limit=_MEETINGS,
+            meetings_of(place, "") if place else "",
+            limit=MEETINGS_LIMIT,
             hint="For example M-4, M-7. Leave it empty for all of them.",
         ),
         forms.radios(
@@ -204,13 +201,7 @@ def options(
 
 def read_about(view: Mapping[str, Any]) -> About:
     """Read what the view is about."""
-    return forms.read_as(About, _LETTERS, view)
-
-
-def read_change(view: Mapping[str, Any]) -> tuple[Role, int | None]:
-    """Read the role and the cluster."""
-    typed: dict[str, Any] = forms.read_typed(view)
-    return Role(typed.get("role") or ""), int(typed.get("cluster") or 0) or None
+    return forms.read_as(About, _LETTERS | {"asked": "a"}, view)
 
 
 def _modal(

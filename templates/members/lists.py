@@ -1,17 +1,14 @@
 """Who is in the group: the list, one person, and questions before somebody goes."""
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.clusters import OrganisationKind
 from bot.domain.members import Card, Entry, Member, Roster
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from templates import labels, pages
-from templates.documents.words import inside, look_up
-from templates.members.messages import day
+from templates.documents.words import count, inside, long_date, look_up
+from templates.members.messages import meetings_of
 from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn
 
@@ -31,6 +28,15 @@ _TEXT = 3500
 _KINDS = {str(each): each.word for each in OrganisationKind}
 # So many lines of the longest names fit into one section.
 _LINES = 8
+_CONSEQUENCES = (
+    "They see nothing for members any more and come back only when somebody puts them "
+    "back. Their practices stay."
+)
+# Asks for a person in a way that Slack turns into an account.
+WHO_IS_MEANT = (
+    "Whom do you mean? Type @ and choose the person, for example "
+    "`/sig members show @name`. `/sig members` lists everybody."
+)
 
 
 def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Post:
@@ -40,8 +46,9 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         said = f"I find nobody for “{mrkdwn(only[:60])}”." if only else "Nobody yet."
         return paragraph(f"{said} Type `/sig members` for everybody.")
     page = pages.page_of(entries, offset, PAGE)
-    many = "1 person" if len(entries) == 1 else f"{len(entries)} people"
-    many += pages.shown(len(entries), offset, PAGE)
+    many = count(len(entries), "person", "people") + pages.shown(
+        len(entries), offset, PAGE
+    )
     head = f"*{many}* in {mrkdwn(sig.name)}. More on one: `/sig members show @name`."
     groups: dict[str, list[str]] = {}
     for entry in page:
@@ -61,12 +68,12 @@ def card(shown: Card) -> Post:
     """Show one person, with what the reader may do about it."""
     entry = shown.entry
     place, person = entry.member.place, entry.member.person
-    lines = [f"*{_name(entry)}* — {_role(entry)}"]
+    lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
-    lines.append(f"In the group since {day(entry.member.joined_at.date())}")
+    lines.append(f"In the group since {long_date(entry.member.joined_at.date())}")
     if place.role is Role.EXTERNAL:
-        lines += _terms(entry)
+        lines += _terms(entry, _kind(entry))
     text = "\n".join(lines)
     buttons = []
     if shown.may_manage and person.user_id and place.role is not Role.EXTERNAL:
@@ -80,7 +87,7 @@ def card(shown: Card) -> Post:
 
 def changed(entry: Entry) -> Post:
     """Confirm what somebody is now."""
-    text = f"{_name(entry)} is *{_role(entry)}* now"
+    text = f"{_name(entry.member)} is *{_role(entry)}* now"
     text += f" for {mrkdwn(entry.cluster.name)}." if entry.cluster else "."
     if entry.cluster is not None and not entry.is_voting:
         text += " Its vote is with somebody else of that cluster."
@@ -89,21 +96,24 @@ def changed(entry: Entry) -> Post:
 
 def invitation_stands(entry: Entry) -> Post:
     """Confirm an invitation to whoever sent it."""
-    text = "\n".join([f"{_name(entry)} is invited; I tell them.", *_terms(entry)])
+    text = "\n".join(
+        [f"{_name(entry.member)} is invited; I tell them.", *_terms(entry)]
+    )
     text += "\nA week before the last day I ask whether they should go on."
     return paragraph(text)
 
 
 def ask_to_remove(entry: Entry) -> Post:
     """Ask before somebody is taken out."""
-    text = f"Take {_name(entry)} ({_role(entry)}) out of the group? {_CONSEQUENCES}"
+    text = (
+        f"Take {_name(entry.member)} ({_role(entry)}) out of the group? {_CONSEQUENCES}"
+    )
     return paragraph(text, _remove(entry))
 
 
 def removed(member: Member) -> Post:
     """Say that somebody is out, with the way back."""
-    who = _mention(member)
-    text = f"{who} is not in the group any more. Their practices stay."
+    text = f"{_name(member)} is not in the group any more. Their practices stay."
     return paragraph(text, button("Put back", PUT_BACK, str(member.person.id)))
 
 
@@ -132,20 +142,6 @@ def speaks_already(name: str) -> Post:
     )
 
 
-def who_is_meant() -> Post:
-    """Ask for a person in a way that Slack turns into an account."""
-    return paragraph(
-        "Whom do you mean? Type @ and choose the person, for example "
-        "`/sig members show @name`. `/sig members` lists everybody."
-    )
-
-
-_CONSEQUENCES = (
-    "They see nothing for members any more and come back only when somebody puts them "
-    "back. Their practices stay."
-)
-
-
 def _heading(entry: Entry) -> str:
     if entry.member.place.role is Role.EXTERNAL:
         return "Externals"
@@ -157,18 +153,20 @@ def _heading(entry: Entry) -> str:
 def _line(entry: Entry) -> str:
     facts = [_role(entry)] if entry.member.person.user_id else []
     if entry.member.place.role is Role.EXTERNAL:
-        facts += filter(None, (*_represented(entry), _until(entry)))
-    line = " — ".join(filter(None, (_name(entry), ", ".join(facts))))
+        facts += filter(None, _represented(entry))
+    line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
     return line if entry.member.is_active else f"{line} (account deactivated)"
 
 
 def _represented(entry: Entry) -> tuple[str, ...]:
     """Return what an external stands for: it tells apart those without an account."""
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
+    last = entry.member.place.expires_on
     return (
         cut(mrkdwn(entry.organisation), _NAME),
         cut(mrkdwn(_kind(entry)), _KIND),
         f"invited by {cut(sponsor, _NAME)}" if sponsor else "",
+        f"until {long_date(last)}" if last else "",
     )
 
 
@@ -184,25 +182,16 @@ def _role(entry: Entry) -> str:
     return f"{role}, votes for the cluster" if entry.is_voting else role
 
 
-def _until(entry: Entry) -> str:
-    last = entry.member.place.expires_on
-    return f"until {day(last)}" if last else ""
-
-
-def _terms(entry: Entry) -> list[str]:
+def _terms(entry: Entry, kind: str = "") -> list[str]:
     place = entry.member.place
-    meetings = "all of them"
-    if place.meetings is not None:
-        meetings = ", ".join(f"M-{number}" for number in place.meetings) or "none"
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "nobody named"
-    kind = mrkdwn(_kind(entry))
     return [
         f"Organisation: {mrkdwn(entry.organisation) or 'not named'}",
-        *([f"Kind of organisation: {kind}"] if kind else []),
+        *([f"Kind of organisation: {mrkdwn(kind)}"] if kind else []),
         f"Invited by: {sponsor}",
         f"What for: {mrkdwn(place.purpose) or 'not said'}",
-        f"Last day: {day(place.expires_on) if place.expires_on else 'none'}",
-        f"Meetings: {meetings}",
+        f"Last day: {long_date(place.expires_on) if place.expires_on else 'none'}",
+        f"Meetings: {meetings_of(place, 'all of them') or 'none'}",
         f"May share practices: {'yes' if place.may_submit else 'no'}",
     ]
 
@@ -242,11 +231,7 @@ def _remove(entry: Entry) -> ButtonElement:
     )
 
 
-def _name(entry: Entry) -> str:
-    return _mention(entry.member)
-
-
-def _mention(member: Member) -> str:
+def _name(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
     return f"{labels.ROLES[member.place.role]} (not linked to a Slack account)"

@@ -2,11 +2,12 @@
 
 from datetime import date
 
-from bot.domain.countries import COUNTRIES
 from bot.domain.members import Chairless, Entry, Guest, News
-from bot.domain.sigs import ProposalState
+from bot.domain.sigs import Membership, ProposalState
+from templates.documents.words import country, long_date
 from templates.messages import Post, button, paragraph
-from templates.text import link, mrkdwn
+from templates.registers import address
+from templates.text import mrkdwn
 
 ADD_CLUSTER = "members_cluster_add"
 DECLINE_CLUSTER = "members_cluster_decline"
@@ -26,14 +27,13 @@ def proposed(news: News) -> Post:
     )
     if state is ProposalState.OPEN:
         text += " Shall I add it? They speak for it then."
-        value = f"{news.sig.id}:{news.proposal.id}:{news.version}"
+        value = f"{news.sig.id}:{news.proposal.id}:{news.proposal.asked_version}"
         add = button("Add this cluster", ADD_CLUSTER, value, style="primary")
         decline = button("Decline", DECLINE_CLUSTER, value)
         return paragraph(text, add, decline)
     by = news.decided_by.user_id if news.decided_by else None
     done = "added it" if state is ProposalState.ACCEPTED else "declined it"
-    text += f" {_who(by)} {done}."
-    return paragraph(text)
+    return paragraph(f"{text} {_who(by)} {done}.")
 
 
 def decided(news: News) -> Post:
@@ -94,8 +94,8 @@ def ending(about: Guest) -> Post:
     from_where = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
     text = (
         f"The access of {_who(entry.member.person.user_id)}{from_where} to "
-        f"*{mrkdwn(sig.name)}* ends on {day(last)}. Invited by {_sponsor(entry)} for: "
-        f"{mrkdwn(place.purpose)}"
+        f"*{mrkdwn(sig.name)}* ends on {long_date(last)}. "
+        f"Invited by {_sponsor(entry)} for: {mrkdwn(place.purpose)}"
     )
     value = f"{sig.id}:{place.person_id}:{last.isoformat()}"
     longer = button("Extend by 6 months", EXTEND, value)
@@ -106,7 +106,7 @@ def ending(about: Guest) -> Post:
 def stays(entry: Entry, *, is_longer: bool) -> Post:
     """Say how long an external stays now."""
     who = _who(entry.member.person.user_id)
-    last = day(entry.member.place.expires_on or date.min)
+    last = long_date(entry.member.place.expires_on or date.min)
     text = f"{who} stays until {last}."
     if not is_longer:
         text = f"The access of {who} ends on {last} by itself. There is nothing to do."
@@ -135,17 +135,17 @@ def read_ids(value: str) -> tuple[int, int, str]:
     return int(sig_id), int(object_id), rest
 
 
-def day(moment: date) -> str:
-    """Write a date in words."""
-    return f"{moment:%-d %B %Y}"
+def meetings_of(place: Membership, all_of_them: str) -> str:
+    """Name the meetings that an external is invited to."""
+    if place.meetings is None:
+        return all_of_them
+    return ", ".join(f"M-{number}" for number in place.meetings)
 
 
 def _limits(entry: Entry) -> str:
     place = entry.member.place
-    meetings = "all meetings"
-    if place.meetings is not None:
-        meetings = ", ".join(f"M-{number}" for number in place.meetings)
-    until = f" until {day(place.expires_on)}" if place.expires_on else ""
+    until = f" until {long_date(place.expires_on)}" if place.expires_on else ""
+    meetings = meetings_of(place, "all meetings")
     return f"You take part{until}: {meetings}, and the practices that are public."
 
 
@@ -155,10 +155,8 @@ def _sponsor(entry: Entry) -> str:
 
 def _cluster(news: News) -> str:
     given = news.proposal.cluster
-    parts = [f"*{mrkdwn(given.name)}*", COUNTRIES.get(given.country, given.country)]
-    if given.website and (address := link(given.website)):
-        parts.append(f"<{address}>")
-    return ", ".join(parts)
+    parts = f"*{mrkdwn(given.name)}*", country(given.country), address(given.website)
+    return ", ".join(filter(None, parts))
 
 
 def _who(user_id: str | None) -> str:

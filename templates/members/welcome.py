@@ -12,7 +12,7 @@ from bot.domain.members import NAME_LIMIT
 from bot.domain.registers.typed import ADDRESS_LIMIT
 from bot.domain.sigs import Person
 from templates import forms, privacy
-from templates.members.forms import cluster_menu, cluster_options, named
+from templates.members.forms import About, cluster_menu, cluster_options, named
 from templates.messages import Post, paragraph, section
 from templates.text import mrkdwn, size
 
@@ -21,27 +21,13 @@ NOT_LISTED = "members_not_listed"
 CLUSTER_SEARCH = "members_cluster_search"
 UNLISTED = "unlisted"
 NONE = "none"
+ASKED_AGAIN = "You are in. Please type your command once more: it was too long to keep."
+_REMEMBERED = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
 _META_LIMIT = 3000
 _LAST = {
     UNLISTED: "My cluster is not listed",
     NONE: "I do not speak for a cluster",
 }
-_LETTERS = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class About:
-    """What a welcome is about; travels in the view's ``private_metadata``.
-
-    ``team`` is the workspace of the person's account; ``asked`` is what the person
-    typed or pressed, to go on with afterwards: nothing, or empty where it was too
-    long to be kept.
-    """
-
-    sig_id: int
-    team: str | None = None
-    zone: str | None = None
-    asked: Mapping[str, Any] | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -63,13 +49,14 @@ def view(
     """Return the modal; no ``clusters`` asks for none, no ``chairs``: no notice."""
     name = mrkdwn(group)
     head = f"*Welcome to the group: {name}.*" if is_new else f"*{name}*"
-    blocks: list[Block] = [section(f"{head} {_said(clusters)}")]
+    question = "" if clusters is None else "One question before you go on."
+    blocks: list[Block] = [section(f"{head} {question}")]
     if clusters is not None:
         blocks.append(ask_cluster(clusters))
     if chairs is not None:
         blocks.append(privacy.short(about.sig_id))
     title = "Welcome" if is_new else "Before you go on"
-    return _modal(WELCOME, about, blocks, title, "Join" if is_new else "Go on")
+    return _remembering(WELCOME, about, blocks, title, "Join" if is_new else "Go on")
 
 
 def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
@@ -93,17 +80,12 @@ def not_listed(about: About) -> View:
             "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
         ),
     ]
-    return _modal(NOT_LISTED, about, blocks, "Your cluster", "Send")
+    return _remembering(NOT_LISTED, about, blocks, "Your cluster", "Send")
 
 
-def options(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
+def found(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
     """Return the answer to somebody who types in the menu of many clusters."""
     return cluster_options(clusters, _LAST)
-
-
-def read_about(view: Mapping[str, Any]) -> About:
-    """Read what the view is about."""
-    return forms.read_as(About, _LETTERS, view)
 
 
 def read_chosen(view: Mapping[str, Any]) -> Chosen:
@@ -130,22 +112,11 @@ def come_in(cluster: Cluster | None, *, voter: str | None, has_proposed: bool) -
     return paragraph(text)
 
 
-def asked_again() -> Post:
-    """Ask for a command that was too long to be kept."""
-    return paragraph(
-        "You are in. Please type your command once more: it was too long to keep."
-    )
-
-
-def _said(clusters: object) -> str:
-    return "" if clusters is None else "One question before you go on."
-
-
-def _modal(
+def _remembering(
     callback_id: str, about: About, blocks: Sequence[Block], title: str, submit: str
 ) -> View:
     """Return a view; a command too long for what it can remember is dropped."""
-    meta = forms.written(about, _LETTERS)
+    meta = forms.written(about, _REMEMBERED)
     if size(forms.packed(meta)) > _META_LIMIT:
         meta |= {"a": {}}
     return forms.dialog(

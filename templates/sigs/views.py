@@ -4,10 +4,7 @@ import json
 from collections.abc import Sequence
 from datetime import date
 
-from slack_sdk.models.blocks import (
-    Block,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, SectionBlock
 from slack_sdk.models.views import View
 
 from bot.domain.setup import FIELDS, Typed, typed_of
@@ -21,6 +18,24 @@ FOUND = "sig_setup_new"
 MOVE = "sig_setup_move"
 TAKE_OVER = "sig_setup_take_over"
 _MAX_OFFERS = 20
+NOT_A_CHANNEL = (
+    "Type this in the channel that should be the home of the group. In a conversation "
+    "of a few people I cannot set one up."
+)
+INVITE_ME = (
+    "I am not in this channel, so I could not post here. Type /invite @Convenor, then "
+    "/sig setup again."
+)
+INVITE_ME_THERE = (
+    "I am not in that channel yet. Type /invite @Convenor in it, then press the button "
+    "again; or leave this empty."
+)
+NOT_PRIVATE = (
+    "Others can read that channel. Please choose a private one that is not shared with "
+    "another workspace, or leave this empty."
+)
+ARCHIVED = "That channel is archived. Please choose another one, or leave this empty."
+SAVED = ":white_check_mark: Saved."
 
 
 def overview(
@@ -97,50 +112,27 @@ def offer_chair(sig: Sig) -> Post:
 
 def founded(sig: Sig) -> Post:
     """Tell the founder what comes next."""
-    text = (
+    return paragraph(
         f"*{mrkdwn(sig.name)}* lives here now, and you are its chair. Next: "
         "`/sig clusters` for the member clusters, `/sig members` for the secretariat "
         "and the others, `/sig setup` to change what you have just decided."
     )
-    return paragraph(text)
 
 
 def moved(sig: Sig) -> Post:
     """Tell whoever moved a group that it is here with all it has."""
-    text = (
+    return paragraph(
         f"*{mrkdwn(sig.name)}* lives here now, with everything it has. What waited for "
         "the old channel is posted here."
     )
-    return paragraph(text)
 
 
 def took_over(sig: Sig) -> Post:
     """Tell a new chair where to go on."""
-    text = (
+    return paragraph(
         f"You are chair of *{mrkdwn(sig.name)}* now. `/sig setup` shows its settings, "
         "`/sig members` its people."
     )
-    return paragraph(text)
-
-
-NOT_A_CHANNEL = (
-    "Type this in the channel that should be the home of the group. In a conversation "
-    "of a few people I cannot set one up."
-)
-INVITE_ME = (
-    "I am not in this channel, so I could not post here. Type /invite @Convenor, then "
-    "/sig setup again."
-)
-INVITE_ME_THERE = (
-    "I am not in that channel yet. Type /invite @Convenor in it, then press the button "
-    "again; or leave this empty."
-)
-NOT_PRIVATE = (
-    "Others can read that channel. Please choose a private one that is not shared with "
-    "another workspace, or leave this empty."
-)
-ARCHIVED = "That channel is archived. Please choose another one, or leave this empty."
-SAVED = ":white_check_mark: Saved."
 
 
 def _part(text: str, *, step: int | None) -> SectionBlock:

@@ -10,13 +10,12 @@ from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
 from bot.domain.countries import COUNTRIES
-from bot.domain.successions import (
+from bot.domain.successions import Plan, SuccessionKind
+from bot.domain.successions.plans import (
     MAX_NOTE,
     MAX_PREDECESSORS,
     OpenAction,
-    Plan,
     Preview,
-    SuccessionKind,
     tidied,
 )
 from templates import forms
@@ -44,6 +43,18 @@ _CHANGED = (
     ":warning: Something changed in the group while you were reading, and nothing has "
     "been done. Please look again."
 )
+_LETTERS = {"nonce": "n", "sig_id": "g", "digest": "d"}
+_PLANNED = {
+    "kind": "k",
+    "predecessors": "p",
+    "successors": "s",
+    "new": "w",
+    "country": "o",
+    "effective_on": "e",
+    "note": "t",
+    "left": "l",
+    "heir": "h",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -53,8 +64,8 @@ class Form:
     ``digest`` is that of the preview which is shown.
     """
 
-    nonce: str
-    sig_id: int
+    nonce: str = ""
+    sig_id: int = 0
     digest: str = ""
     plan: Plan = field(default_factory=Plan)
 
@@ -199,84 +210,42 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 
 def read(view: Mapping[str, Any]) -> Form:
     """Read what a view is about, with what was filled in in this step."""
-    form, typed = _read_form(forms.unpacked(view)), forms.read_typed(view)
-    is_first = view.get("callback_id") == STEP_1
-    read_answers = _first_answers if is_first else _second_answers
-    return replace(form, plan=tidied(read_answers(form.plan, typed, view)))
-
-
-def _first_answers(plan: Plan, typed: Mapping[str, Any], _view: Any) -> Plan:
-    day = typed["effective_on"]
-    return replace(
-        plan,
-        kind=SuccessionKind(typed["kind"] or SuccessionKind.MERGER),
-        predecessors=tuple(map(int, typed["predecessors"])),
-        successors=tuple(map(int, typed["successors"])),
-        new=tuple((typed["new"] or "").splitlines()),
-        country=typed["country"],
+    meta, typed = forms.unpacked(view), forms.read_typed(view)
+    said = {name: meta.get(letter) for name, letter in _PLANNED.items()}
+    if view.get("callback_id") == STEP_1:
+        said |= typed | {"new": (typed["new"] or "").splitlines()}
+    else:
+        said |= {"note": typed.get("note"), "heir": typed.get("heir")}
+        said["left"] = _unticked(view, typed)
+    day, heir = said["effective_on"], said["heir"]
+    plan = Plan(
+        kind=SuccessionKind(said["kind"] or SuccessionKind.MERGER),
+        predecessors=tuple(map(int, said["predecessors"] or ())),
+        successors=tuple(map(int, said["successors"] or ())),
+        new=tuple(said["new"] or ()),
+        country=said["country"],
         effective_on=date.fromisoformat(day) if day else None,
+        note=said["note"] or "",
+        left=frozenset(said["left"] or ()),
+        heir=None if heir in {None, _NOBODY} else int(heir),
     )
+    return replace(forms.read_as(Form, _LETTERS, view), plan=tidied(plan))
 
 
-def _second_answers(plan: Plan, typed: Mapping[str, Any], view: Any) -> Plan:
-    boxes = {name for name in typed if name.startswith(_ACTIONS)}
-    shown = {
+def _unticked(view: Mapping[str, Any], typed: Mapping[str, Any]) -> set[int]:
+    return {
         int(option["value"])
         for block in view["blocks"]
         if block.get("block_id", "").startswith(_ACTIONS)
         for option in block["element"]["options"]
-    }
-    heir = typed.get("heir")
-    return replace(
-        plan,
-        note=typed.get("note") or "",
-        left=frozenset(shown - {int(each) for name in boxes for each in typed[name]}),
-        heir=int(heir) if heir and heir != _NOBODY else None,
-    )
-
-
-def _read_form(meta: Mapping[str, Any]) -> Form:
-    day = meta.get("e")
-    return Form(
-        nonce=str(meta.get("n", "")),
-        sig_id=int(meta.get("g") or 0),
-        digest=str(meta.get("d", "")),
-        plan=Plan(
-            kind=SuccessionKind(meta.get("k") or SuccessionKind.MERGER),
-            predecessors=tuple(meta.get("p", ())),
-            successors=tuple(meta.get("s", ())),
-            new=tuple(meta.get("w", ())),
-            country=meta.get("o"),
-            effective_on=date.fromisoformat(day) if day else None,
-            note=str(meta.get("t", "")),
-            left=frozenset(meta.get("l", ())),
-            heir=meta.get("h"),
-        ),
-    )
-
-
-def _metadata(form: Form) -> dict[str, Any]:
-    plan = form.plan
-    day = plan.effective_on.isoformat() if plan.effective_on else None
-    return {
-        "n": form.nonce,
-        "g": form.sig_id,
-        "d": form.digest,
-        "k": plan.kind.value,
-        "p": plan.predecessors,
-        "s": plan.successors,
-        "w": plan.new,
-        "o": plan.country,
-        "e": day,
-        "t": plan.note,
-        "l": sorted(plan.left),
-        "h": plan.heir,
+        if option["value"] not in typed.get(block["block_id"], ())
     }
 
 
 def _modal(
     callback_id: str, form: Form, blocks: Sequence[Block], *, title: str, submit: str
 ) -> View:
-    return forms.dialog(
-        callback_id, _metadata(form), blocks, title=title, submit=submit
-    )
+    plan, day = form.plan, form.plan.effective_on
+    meta = forms.written(form, _LETTERS) | forms.written(plan, _PLANNED)
+    meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

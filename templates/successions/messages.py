@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
+from slack_sdk.models.blocks import Block, ButtonElement
 
-from bot.domain.successions import Preview, Succession, SuccessionKind
-from bot.domain.successions.plans import Listed, Page
+from bot.domain.successions import Listed, Page, Succession, SuccessionKind
+from bot.domain.successions.plans import Preview
 from templates import pages
 from templates.documents.words import count, long_date, series
 from templates.messages import Post, Sure, button, paragraph, row, section
@@ -36,6 +36,24 @@ _PAST: Mapping[SuccessionKind, str] = {
     SuccessionKind.REPLACEMENT: "{new} took the place of {old}",
 }
 _SHOWN = 12
+UNDO = "succession_undo"
+BEFORE = "succession_page_before"
+AFTER = "succession_page_after"
+PAGE = 8
+USAGE = (
+    "`/sig merge` opens the form; `/sig merge list` shows what became of clusters and "
+    "takes the last step back where that is possible."
+)
+NO_CLUSTERS = (
+    "There are no clusters in this group yet. `/sig clusters` shows how to add one."
+)
+_VOTES = {
+    SuccessionKind.MERGER: "Together they have one vote from now on.",
+    SuccessionKind.SPLIT: "Each has a vote of its own. Whoever spoke for it: please "
+    "tell the chair or the secretariat for which cluster you speak now.",
+}
+_NOTE = 400
+_TEXT = 3500
 
 
 def headline(preview: Preview) -> str:
@@ -76,9 +94,10 @@ def consequences(preview: Preview) -> Iterator[str]:
             else f"{count(stock.people, 'person speaks', 'people speak')} for {new} "
             "from now on."
         )
-    if stock.actions:
-        yield _actions(preview)
     taker = "the one you choose below" if is_split else new
+    if stock.actions:
+        many = count(len(stock.actions), "open action needs", "open actions need")
+        yield f"{many} a new owner: {taker}, unless you untick it below."
     if stock.sections:
         many = count(len(stock.sections), "section")
         yield (
@@ -112,23 +131,14 @@ def _votes(preview: Preview) -> str:
     return f"{before} {seats} {after}."
 
 
-def _actions(preview: Preview) -> str:
-    many = count(len(preview.stock.actions), "open action needs", "open actions need")
-    taker = (
-        "the one you choose below"
-        if preview.kind is SuccessionKind.SPLIT
-        else (names(preview.new_names))
-    )
-    return f"{many} a new owner: {taker}, unless you untick it below."
-
-
 def _profile(preview: Preview, *, is_split: bool, new: str) -> Iterator[str]:
     stock = preview.stock
     if preview.kind is SuccessionKind.RENAME:
         yield "Its profile, its networks and its hubs go along."
         return
     if stock.networks:
-        yield f"{new} {_takes(preview)} part in: {names(stock.networks)}."
+        takes = "takes" if len(preview.new_names) == 1 else "take"
+        yield f"{new} {takes} part in: {names(stock.networks)}."
     if not stock.hubs:
         return
     cities = names([hub.city for hub in stock.hubs])
@@ -136,30 +146,6 @@ def _profile(preview: Preview, *, is_split: bool, new: str) -> Iterator[str]:
         yield f"Note in the new profiles who keeps which hub: {cities}."
     else:
         yield f"{new} has hubs in {cities}."
-
-
-def _takes(preview: Preview) -> str:
-    return "takes" if len(preview.new_names) == 1 else "take"
-
-
-UNDO = "succession_undo"
-BEFORE = "succession_page_before"
-AFTER = "succession_page_after"
-PAGE = 8
-USAGE = (
-    "`/sig merge` opens the form; `/sig merge list` shows what became of clusters and "
-    "takes the last step back where that is possible."
-)
-_NO_CLUSTERS = (
-    "There are no clusters in this group yet. `/sig clusters` shows how to add one."
-)
-_VOTES = {
-    SuccessionKind.MERGER: "Together they have one vote from now on.",
-    SuccessionKind.SPLIT: "Each has a vote of its own. Whoever spoke for it: please "
-    "tell the chair or the secretariat for which cluster you speak now.",
-}
-_NOTE = 400
-_TEXT = 3500
 
 
 def announcement(succession: Succession) -> Post:
@@ -185,8 +171,7 @@ def confirmation(succession: Succession, *, sig_id: int) -> Post:
         f"*Done.* {happened(succession)}. The channel is told. `/sig merge list` "
         "shows this again."
     )
-    button = _undo_button(succession, sig_id=sig_id)
-    return paragraph(text, button)
+    return paragraph(text, _undo_button(succession, sig_id))
 
 
 def undone(succession: Succession) -> Post:
@@ -208,28 +193,20 @@ def listing(page: Page, *, sig_id: int) -> Post:
     if page.total > len(page.items):
         first = page.offset + 1
         head += f", {first} to {page.offset + len(page.items)} of {page.total}"
-    rows = [
-        _row(item, line, sig_id=sig_id)
-        for item, line in zip(page.items, lines, strict=True)
-    ]
-    blocks = [section(head), *rows, *_pager(page, sig_id=sig_id)]
+    blocks: list[Block] = [section(head)]
+    for item, line in zip(page.items, lines, strict=True):
+        undo = _undo_button(item.succession, sig_id) if item.can_undo else None
+        blocks.append(section(line, undo))
+    turning = pages.turning(
+        (BEFORE, AFTER),
+        page.offset,
+        page.total,
+        value=lambda at: f"{sig_id}:{at}",
+        size=PAGE,
+        names=("Newer", "Older"),
+    )
+    blocks += row(*turning)
     return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
-
-
-def no_clusters() -> Post:
-    """Say why there is no form."""
-    return paragraph(_NO_CLUSTERS)
-
-
-def usage() -> Post:
-    """Say what can follow the word."""
-    return paragraph(USAGE)
-
-
-def read_pressed(value: str) -> tuple[int, int]:
-    """Read the group and the number that a button is about."""
-    sig_id, _, number = value.partition(":")
-    return int(sig_id), int(number)
 
 
 def _line(item: Listed) -> str:
@@ -245,24 +222,7 @@ def _line(item: Listed) -> str:
     return text
 
 
-def _row(item: Listed, line: str, *, sig_id: int) -> SectionBlock:
-    button = _undo_button(item.succession, sig_id=sig_id) if item.can_undo else None
-    return section(line, button)
-
-
-def _pager(page: Page, *, sig_id: int) -> Sequence[Block]:
-    turning = pages.turning(
-        (BEFORE, AFTER),
-        page.offset,
-        page.total,
-        value=lambda at: f"{sig_id}:{at}",
-        size=PAGE,
-        names=("Newer", "Older"),
-    )
-    return row(*turning)
-
-
-def _undo_button(succession: Succession, *, sig_id: int) -> ButtonElement:
+def _undo_button(succession: Succession, sig_id: int) -> ButtonElement:
     confirm = Sure(
         title="Undo this?",
         text="Everything goes back to where it was. A cluster that was made by this "

@@ -9,7 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.clusters import OrganisationStatus
-from bot.domain.matching import OfferKind, OfferState, fit, holders, pairs
+from bot.domain.matching import OfferKind, OfferState
+from bot.domain.matching.pairs import fit, holders, pairs
 
 ACTIVE, MERGED = OrganisationStatus.ACTIVE, OrganisationStatus.MERGED
 DISSOLVED = OrganisationStatus.DISSOLVED

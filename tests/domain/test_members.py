@@ -102,7 +102,7 @@ def test_whatever_people_do_a_chair_is_left(steps):
     for person_id, wanted in steps:
         members = step(members, person_id, wanted)
 
-        assert any(m.is_acting_chair for m in members)
+        assert any(m.is_in_slack and m.place.role is Role.CHAIR for m in members)
 
 
 def test_a_chair_without_an_account_does_not_count():

@@ -116,8 +116,8 @@ def test_somebody_finds_what_they_mean_by_a_part_of_its_name():
     assert names.matches("health", known) == (2,)
     assert names.matches("wallonia", known) == (2,)
     assert names.matches("cluster", known) == (1, 2)
-    assert names.find("wallonia", known) == 2
-    assert names.find("cluster", known) is None
+    assert names.matches("wallonia", known) == (2,)
+    assert len(names.matches("cluster", known)) > 1
     assert names.matches("nothing of it", known) == names.matches("", known) == ()
     assert names.close("Helth cluster Walonia", [name for name, _ in known])[0] == (
         "Health cluster Wallonia"

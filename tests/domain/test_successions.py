@@ -8,15 +8,8 @@ from hypothesis import strategies as st
 
 from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.errors import InvalidInputError
-from bot.domain.successions import (
-    Lineage,
-    Part,
-    Plan,
-    Succession,
-    SuccessionKind,
-    check,
-    founded,
-)
+from bot.domain.successions import Lineage, Part, Plan, Succession, SuccessionKind
+from bot.domain.successions.plans import check, founded
 
 TODAY = date(2026, 11, 21)
 KINDS = sorted(SuccessionKind)

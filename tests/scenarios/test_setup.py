@@ -2,7 +2,8 @@
 
 import pytest
 
-from bot.services.sigs.leading import make_chair
+from bot.services.members import Account
+from bot.services.sigs.founding import make_chair
 from storage import sigs as rows
 
 from scenarios_forms import seen
@@ -387,7 +388,7 @@ def also_chair(convenor, person, channel):
     database, team_id = convenor.deps.db, convenor.deps.workspaces.team_id
     with database.begin() as session:
         sig = rows.by_channel(session, team_id, channel)
-        make_chair(session, sig, team_id=team_id, user_id=person.id)
+        make_chair(session, sig, Account(team_id=team_id, user_id=person.id))
 
 
 def typed(person, field):

@@ -34,7 +34,7 @@ def find(database):
     who = a_caller(database, sig, Role.CHAIR)
 
     def run(name):
-        return clusters.find(database, clock, caller=who, name=name).cluster.key
+        return clusters.find(database, clock, caller=who, name=name).record.key
 
     return run
 

@@ -113,7 +113,7 @@ def test_a_chair_adds_a_cluster(database, chair):
         website="https://example.org",
     )
     found = clusters.find(database, clock, caller=chair, name="MTA")
-    assert found.cluster == added
+    assert found.record == added
     assert (found.people, found.practices) == (0, 0)
 
 
@@ -260,7 +260,7 @@ def test_members_edit_their_own_cluster_and_no_other(database, sig):
     member = a_caller(database, sig, Role.MEMBER, "UOWN", cluster_id=own.id)
 
     assert edit(database, member, own, city="Tartu").stored.city == "Tartu"
-    assert clusters.own(database, clock, caller=member).may_edit
+    assert clusters.own(database, clock, caller=member).may_manage
     with pytest.raises(NotAllowedError):
         edit(database, member, a_cluster(database, sig, "cl-dk"), city="Odense")
     with pytest.raises(NotAllowedError):
@@ -315,7 +315,7 @@ def test_the_numbers_of_a_cluster_are_those_of_its_group(database):
     sig = the_sample_group(database)
     chair = a_caller(database, sig, Role.CHAIR)
     before = clusters.find(database, clock, caller=chair, name="cl-ee")
-    a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=before.cluster.id)
+    a_caller(database, sig, Role.MEMBER, "UONE", cluster_id=before.record.id)
     found = clusters.find(database, clock, caller=chair, name="cl-ee")
 
     assert found.people == before.people + 1
@@ -370,7 +370,7 @@ def test_one_of_two_clusters_with_the_same_name_is_found_by_its_key(
             rows.add_cluster(session, sig.id, cluster)
 
     found = [
-        clusters.find(database, clock, caller=chair, name=key).cluster.key
+        clusters.find(database, clock, caller=chair, name=key).record.key
         for key in ("cl-old", "cl-new")
     ]
 

@@ -259,7 +259,7 @@ def test_the_last_chair_stays(group, chair):
     with pytest.raises(NotAllowedError, match="Appoint another chair first"):
         group.do(members.leave, chair)
     with pytest.raises(NotAllowedError, match="last chair"):
-        members.require_leavable(group.database, caller=chair)
+        group.do(members.require_leavable, chair)
     with pytest.raises(NotAllowedError, match="last chair"):
         group.do(members.remove, secretariat, person_id=chair.person.id)
     with pytest.raises(NotAllowedError, match="last chair"):

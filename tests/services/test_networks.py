@@ -83,7 +83,9 @@ def test_an_editor_adds_a_network_with_its_liaison(database, sig, chair):
         liaison="UCHAIR",
         next_step="Ask for a slot",
     )
-    shown = networks.find(database, clock, caller=editor, name="sb")
+    shown = registers.find(
+        database, clock, register=networks.REGISTER, caller=editor, name="sb"
+    )
 
     assert added == replace(
         added,
@@ -92,8 +94,8 @@ def test_an_editor_adds_a_network_with_its_liaison(database, sig, chair):
         liaison_person_id=chair.person.id,
         position=1,
     )
-    assert shown.cards[0].liaison == "UCHAIR"
-    assert shown.cards[0].is_silent
+    assert shown.liaison == "UCHAIR"
+    assert shown.is_silent
     assert (shown.may_manage, shown.may_record) == (True, True)
 
 
@@ -101,7 +103,14 @@ def test_adding_the_same_form_again_is_the_same_network(database, chair):
     first = add(database, chair)
 
     assert add(database, chair) == first
-    assert len(networks.listed(database, clock, caller=chair).cards) == 1
+    assert (
+        len(
+            registers.listed(
+                database, clock, register=networks.REGISTER, caller=chair
+            ).cards
+        )
+        == 1
+    )
 
 
 def test_a_name_that_reads_the_same_is_refused(database, chair):
@@ -122,7 +131,12 @@ def test_contact_is_kept_by_somebody_of_the_group(database, sig, chair, user, sa
         add(database, chair, liaison=user)
 
     assert said in refused.value.fields["liaison"]
-    assert networks.listed(database, clock, caller=chair).cards == ()
+    assert (
+        registers.listed(
+            database, clock, register=networks.REGISTER, caller=chair
+        ).cards
+        == ()
+    )
 
 
 def test_a_liaison_without_an_account_stays_until_another_is_chosen(
@@ -157,7 +171,9 @@ def test_members_note_a_contact_and_the_network_is_silent_no_more(database, sig,
 
     noted = note(database, member, network, step="Meet in May").stored
     again = note(database, member, network, step="Meet in May").stored
-    card = networks.read(database, clock, caller=member, record_id=network.id).cards[0]
+    card = registers.read(
+        database, clock, register=networks.REGISTER, caller=member, record_id=network.id
+    )
 
     assert (noted.last_contact_on, noted.next_step) == (TODAY, "Meet in May")
     assert again == noted
@@ -182,7 +198,9 @@ def test_a_project_that_ended_stays_in_the_list_and_asks_for_nothing(database, c
     network = add(database, chair, kind="project")
 
     edit(database, chair, network, kind="project", ended_on=str(TODAY))
-    (card,) = networks.listed(database, clock, caller=chair).cards
+    (card,) = registers.listed(
+        database, clock, register=networks.REGISTER, caller=chair
+    ).cards
 
     assert (card.is_ended, card.is_silent) == (True, False)
 
@@ -217,9 +235,11 @@ def test_a_card_names_the_clusters_of_the_group_that_take_part(database, sig, ch
             Cluster(key="cl-x", name="Health", country="DK", networks=("scanbalt",)),
         )
 
-    found = networks.read(database, clock, caller=chair, record_id=network.id)
+    found = registers.read(
+        database, clock, register=networks.REGISTER, caller=chair, record_id=network.id
+    )
 
-    assert found.cards[0].clusters == ("Health",)
+    assert found.clusters == ("Health",)
 
 
 def test_a_network_of_another_group_is_not_there(database, chair):
@@ -229,7 +249,13 @@ def test_a_network_of_another_group_is_not_there(database, chair):
         network = rows.add_network(session, other.id, blank)
 
     with pytest.raises(NotFoundError):
-        networks.read(database, clock, caller=chair, record_id=network.id)
+        registers.read(
+            database,
+            clock,
+            register=networks.REGISTER,
+            caller=chair,
+            record_id=network.id,
+        )
     with pytest.raises(NotFoundError):
         edit(database, chair, network, name="Ours")
     with pytest.raises(NotFoundError):

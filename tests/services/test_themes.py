@@ -18,7 +18,7 @@ from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import assemble
-from bot.services import exchange, practices, themes
+from bot.services import exchange, practices, registers, themes
 from storage import clusters, recommendations, sigs, whitepaper
 from storage import practices as practice_rows
 from storage import themes as rows
@@ -77,7 +77,7 @@ def themes_of(database, practice):
 
 
 def order(database, caller):
-    return [each.slug for each in themes.listed(database, clock, caller=caller).themes]
+    return [each.slug for each in themes.listed(database, clock, caller=caller)]
 
 
 def add(database, caller, nonce="n", **typed):
@@ -137,7 +137,13 @@ def test_practices_keep_their_theme_when_it_gets_another_name(database, sig, cha
 
     assert edited.stored.slug == "ai"
     assert themes_of(database, practice) == ("ai",)
-    found = themes.find(database, clock, caller=chair, name="learning machines")
+    found = registers.find(
+        database,
+        clock,
+        register=themes.REGISTER,
+        caller=chair,
+        name="learning machines",
+    )
     assert found.use.practices == 1
 
 
@@ -179,7 +185,9 @@ def test_a_merge_moves_what_hangs_on_the_theme_and_can_be_undone(database, sig, 
     assert themes_of(database, first) == ("data_sharing",)
     assert themes_of(database, both) == ("data_sharing", "skills")
     assert themes_of(database, draft) == ("telehealth", "data_sharing")
-    moved = themes.find(database, clock, caller=chair, name="data_sharing").use
+    moved = registers.find(
+        database, clock, register=themes.REGISTER, caller=chair, name="data_sharing"
+    ).use
     assert (moved.practices, moved.recommendations, moved.offers) == (2, 1, 1)
     assert _theme_of_offer(database, offer_id) == "data_sharing"
     assert "ai" not in order(database, chair)
@@ -191,7 +199,9 @@ def test_a_merge_moves_what_hangs_on_the_theme_and_can_be_undone(database, sig, 
     assert themes_of(database, draft) == ("telehealth", "ai")
     assert _theme_of_offer(database, offer_id) == "ai"
     assert order(database, chair)[3] == "ai"
-    back = themes.find(database, clock, caller=chair, name="ai").use
+    back = registers.find(
+        database, clock, register=themes.REGISTER, caller=chair, name="ai"
+    ).use
     assert (back.practices, back.recommendations, back.offers) == (2, 1, 1)
 
 
@@ -285,7 +295,7 @@ def test_the_last_theme_stays(database, chair):
         other = sigs.add(session, Sig(name="Small"))
         rows.ensure_themes(session, other.id, DEFAULT_THEMES[:1])
     leader = a_caller(database, other, Role.CHAIR, "ULEADER")
-    (last,) = themes.listed(database, clock, caller=leader).themes
+    (last,) = themes.listed(database, clock, caller=leader)
 
     with pytest.raises(InvalidTransitionError, match="last theme"):
         themes.remove(database, clock, caller=leader, record_id=last.id)
@@ -330,7 +340,9 @@ def test_a_theme_of_another_group_is_not_there(database, sig, chair):
     theirs = theme(database, other, "ai")
 
     for attempt in (
-        lambda: themes.read(database, clock, caller=chair, record_id=theirs.id),
+        lambda: registers.read(
+            database, clock, register=themes.REGISTER, caller=chair, record_id=theirs.id
+        ),
         lambda: edit(database, chair, theirs, label="Ours"),
         lambda: merge(database, chair, other, "ai", "skills"),
         lambda: undo(database, chair, other, "ai"),

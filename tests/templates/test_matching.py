@@ -11,24 +11,19 @@ from hypothesis import strategies as st
 from bot.domain.clusters import Theme
 from bot.domain.matching import (
     MAX_TEXT,
-    Direct,
     Introduction,
-    Listed,
-    Match,
     OfferKind,
-    Pair,
-    Request,
     Shown,
     Standing,
     Statement,
-    Together,
 )
+from bot.domain.matching.pairs import Direct, Listed, Match, Pair, Request, Together
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
 from bot.playground import checks
-from templates.matching import asking, form, lists
-from templates.matching.form import Filled, Form
-from templates.matching.lists import Place
+from templates.matching import asking
+from templates.matching import offers as views
+from templates.matching.offers import Filled, Form, Place
 
 from factories import a_practice
 
@@ -89,10 +84,10 @@ def lines(*offers):
 @given(st.lists(OFFERS, min_size=1, max_size=9))
 def test_lists_fit_into_a_message(offers):
     for shown in Shown:
-        post_is_fine(lists.listing(lines(*offers), Place(shown=shown), said="Done."))
+        post_is_fine(views.listing(lines(*offers), Place(shown=shown), said="Done."))
     pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
-    post_is_fine(lists.matches(pairs, said=lists.asked(pairs[0])))
-    post_is_fine(lists.saved(offers[0]))
+    post_is_fine(views.matches(pairs, said=views.asked(pairs[0])))
+    post_is_fine(views.saved(offers[0]))
     assert len(asking.on_practice(offers)) < 3000 * 5
 
 
@@ -101,8 +96,8 @@ def test_the_worst_list_fits_into_a_message():
     worst = replace(worst, theme_label="&" * 200, practice_number=10**9)
 
     for number in (1, 30):
-        post_is_fine(lists.listing(lines(*[worst] * number), Place()))
-        post_is_fine(lists.matches([a_match(worst, worst)] * number))
+        post_is_fine(views.listing(lines(*[worst] * number), Place()))
+        post_is_fine(views.matches([a_match(worst, worst)] * number))
 
 
 @settings(max_examples=25)
@@ -155,7 +150,7 @@ def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
         text=text, practice_id=practice_id, may_print=may_print, theme="ai"
     )
     filled = Filled(statement=statement, practice="P-9 A title" if practice_id else "")
-    view = form.view(replace(ABOUT, offer_id=None), filled, DEFAULT_THEMES)
+    view = views.view(replace(ABOUT, offer_id=None), filled, DEFAULT_THEMES)
     view_is_fine(view)
 
     body = view.to_dict()
@@ -164,10 +159,10 @@ def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
         for block in body["blocks"]
         if block["type"] == "input"
     }
-    again = form.read_filled({"state": {"values": values}})
+    again = views.read_filled({"state": {"values": values}})
 
     assert again == filled
-    assert form.read_form(body) == replace(ABOUT, offer_id=None)
+    assert views.read_form(body) == replace(ABOUT, offer_id=None)
 
 
 def _state(element):
@@ -182,9 +177,9 @@ def _state(element):
 
 def test_the_form_for_changing_does_not_ask_again_what_it_is():
     offer = an_offer(1, practice_id=3, practice_number=8)
-    view = form.view(
+    view = views.view(
         ABOUT,
-        form.filled_with(offer),
+        views.filled_with(offer),
         [Theme(slug=f"t{n}", label="x" * 200, position=n) for n in range(120)],
         warned=["a@b.org"],
         newer=an_offer(1, text="Theirs"),
@@ -198,7 +193,7 @@ def test_the_form_for_changing_does_not_ask_again_what_it_is():
 
 
 def test_a_group_without_themes_is_not_asked_for_one():
-    view = form.view(ABOUT, Filled(statement=Statement()), [])
+    view = views.view(ABOUT, Filled(statement=Statement()), [])
 
     view_is_fine(view)
     assert "theme" not in [block.block_id for block in view.blocks]
@@ -208,7 +203,7 @@ def test_each_of_very_many_themes_can_be_chosen_and_stays_so():
     themes = [Theme(slug=f"t{n}", label=f"Theme {n}", position=n) for n in range(130)]
     filled = Filled(statement=Statement(theme="t129"))
 
-    view = form.view(ABOUT, filled, themes)
+    view = views.view(ABOUT, filled, themes)
 
     view_is_fine(view)
     (menu,) = (b.element.to_dict() for b in view.blocks if b.block_id == "theme")
@@ -220,7 +215,7 @@ def test_each_of_very_many_themes_can_be_chosen_and_stays_so():
 def test_a_search_shows_at_most_what_slack_takes():
     practices = [a_practice(id=n, number=n) for n in range(1, 150)]
 
-    options = form.practice_options(practices)
+    options = views.practice_options(practices)
 
     assert len(checks.check_options({"options": options})) == 100
     assert options[0]["value"] == "1"
@@ -231,7 +226,7 @@ def test_a_search_shows_at_most_what_slack_takes():
     [(0, "here 1 to 6"), (6, "here 7 to 7"), (99, "here 7 to 7"), (-3, "here 1 to 6")],
 )
 def test_a_page_that_is_gone_is_the_last_one(offset, expected):
-    post = lists.listing(lines(*map(an_offer, range(1, 8))), Place(offset=offset))
+    post = views.listing(lines(*map(an_offer, range(1, 8))), Place(offset=offset))
 
     assert expected in post.text
 
@@ -239,21 +234,19 @@ def test_a_page_that_is_gone_is_the_last_one(offset, expected):
 def test_a_no_looks_like_an_answer_that_is_still_to_come():
     no = replace(INTRODUCTION, need_answer=False, offer_answer=True)
     waiting, declined = (
-        lists.matches([a_match(introduction=each, can_ask=False)])
+        views.matches([a_match(introduction=each, can_ask=False)])
         for each in (INTRODUCTION, no)
     )
     agreed = replace(INTRODUCTION, need_answer=True, offer_answer=True)
-    introduced = lists.matches([a_match(introduction=agreed, can_ask=False)])
+    introduced = views.matches([a_match(introduction=agreed, can_ask=False)])
 
     assert waiting.content() == declined.content()
     assert "They are introduced" in str(introduced.content())
 
 
 def test_what_buttons_carry_is_read_back():
-    assert lists.read_row("4:needs:6") == (4, Place(shown=Shown.NEEDS, offset=6))
-    assert lists.read_place("all:0") == Place(shown=Shown.ALL)
-    assert lists.read_pair("1:2:4") == (1, 2, 4)
-    assert asking.read_answer("7:3") == (7, 3)
+    assert views.read_row("4:needs:6") == (4, Place(shown=Shown.NEEDS, offset=6))
+    assert views.read_place("all:0") == Place(shown=Shown.ALL)
 
 
 def test_a_card_lists_some_and_counts_the_rest():
@@ -271,7 +264,7 @@ def test_a_closed_one_says_so():
         may_close=False,
     )
 
-    shown = str(lists.listing([line], Place()).content())
+    shown = str(views.listing([line], Place()).content())
 
     assert "_Closed._" in shown
     assert "Re-open" in shown

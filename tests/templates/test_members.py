@@ -57,7 +57,7 @@ def test_every_role_has_a_word():
 @pytest.mark.parametrize("chairs", [None, (), (Person(id=1, user_id="U1"),)])
 def test_the_welcome_fits_whatever_the_group_is(number, chairs):
     clusters = [replace(CLUSTER, id=n + 1) for n in range(number)]
-    about = welcome.About(sig_id=1, asked={"command": "/practice"})
+    about = forms.About(sig_id=1, asked={"command": "/practice"})
 
     view = view_of(
         welcome.view(
@@ -67,15 +67,15 @@ def test_the_welcome_fits_whatever_the_group_is(number, chairs):
 
     sections = [b["text"]["text"] for b in view["blocks"] if b["type"] == "section"]
     assert "<!channel>" not in str(sections)
-    assert welcome.read_about(view) == about
+    assert forms.read_about(view) == about
 
 
 def test_what_is_too_long_to_keep_is_dropped_and_known_to_be():
-    about = welcome.About(sig_id=1, asked={"text": "x" * 5000})
+    about = forms.About(sig_id=1, asked={"text": "x" * 5000})
 
     view = view_of(welcome.not_listed(about))
 
-    assert welcome.read_about(view).asked == {}
+    assert forms.read_about(view).asked == {}
 
 
 def test_the_notice_says_everything_that_it_must():
@@ -213,7 +213,7 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
 
 @pytest.mark.parametrize("name", ["The Health SIG", "Digitalisation SIG"])
 def test_the_welcome_reads_well_with_any_name(name):
-    about = welcome.About(sig_id=1)
+    about = forms.About(sig_id=1)
 
     view = welcome.view(about, group=name, clusters=None, chairs=(), is_new=True)
 
@@ -251,7 +251,6 @@ def a_proposal(state):
         sig=SIG,
         proposal=proposal,
         proposer=person,
-        version=4,
         cluster=CLUSTER if state is ProposalState.ACCEPTED else None,
         decided_by=None if state is ProposalState.OPEN else person,
     )

@@ -7,8 +7,9 @@ import pytest
 
 from bot.domain.clusters import Cluster, Hub, Network, OrganisationStatus, Theme
 from bot.domain.registers.clusters import ClusterCard, ClusterList
-from bot.domain.registers.networks import NetworkCard, NetworkList
-from bot.domain.registers.themes import ThemeCard, ThemeList, ThemeUse
+from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers.networks import NetworkCard
+from bot.domain.registers.themes import ThemeCard, ThemeUse
 from templates import clusters, forms, networks, pages, themes
 from templates.forms import About
 
@@ -54,57 +55,47 @@ NETWORK = Network(
 )
 THEME = Theme(id=1, slug="t", label=long(75), position=1, description=long(500))
 ANOTHER = Theme(id=2, slug="o", label="Other", position=2)
-THEME_CARD = ThemeCard(theme=THEME, use=ThemeUse(), may_manage=True)
+THEME_CARD = ThemeCard(record=THEME, use=ThemeUse(), may_manage=True)
 CARD = ClusterCard(
-    cluster=CLUSTER,
+    record=CLUSTER,
     networks=(NETWORK,),
     people=1,
     practices=2,
     advice=("Fine.",),
-    may_edit=True,
+    may_manage=True,
 )
-NETWORKS = NetworkList(
-    cards=(
-        NetworkCard(
-            network=NETWORK,
-            liaison="U1",
-            clusters=tuple(long(150) for _ in range(10)),
-            is_silent=True,
-            is_ended=False,
-        ),
-    )
-    * 10,
+NETWORK_CARD = NetworkCard(
+    record=NETWORK,
     today=TODAY,
+    liaison="U1",
+    clusters=tuple(long(150) for _ in range(10)),
     may_manage=True,
     may_record=True,
 )
+NETWORKS = Shelf(cards=(NETWORK_CARD,) * 10, may_manage=True)
 POSTS = {
     "clusters": clusters.listing(
         ClusterList(clusters=(CLUSTER,) * 30, note="Many.", may_add=True), offset=10
     ),
-    "cluster": clusters.card(CARD, saved=True),
+    "cluster": clusters.card(CARD, "Saved. "),
     "networks": networks.listing(NETWORKS),
-    "network": networks.card(NETWORKS),
-    "themes": themes.listing(ThemeList(cards=(THEME_CARD,) * 30, may_manage=True)),
+    "network": networks.card(NETWORK_CARD),
+    "themes": themes.listing(Shelf(cards=(THEME_CARD,) * 30, may_manage=True)),
     "theme": themes.card(THEME_CARD),
-    "merged": themes.merged(ThemeCard(theme=THEME, use=ThemeUse(), successor=THEME)),
+    "merged": themes.merged(ThemeCard(record=THEME, use=ThemeUse(), successor=THEME)),
     "removed": themes.removed(THEME),
 }
 OTHER = Cluster(id=1, key="cl-x", name="X", country="DK")
+FULLEST = Theme(id=1, slug="t", label="&" * 75, position=1, description="&" * 500)
 VIEWS = {
-    "basics": clusters.basics(ABOUT, CLUSTER, stored=OTHER),
-    "basics-other": clusters.basics(ABOUT, OTHER, stored=CLUSTER),
-    "profile": clusters.profile(ABOUT, CLUSTER, [NETWORK], stored=OTHER),
-    "profile-other": clusters.profile(ABOUT, OTHER, [], stored=CLUSTER),
-    "details": networks.details(ABOUT, NETWORK, liaison="U1", stored=NETWORK),
-    "contact": networks.contact(ABOUT, NETWORK, day=TODAY),
-    "theme": themes.form(ABOUT, THEME, [THEME], stored=THEME),
-    "theme-longest": themes.form(
-        ABOUT,
-        THEME,
-        [THEME],
-        stored=Theme(id=1, slug="t", label="&" * 75, position=1, description="&" * 500),
-    ),
+    "basics": clusters.basics(ABOUT, Edited(typed=CLUSTER, stored=OTHER)),
+    "basics-other": clusters.basics(ABOUT, Edited(typed=OTHER, stored=CLUSTER)),
+    "profile": clusters.profile(ABOUT, Edited(typed=CLUSTER, stored=OTHER), [NETWORK]),
+    "profile-other": clusters.profile(ABOUT, Edited(typed=OTHER, stored=CLUSTER), []),
+    "details": networks.details(ABOUT, Edited(typed=NETWORK, stored=NETWORK), "U1"),
+    "contact": networks.contact(ABOUT, Edited(stored=NETWORK), TODAY),
+    "theme": themes.form(ABOUT, Edited(typed=THEME, stored=THEME), [THEME]),
+    "theme-longest": themes.form(ABOUT, Edited(typed=THEME, stored=FULLEST), [THEME]),
     "merge": themes.merge_form(ABOUT, THEME_CARD, [THEME, ANOTHER]),
 }
 
@@ -134,19 +125,14 @@ def test_a_message_is_within_slacks_limits_and_pings_nobody(name):
 
 def test_a_network_that_nobody_looks_after_does_not_say_that_we_keep_contact():
     lonely = NetworkCard(
-        network=Network(
+        record=Network(
             id=1, slug="s", name="ScanBalt", kind="network", relation="liaison"
         ),
-        liaison=None,
-        clusters=(),
-        is_silent=False,
-        is_ended=False,
+        today=TODAY,
     )
-    found = NetworkList(
-        cards=(lonely,), today=TODAY, may_manage=False, may_record=False
-    )
+    found = Shelf(cards=(lonely,), may_manage=False)
 
-    for post in (networks.listing(found), networks.card(found)):
+    for post in (networks.listing(found), networks.card(lonely)):
         text = json.dumps(post.arguments(), ensure_ascii=False)
         assert "We keep contact" not in text
         assert "nobody looks after it yet, no contact noted yet" in text

@@ -8,17 +8,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.clusters import Cluster
-from bot.domain.successions import (
-    OpenAction,
-    Part,
-    Plan,
-    Preview,
-    Stock,
-    Succession,
-    SuccessionKind,
-    tidied,
-)
-from bot.domain.successions.plans import Listed, Page
+from bot.domain.successions import Listed, Page, Part, Plan, Succession, SuccessionKind
+from bot.domain.successions.plans import OpenAction, Preview, Stock, tidied
 from bot.playground import checks
 from templates.successions import form
 from templates.successions import messages as views
@@ -203,7 +194,7 @@ def test_the_list_pages_and_offers_undo_only_where_it_is_possible():
     assert "Something depends on it." in post.text
     assert "(undone)" in post.text
     buttons = [each["value"] for each in blocks[-1]["elements"]]
-    assert [views.read_pressed(each) for each in buttons] == [(3, 0), (3, 16)]
+    assert buttons == ["3:0", "3:16"]
     assert (
         "Nothing has become"
         in views.listing(Page(items=(), offset=0, total=0), sig_id=3).text

@@ -6,7 +6,7 @@ from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import TODAY
 
 from bot.domain.permissions import Permission, Role
-from bot.services import networks, successions
+from bot.services import networks, successions, themes
 from bot.services.members import Account
 from bot.services.schemes import REGISTER
 from storage import clusters as cluster_rows
@@ -18,6 +18,12 @@ MANAGE_CLUSTERS, OWN_CLUSTER = Permission.MANAGE_CLUSTERS, Permission.EDIT_OWN_C
 MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
 RECORD_CONTACT, MANAGE_THEMES = Permission.RECORD_CONTACT, Permission.MANAGE_THEMES
 MANAGE_SCHEMES = Permission.MANAGE_SCHEMES
+# The registers that are read alike, each by one of its records in the scene.
+SHARED = {
+    "scheme": REGISTER,
+    "network": networks.REGISTER,
+    "theme_spare": themes.REGISTER,
+}
 
 
 def a_cluster(s, key):
@@ -76,7 +82,7 @@ def one(name, key=None, **more):
 
 
 def funding(**more):
-    """Return arguments about the register of funding schemes."""
+    """Return arguments about the register of funding schemes, or another one."""
     return lambda _s, _w: {"register": REGISTER} | more
 
 
@@ -169,19 +175,22 @@ REGISTERS: Table = {
             MANAGE_CLUSTERS, OWN_CLUSTER, arguments=changes("home", members_total="82")
         ),
     ),
-    "networks.listed": (asks(READ_GROUP),),
-    "networks.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "spare"}),),
-    "networks.read": (asks(READ_GROUP, arguments=one("record_id", "network")),),
     "networks.note_contact": (
         asks(
             RECORD_CONTACT,
             arguments=one("record_id", "network", version=1, typed={"day": str(TODAY)}),
         ),
     ),
-    "registers.listed": (asks(READ_GROUP, arguments=funding()),),
-    "registers.find": (asks(READ_GROUP, arguments=funding(name="spare")),),
-    "registers.read": (
-        asks(READ_GROUP, arguments=one("record_id", "scheme", register=REGISTER)),
+    "registers.listed": tuple(
+        asks(READ_GROUP, arguments=funding(register=each)) for each in SHARED.values()
+    ),
+    "registers.find": tuple(
+        asks(READ_GROUP, arguments=funding(register=each, name="spare"))
+        for each in SHARED.values()
+    ),
+    "registers.read": tuple(
+        asks(READ_GROUP, arguments=one("record_id", key, register=each))
+        for key, each in SHARED.items()
     ),
     "registers.add": (
         asks(MANAGE_SCHEMES, arguments=funding(nonce="new", typed={"name": "New one"})),
@@ -210,8 +219,6 @@ REGISTERS: Table = {
         asks(MANAGE_SCHEMES, arguments=one("record_id", "scheme", register=REGISTER)),
     ),
     "themes.listed": (asks(READ_GROUP),),
-    "themes.find": (asks(READ_GROUP, arguments=lambda _s, _w: {"name": "spare"}),),
-    "themes.read": (asks(READ_GROUP, arguments=one("record_id", "theme_spare")),),
     "themes.add": (
         asks(
             MANAGE_THEMES,

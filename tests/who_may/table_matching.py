@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from who_may.asking import Case, Helper, Sifts, Table, asks
+from who_may.asking import Case, Sifts, Table, asks
 from who_may.scene import TODAY
 from who_may.table_group import one
 
@@ -28,9 +28,6 @@ def pair(s, _):
 
 
 MATCHING: Table = {
-    "matching.telling.cluster_of": (
-        Case(Helper(words="tells which cluster the caller speaks for")),
-    ),
     "matching.introducing.matches": (asks(MATCH),),
     "matching.introducing.propose": (asks(MATCH, arguments=pair),),
     "matching.introducing.answer": (

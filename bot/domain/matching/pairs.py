@@ -10,7 +10,7 @@ from anyascii import anyascii
 from rapidfuzz import fuzz
 
 from bot.domain.clusters import OrganisationStatus
-from bot.domain.matching.offers import Introduction, Offer, OfferKind, Standing
+from bot.domain.matching import Introduction, Offer, OfferKind, Standing
 
 # Cluster -> the clusters that stand for it today; itself where it is not named.
 Holders = Mapping[int, frozenset[int]]

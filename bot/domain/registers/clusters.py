@@ -16,7 +16,8 @@ from bot.domain.clusters import (
     OrganisationStatus,
 )
 from bot.domain.dates import first_day
-from bot.domain.registers import places
+from bot.domain.registers.edited import Card
+from bot.domain.registers.places import check_country, check_nuts, check_zone, find_zone
 from bot.domain.registers.typed import Typed, read_form
 
 COUNTS = ("members_companies", "members_research", "members_care", "members_public")
@@ -30,6 +31,7 @@ PROFILE = (
     *("networks", "s3_priorities", "membership_criteria", "strategy_period"),
     *("strategy_url", "excellence_label", "hubs"),
 )
+BLANK = Cluster(key="", name="", country="")
 _REGION_NAME = 100
 _PRIORITY = 150
 _PERIOD_LIMIT = 30
@@ -54,22 +56,20 @@ class ClusterList:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ClusterCard:
+class ClusterCard(Card[Cluster]):
     """A cluster with what the group knows around it, in numbers only."""
 
-    cluster: Cluster
     networks: tuple[Network, ...]
     people: int
     practices: int
     advice: tuple[str, ...]
-    may_edit: bool
 
 
 def read_basics(typed: Typed, cluster: Cluster) -> Cluster:
     """Return the cluster with what the first step of the form says."""
     plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
     changed = read_form(typed, cluster, *plain)
-    if problem := places.check_country(typed.raw("country")):
+    if problem := check_country(typed.raw("country")):
         typed.complain("country", problem)
     changed = replace(changed, zone=_zone(typed, cluster.zone))
     return _with_region(typed, changed, cluster)
@@ -152,9 +152,9 @@ def _zone(typed: Typed, known: str | None) -> str | None:
     given = typed.line("zone", _HUB)
     if not given or given == known:
         return given
-    zone = places.find_zone(given)
+    zone = find_zone(given)
     if zone is None:
-        typed.complain("zone", places.check_zone(given) or "")
+        typed.complain("zone", check_zone(given) or "")
     return zone
 
 
@@ -166,7 +166,7 @@ def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
         return replace(cluster, nuts=None, nuts_name=None, nuts_version=None)
     is_known = (code, cluster.country) == (known.nuts, known.country)
     is_known = is_known and edition in {None, known.nuts_version}
-    problem = places.check_nuts(code, cluster.country, edition)
+    problem = check_nuts(code, cluster.country, edition)
     if problem and not is_known:
         typed.complain("nuts", problem)
     if len(name) > _REGION_NAME:

@@ -12,10 +12,18 @@ _MOST = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Shelf(Generic[T]):
-    """Records of a register, or one of them, and whether one may change them."""
+class Card(Generic[T]):
+    """A record of a register, and whether the reader may change it."""
 
-    records: tuple[T, ...]
+    record: T
+    may_manage: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shelf(Generic[T]):
+    """The cards of a register, and whether the reader may add one."""
+
+    cards: tuple[T, ...]
     may_manage: bool
 
 
@@ -29,6 +37,11 @@ class Edited(Generic[T]):
 
     stored: T
     typed: T | None = None
+
+    @property
+    def shown(self) -> T:
+        """What stands in the form."""
+        return self.stored if self.typed is None else self.typed
 
 
 def find(kind: str, typed: str, known: Collection[tuple[str, str, T]]) -> T:

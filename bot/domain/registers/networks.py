@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from bot.domain.clusters import Network
+from bot.domain.registers.edited import Card
 from bot.domain.registers.typed import Typed, read_form
 
 BLANK = Network(slug="", name="", kind="network", relation="liaison")
@@ -13,24 +14,23 @@ _FUTURE = "That day is still to come. Note the contact when it has happened."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NetworkCard:
-    """A network with who keeps contact; ``clusters`` are names."""
+class NetworkCard(Card[Network]):
+    """A network on a day, with who keeps contact; ``clusters`` are names."""
 
-    network: Network
-    liaison: str | None
-    clusters: tuple[str, ...]
-    is_silent: bool
-    is_ended: bool
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class NetworkList:
-    """The networks of a group: first those that nobody has talked to for long."""
-
-    cards: tuple[NetworkCard, ...]
     today: date
-    may_manage: bool
-    may_record: bool
+    liaison: str | None = None
+    clusters: tuple[str, ...] = ()
+    may_record: bool = False
+
+    @property
+    def is_ended(self) -> bool:
+        """Whether it is over."""
+        return is_ended(self.record, self.today)
+
+    @property
+    def is_silent(self) -> bool:
+        """Whether it waits for a word of the group."""
+        return is_silent(self.record, self.today)
 
 
 def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
@@ -63,13 +63,7 @@ def ordered(networks: Collection[Network], today: date) -> tuple[Network, ...]:
 
     def need(network: Network) -> tuple[bool, bool, date, str]:
         silent = is_silent(network, today)
-        since = network.last_contact_on or date.min
-        name = network.name.casefold()
-        return (
-            is_ended(network, today),
-            not silent,
-            since if silent else date.min,
-            name,
-        )
+        since = (network.last_contact_on if silent else None) or date.min
+        return is_ended(network, today), not silent, since, network.name.casefold()
 
     return tuple(sorted(networks, key=need))

@@ -59,20 +59,15 @@ def check_zone(name: str) -> str | None:
     """Return what is wrong with the name of a time zone (IANA), or None."""
     if name in _zones():
         return None
-    near = nearest_zone(name)
-    hint = f"Did you mean {near}?" if near else "Write one like Europe/Brussels."
+    near = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
+    usual = "Write one like Europe/Brussels."
+    hint = f"Did you mean {_names()[near[0]]}?" if near else usual
     return f"I do not know this time zone. {hint}"
 
 
 def find_zone(typed: str) -> str | None:
     """Return the time zone that was typed, also as a town and in any case."""
     return _names().get(_folded(typed))
-
-
-def nearest_zone(typed: str) -> str | None:
-    """Return the time zone whose name or town is most like what was typed."""
-    near = get_close_matches(_folded(typed), _names(), n=1, cutoff=_CLOSE)
-    return _names()[near[0]] if near else None
 
 
 def _folded(typed: str) -> str:

@@ -4,6 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from bot.domain.clusters import Theme
+from bot.domain.registers.edited import Card
 from bot.domain.registers.typed import Typed
 
 BLANK = Theme(slug="", label="", position=0)
@@ -12,45 +13,20 @@ FIRST = "first"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ThemeUse:
-    """How much hangs on a theme; ``links`` counts everything, also old texts."""
+    """How much hangs on a theme; ``is_used`` also by old texts and merged themes."""
 
     practices: int = 0
     recommendations: int = 0
     offers: int = 0
-    links: int = 0
-    merged: int = 0
-
-    @property
-    def is_used(self) -> bool:
-        """Whether something would be lost with it."""
-        return bool(self.links or self.merged)
+    is_used: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ThemeCard:
-    """A theme and what hangs on it; ``successor`` where it was merged.
+class ThemeCard(Card[Theme]):
+    """A theme and what hangs on it; ``successor`` where it was merged."""
 
-    ``may_manage`` says whether the reader may change it.
-    """
-
-    theme: Theme
     use: ThemeUse
     successor: Theme | None = None
-    may_manage: bool = False
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ThemeList:
-    """The themes of a group in their order, and those that were merged."""
-
-    cards: tuple[ThemeCard, ...]
-    merged: tuple[ThemeCard, ...] = ()
-    may_manage: bool
-
-    @property
-    def themes(self) -> tuple[Theme, ...]:
-        """The themes alone."""
-        return tuple(card.theme for card in self.cards)
 
 
 def read_place(typed: Typed, themes: Sequence[Theme], slug: str) -> tuple[str, ...]:

@@ -1,39 +1,33 @@
-"""What somebody wants to happen to clusters, what it means, what cannot be undone."""
+"""What a plan for clusters means, and every rule, with a sentence for its field."""
 
 import hashlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from enum import StrEnum
-from typing import Annotated, TypeVar
+from typing import TypeVar
 
 from bot.domain.clusters import Cluster, Hub, OrganisationStatus
-from bot.domain.names import same_as
-from bot.domain.records import Asks
+from bot.domain.countries import COUNTRIES
+from bot.domain.errors import InvalidInputError
+from bot.domain.names import are_same, keys, same_as
 from bot.domain.references import Kind, label
-from bot.domain.successions.lineage import Succession, SuccessionKind
+from bot.domain.successions import Lineage, Plan, SuccessionKind
+from bot.domain.text import normalise, normalise_line
 
 T = TypeVar("T")
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Plan:
-    """What was filled in; ids are of clusters, ``new`` are names of new ones.
-
-    ``left`` are the numbers of open actions that nobody takes over. After a split
-    ``heir`` says which successor takes over what can have one owner only: the place
-    of the successor among all, counted from 0; None for nobody yet.
-    """
-
-    kind: SuccessionKind = SuccessionKind.MERGER
-    predecessors: tuple[int, ...] = ()
-    successors: tuple[int, ...] = ()
-    new: tuple[str, ...] = ()
-    country: Annotated[str | None, Asks(says="{}")] = None
-    effective_on: Annotated[date | None, Asks(says="since {}")] = None
-    note: str = ""
-    left: frozenset[int] = frozenset()
-    heir: int | None = None
+MAX_NAME = 150
+MAX_NOTE = 300
+MAX_NEW = 10
+MAX_PREDECESSORS = 20
+_FIRST_YEAR = 1900
+_UNKNOWN = "I do not know one of these clusters. Please choose again."
+_ENDING = {
+    SuccessionKind.MERGER: "Choose the clusters that become one.",
+    SuccessionKind.SPLIT: "Choose the one cluster that is split.",
+    SuccessionKind.RENAME: "Choose the one cluster that gets a new name.",
+    SuccessionKind.REPLACEMENT: "Choose the one cluster that is replaced.",
+}
+_NO_SUCCESSOR = "Choose the cluster that goes on above, or write the new name here."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -146,112 +140,180 @@ def _shared(values: Sequence[T]) -> T | None:
     return first if all(each == first for each in values) else None
 
 
-IMPORTED = (
-    "It came with an imported file, so I do not know what it moved and cannot undo it."
-)
-_SHOWN = 5
-
-
-class Holding(StrEnum):
-    """What can belong to a cluster; in the order in which people are told."""
-
-    SUCCESSIONS = "successions"
-    PRACTICES = "practices"
-    ACTIONS = "actions"
-    CO_OWNED = "co_owned"
-    ATTENDANCE = "attendance"
-    AGENDA = "agenda"
-    SECTIONS = "sections"
-    PEOPLE = "people"
-    EXTERNALS = "externals"
-    OFFERS = "offers"
-    PROPOSALS = "proposals"
-    BALLOTS = "ballots"
-    POSITIONS = "positions"
-    CALLS = "calls"
-
-
-_WORDS: Mapping[Holding, tuple[str, str]] = {
-    Holding.SUCCESSIONS: ("later change", "later changes"),
-    Holding.PRACTICES: ("new practice", "new practices"),
-    Holding.ACTIONS: ("new action", "new actions"),
-    Holding.CO_OWNED: ("new action it helps with", "new actions it helps with"),
-    Holding.ATTENDANCE: ("meeting it was asked to", "meetings it was asked to"),
-    Holding.AGENDA: ("agenda item", "agenda items"),
-    Holding.SECTIONS: ("section of the paper", "sections of the paper"),
-    Holding.PEOPLE: ("new person", "new people"),
-    Holding.EXTERNALS: ("new external", "new externals"),
-    Holding.OFFERS: ("new need or offer", "new needs or offers"),
-    Holding.PROPOSALS: ("proposal of a newcomer", "proposals of newcomers"),
-    Holding.BALLOTS: ("vote it gave", "votes it gave"),
-    Holding.POSITIONS: ("answer it gave in a round", "answers it gave in rounds"),
-    Holding.CALLS: ("answer it gave to the group", "answers it gave to the group"),
-}
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Dependent:
-    """Things that came to be after a succession; ``names`` where they have any."""
+class Parties:
+    """The clusters of a plan; ``existing`` are successors that were there before."""
 
-    holding: Holding
-    count: int
-    names: Sequence[str] = ()
-
-    @property
-    def words(self) -> str:
-        """What it is, in plain words: ``2 new practices (P-7, P-9)``."""
-        one, many = _WORDS[self.holding]
-        said = f"{self.count} {one if self.count == 1 else many}"
-        if not self.names:
-            return said
-        rest = ", …" if len(self.names) > _SHOWN else ""
-        return f"{said} ({', '.join(self.names[:_SHOWN])}{rest})"
+    predecessors: tuple[Cluster, ...]
+    existing: tuple[Cluster, ...]
 
 
-def why_not(dependents: Sequence[Dependent]) -> str:
-    """Return why a succession cannot be undone, or nothing."""
-    if not dependents:
-        return ""
-    said = ", ".join(each.words for each in dependents)
-    return f"It cannot be undone any more, because something depends on it: {said}."
+def tidied(plan: Plan) -> Plan:
+    """Return a plan with its texts normalised and nothing chosen twice."""
+    names = (normalise_line(name) for name in plan.new)
+    return replace(
+        plan,
+        predecessors=tuple(dict.fromkeys(plan.predecessors)),
+        successors=tuple(dict.fromkeys(plan.successors)),
+        new=tuple(name for name in names if name),
+        note=normalise(plan.note),
+    )
 
 
-def name_problem(succession: Succession, known: Iterable[Cluster]) -> str:
-    """Return which name would be there twice after an undoing, or nothing."""
-    clusters = tuple(known)
-    going_on = [
-        (each.name, each)
-        for each in clusters
-        if each.status is OrganisationStatus.ACTIVE
-        and each.key not in succession.successors
-    ]
-    for cluster in clusters:
-        if cluster.key not in succession.predecessors:
-            continue
-        if other := same_as(cluster.name, going_on):
+def check(
+    plan: Plan, clusters: Iterable[Cluster], lineage: Lineage, *, today: date
+) -> Parties:
+    """Return the clusters of a plan that may be carried out.
+
+    Raises:
+        InvalidInputError: with a sentence for each field.
+    """
+    known = {cluster.id: cluster for cluster in clusters}
+    parties = Parties(
+        predecessors=tuple(known[each] for each in plan.predecessors if each in known),
+        existing=tuple(known[each] for each in plan.successors if each in known),
+    )
+    problems = {
+        "predecessors": _predecessors(plan, parties, lineage),
+        "successors": _existing(plan, parties, lineage),
+        "new": _new(plan, parties, known.values()),
+        "country": _country(plan, parties),
+        "effective_on": _day(plan, parties, lineage, today=today),
+        "note": _too_long(plan.note, MAX_NOTE),
+    }
+    if found := {name: said for name, said in problems.items() if said}:
+        raise InvalidInputError(found)
+    return parties
+
+
+def _predecessors(plan: Plan, parties: Parties, lineage: Lineage) -> str:
+    number = len(plan.predecessors)
+    if len(parties.predecessors) != number:
+        return _UNKNOWN
+    if not number:
+        return _ENDING[plan.kind]
+    if plan.kind is not SuccessionKind.MERGER and number > 1:
+        return f"{_ENDING[plan.kind]} For several clusters take Merger."
+    # A cluster can also join one that goes on under its name: that makes two.
+    if plan.kind is SuccessionKind.MERGER and number + len(plan.successors) < 2:  # noqa: PLR2004 - one is nothing to merge
+        return "A merger needs two clusters or more. Choose the others too."
+    if number > MAX_PREDECESSORS:
+        return f"Choose at most {MAX_PREDECESSORS} clusters at a time."
+    return _all_active(parties.predecessors, lineage)
+
+
+def _existing(plan: Plan, parties: Parties, lineage: Lineage) -> str:
+    if len(parties.existing) != len(plan.successors):
+        return _UNKNOWN
+    if plan.kind is SuccessionKind.RENAME and parties.existing:
+        return (
+            "This cluster has its name already. Leave this empty and write the new "
+            "name, or take Merger to join the two."
+        )
+    ending = {cluster.key for cluster in parties.predecessors}
+    for cluster in parties.existing:
+        if cluster.key in ending:
             return (
-                f"It cannot be undone now: another cluster is called {other.name}. "
-                "Give that one another name first."
+                f"{cluster.name} cannot follow itself. Leave it out of the clusters "
+                "that end, or write a new name below."
             )
+        if before := ending & lineage.ancestors(cluster.key):
+            # It holds a part of the other already, so the other cannot hold it.
+            name = lineage.name(min(before))
+            return f"{name} is part of {cluster.name} already."
+        for predecessor in parties.predecessors:
+            if cluster.key in lineage.ancestors(predecessor.key):
+                return (
+                    f"{lineage.historic_name(cluster.key)} went up in "
+                    f"{predecessor.name}: this would be a circle."
+                )
+    return _all_active(parties.existing, lineage) or _number_of_successors(plan)
+
+
+def _number_of_successors(plan: Plan) -> str:
+    """Return what is wrong with more than one successor, where one must be chosen."""
+    is_split = plan.kind is SuccessionKind.SPLIT
+    if not is_split and plan.successors and len(plan.successors) + len(plan.new) > 1:
+        return "Only one cluster can follow. For several take Split."
     return ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Listed:
-    """A succession in the list; ``obstacle`` says why it cannot be undone.
+def _new(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
+    number = len(plan.successors) + len(plan.new)
+    if plan.kind is SuccessionKind.SPLIT and number < 2:  # noqa: PLR2004 - one is no split
+        return "A split makes two clusters or more: write one name a line."
+    if not number:
+        return _NO_SUCCESSOR
+    if plan.kind is not SuccessionKind.SPLIT and len(plan.new) > 1:
+        return "Only one cluster can follow: write one line. For several take Split."
+    if len(plan.new) > MAX_NEW:
+        return f"Write at most {MAX_NEW} names."
+    too_long = (_too_long(name, MAX_NAME) for name in plan.new)
+    return next(filter(None, too_long), "") or _name_taken(plan, parties, known)
 
-    ``can_undo`` is for whoever reads the list.
-    """
 
-    succession: Succession
-    obstacle: str = ""
-    can_undo: bool = False
+def _name_taken(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
+    taken = [
+        (each.name, each) for each in known if each.status is OrganisationStatus.ACTIVE
+    ]
+    for place, name in enumerate(plan.new):
+        if not keys(name):
+            return f"{name} has no letters. Please write a name."
+        if any(are_same(name, other) for other in plan.new[:place]):
+            return f"{name} is there twice, or differs only in case or accents."
+        other = same_as(name, taken)
+        if other is None:
+            continue
+        if plan.kind is SuccessionKind.RENAME and other in parties.predecessors:
+            return (
+                f"{name} differs from {other.name} only in its spelling. Correct that "
+                "in the profile: /sig clusters."
+            )
+        return (
+            f"There is a cluster {other.name} already. If it goes on, choose it above "
+            "and not among the clusters that end; else write another name."
+        )
+    return ""
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Page:
-    """Some of the successions of a group, newest first."""
+def _country(plan: Plan, parties: Parties) -> str:
+    if plan.country is not None and plan.country not in COUNTRIES:
+        return "I do not know this country. Please choose one from the list."
+    countries = {each.country for each in parties.predecessors}
+    if plan.new and plan.country is None and len(countries) > 1:
+        return "These clusters are in several countries. Choose that of the new one."
+    return ""
 
-    items: tuple[Listed, ...]
-    offset: int
-    total: int
+
+def _day(plan: Plan, parties: Parties, lineage: Lineage, *, today: date) -> str:
+    day = plan.effective_on
+    if day is None:
+        return "Choose the day since when this holds."
+    if day > today:
+        return "This takes effect at once. Please come back on that day."
+    if day.year < _FIRST_YEAR:
+        return f"Choose a day after {_FIRST_YEAR}."
+    for cluster in parties.predecessors:
+        began = lineage.beginning_of(cluster.key)
+        if began and began.effective_on > day:
+            since = f"{began.effective_on:%Y-%m-%d}"
+            return f"{cluster.name} began on {since}. Choose that day or a later one."
+    return ""
+
+
+def _all_active(clusters: Iterable[Cluster], lineage: Lineage) -> str:
+    for cluster in clusters:
+        if lineage.has_ended(cluster.key):
+            return (
+                f"{lineage.historic_name(cluster.key)} has ended already. Choose the "
+                "one that followed."
+            )
+        if cluster.status is not OrganisationStatus.ACTIVE:
+            return f"{cluster.name} is not active any more. Choose another one."
+    return ""
+
+
+def _too_long(text: str, limit: int) -> str:
+    if len(text) <= limit:
+        return ""
+    return f"That is {len(text)} characters; {limit} fit here."

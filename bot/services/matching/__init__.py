@@ -2,8 +2,6 @@
 
 from bot.services.matching.introducing import answer, matches, propose
 from bot.services.matching.stating import (
-    Choices,
-    Saved,
     change,
     choices,
     close,

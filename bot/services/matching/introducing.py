@@ -1,31 +1,11 @@
 """Needs and offers that fit, and bringing their two people together."""
 
-from bot.domain.errors import (
-    InvalidTransitionError,
-    NotAllowedError,
-    NotFoundError,
-)
-from bot.domain.matching import (
-    Holders,
-    Introduction,
-    Match,
-    Offer,
-    OfferKind,
-    Pair,
-    Request,
-    Standing,
-    fit,
-    pairs,
-)
+from bot.domain.errors import InvalidTransitionError, NotAllowedError, NotFoundError
+from bot.domain.matching import Introduction, Offer, Standing
+from bot.domain.matching.pairs import Holders, Match, Pair, Request, fit, pairs
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Person
-from bot.services.matching.telling import (
-    ask,
-    bring_together,
-    contact,
-    refresh,
-    request,
-)
+from bot.services.matching.telling import ask, bring_together, contact, refresh, request
 from bot.services.work import Asked, reads, saves
 from storage import matching as rows
 
@@ -58,16 +38,13 @@ def propose(work: Asked, *, need_id: int, offer_id: int) -> Match:
             "These two do not fit any more: one was changed or closed in the "
             "meantime. Type /sig match to see what fits now."
         )
-    people = {
-        OfferKind.NEED: _contact(work, pair.need, known),
-        OfferKind.OFFER: _contact(work, pair.offer, known),
-    }
+    people = {each: _contact(work, each, known) for each in (pair.need, pair.offer)}
     new = Introduction(
         sig_id=work.sig.id,
         need_id=pair.need.id,
         offer_id=pair.offer.id,
-        need_person_id=people[OfferKind.NEED].id,
-        offer_person_id=people[OfferKind.OFFER].id,
+        need_person_id=people[pair.need].id,
+        offer_person_id=people[pair.offer].id,
         proposed_by=work.caller.person.id,
     )
     first, is_new = rows.propose(work.session, new)
@@ -90,14 +67,19 @@ def answer(work: Asked, *, introduction_id: int, yes: bool) -> Request:
     The same answer again changes nothing; another one counts until both have
     answered. Where there is nothing to answer any more, the result says why.
     """
-    session, day = work.session, work.today
-    before = rows.lock_introduction(session, work.sig.id, introduction_id)
+    session = work.session
+    before = rows.introduction(session, work.sig.id, introduction_id, lock=True)
     side = before.side_of(work.caller.person.id)
     if side is None:
         raise NotAllowedError("Only the two people who were asked can answer.")
     known = rows.cluster_holders(session, work.sig.id)
-    _require_voice(work, before, known)
-    asked = request(session, before, side, day=day, known=known)
+    asked = request(work, before, side, known)
+    person = contact(work, asked.own, known)
+    if person is None or person.id != work.caller.person.id:
+        raise NotAllowedError(
+            f"You do not speak for {asked.own.cluster_name} about this any more, so "
+            "its people decide."
+        )
     if asked.standing not in _OPEN or before.answer_of(side) is yes:
         return asked
     after = rows.save_introduction(session, before.answer(side, work.now, yes=yes))
@@ -106,11 +88,11 @@ def answer(work: Asked, *, introduction_id: int, yes: bool) -> Request:
     if after.is_settled:
         refresh(work, after, mark="settled")
     work.log("agreed" if yes else "declined", "introduction", after.id)
-    return request(session, after, side, day=day, known=known)
+    return request(work, after, side, known)
 
 
 def _contact(work: Asked, offer: Offer, known: Holders) -> Person:
-    person = contact(work.session, offer, day=work.today, known=known)
+    person = contact(work, offer, known)
     if person is None:
         raise NotFoundError(
             f"There is nobody to ask at {offer.cluster_name}: whoever stated this "
@@ -118,19 +100,6 @@ def _contact(work: Asked, offer: Offer, known: Holders) -> Person:
             "over: /sig offer list, then Edit and Save."
         )
     return person
-
-
-def _require_voice(work: Asked, introduction: Introduction, known: Holders) -> None:
-    """Let pass who still speaks for the cluster they were asked for."""
-    is_need = introduction.side_of(work.caller.person.id) is OfferKind.NEED
-    own_id = introduction.need_id if is_need else introduction.offer_id
-    own = rows.offer(work.session, work.sig.id, own_id)
-    person = contact(work.session, own, day=work.today, known=known)
-    if person is None or person.id != work.caller.person.id:
-        raise NotAllowedError(
-            f"You do not speak for {own.cluster_name} about this any more, so its "
-            "people decide."
-        )
 
 
 def _match(pair: Pair, introduction: Introduction | None) -> Match:

@@ -7,8 +7,6 @@ from bot.domain.clusters import Theme
 from bot.domain.contact_details import contact_details, fingerprint
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.matching import (
-    Holders,
-    Listed,
     Offer,
     OfferKind,
     OfferState,
@@ -17,10 +15,12 @@ from bot.domain.matching import (
     check_statement,
     default_until,
 )
+from bot.domain.matching.pairs import Holders, Listed
 from bot.domain.permissions import Permission
 from bot.domain.practices import Practice, PracticeStatus, Visibility
 from bot.domain.text import normalise_line
-from bot.services.matching.telling import cluster_of, contact, is_of, refresh_requests
+from bot.services.callers import Caller
+from bot.services.matching.telling import contact, is_of, refresh_requests
 from bot.services.work import Asked, reads, saves
 from storage import matching as rows
 from storage import practices as practice_rows
@@ -59,7 +59,7 @@ class Saved:
 @reads(Permission.STATE_OFFER)
 def choices(work: Asked) -> Choices:
     """Return what the form offers."""
-    cluster_of(work.caller)
+    _cluster_of(work.caller)
     themes = theme_rows.themes(work.session, work.sig.id)
     return Choices(themes=themes, until=default_until(work.today))
 
@@ -85,7 +85,7 @@ def state(
     ``confirmed`` is the fingerprint of the text whose contact details were asked
     about before.
     """
-    cluster_id, person_id = cluster_of(work.caller), work.caller.person.id
+    cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
     known = rows.by_nonce(work.session, work.sig.id, nonce)
     if known is None:
         _require_valid(work, statement)
@@ -129,7 +129,7 @@ def change(
 
     Where the contact is gone, whoever changes it becomes its contact.
     """
-    before = rows.lock_offer(work.session, work.sig.id, offer_id)
+    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
     known = _require_ours(work, before)
     statement = replace(statement, kind=before.kind)
     _require_valid(work, statement, before=before)
@@ -139,7 +139,7 @@ def change(
         return Saved(offer=before) if is_same else Saved(newer=before)
     if warned := _doubts(statement, confirmed):
         return Saved(warned=warned)
-    if contact(work.session, before, day=work.today, known=known) is None:
+    if contact(work, before, known) is None:
         after = replace(after, person_id=work.caller.person.id)
     return Saved(offer=_store(work, before, after, "changed"))
 
@@ -150,7 +150,7 @@ def close(work: Asked, *, offer_id: int) -> Offer:
     is_leader = work.may(Permission.MANAGE_CLUSTERS)
     if not is_leader:
         work.require(Permission.STATE_OFFER)
-    before = rows.lock_offer(work.session, work.sig.id, offer_id)
+    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
     if not is_leader:
         _require_ours(work, before)
     if before.state is OfferState.CLOSED:
@@ -161,7 +161,7 @@ def close(work: Asked, *, offer_id: int) -> Offer:
 @saves(Permission.STATE_OFFER)
 def reopen(work: Asked, *, offer_id: int) -> Offer:
     """Open a need or offer again, with a new last day where the old one is over."""
-    before = rows.lock_offer(work.session, work.sig.id, offer_id)
+    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
     _require_ours(work, before)
     if before.is_open(work.today):
         return before
@@ -206,6 +206,21 @@ def of_practice(work: Asked, *, practice_id: int) -> tuple[Offer, ...]:
         for each in rows.offers(work.session, work.sig.id)
         if each.practice_id == practice_id and each.is_open(work.today)
     )
+
+
+def _cluster_of(caller: Caller) -> int:
+    """Return the cluster the caller speaks for.
+
+    Raises:
+        NotAllowedError: the group does not know which one that is.
+    """
+    if caller.actor.cluster_id is None:
+        raise NotAllowedError(
+            "Needs and offers belong to a cluster, and I do not know which one you "
+            "speak for. Please ask the chair or the secretariat to enter it: they "
+            "find you under /sig members."
+        )
+    return caller.actor.cluster_id
 
 
 def _belongs(offer: Offer, shown: Shown, *, is_ours: bool, is_open: bool) -> bool:

@@ -1,27 +1,15 @@
 """What the two people of an introduction are told, and what a message speaks of."""
 
 from collections.abc import Mapping
-from datetime import date, datetime, timedelta
+from contextlib import suppress
+from datetime import datetime, timedelta
 
-from sqlmodel import Session
-
-from bot.domain.errors import NotAllowedError, NotFoundError
-from bot.domain.matching import (
-    Direct,
-    Holders,
-    Introduction,
-    Offer,
-    OfferKind,
-    Request,
-    Standing,
-    Together,
-    held_by,
-    other_side,
-)
+from bot.domain.errors import NotFoundError
+from bot.domain.matching import Introduction, Offer, OfferKind, Standing, other_side
+from bot.domain.matching.pairs import Direct, Holders, Request, Together, held_by
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission, may
 from bot.domain.sigs import Person
-from bot.services.members import Caller
 from bot.services.told import tells
 from bot.services.work import Work
 from storage import matching as rows
@@ -29,48 +17,6 @@ from storage import members as member_rows
 from storage import outbox
 from storage import sigs as sig_rows
 from storage.database import Database
-
-
-def cluster_of(caller: Caller) -> int:
-    """Return the cluster the caller speaks for.
-
-    Raises:
-        NotAllowedError: the group does not know which one that is.
-    """
-    if caller.actor.cluster_id is None:
-        raise NotAllowedError(
-            "Needs and offers belong to a cluster, and I do not know which one you "
-            "speak for. Please ask the chair or the secretariat to enter it: they "
-            "find you under /sig members."
-        )
-    return caller.actor.cluster_id
-
-
-def is_of(offer: Offer, cluster_id: int | None, known: Holders) -> bool:
-    """Whether a need or offer is one of this cluster, also by merger."""
-    if cluster_id is None:
-        return False
-    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, known)}
-
-
-def contact(
-    session: Session, offer: Offer, *, day: date, known: Holders
-) -> Person | None:
-    """Return whom to ask about a need or offer, or None when there is nobody.
-
-    Somebody who left, whose account is deactivated, who now speaks for another
-    cluster or lost the voice of one is nobody to ask.
-    """
-    if offer.person_id is None:
-        return None
-    actor = member_rows.actor(session, offer.sig_id, offer.person_id)
-    if actor is None or not may(actor, Permission.STATE_OFFER, today=day):
-        return None
-    if not is_of(offer, actor.cluster_id, known):
-        return None
-    person = member_rows.person(session, offer.person_id)
-    return person if person.user_id else None
-
 
 # A question that reaches somebody weeks late, and a word to two who agreed then.
 _USEFUL = timedelta(days=14)
@@ -84,59 +30,65 @@ _UNREACHABLE = {
 }
 
 
+def is_of(offer: Offer, cluster_id: int | None, known: Holders) -> bool:
+    """Whether a need or offer is one of this cluster, also by merger."""
+    if cluster_id is None:
+        return False
+    return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, known)}
+
+
+def contact(work: Work, offer: Offer, known: Holders) -> Person | None:
+    """Return whom to ask about a need or offer, or None when there is nobody.
+
+    Somebody who left, whose account is deactivated, who now speaks for another
+    cluster or lost the voice of one is nobody to ask.
+    """
+    if offer.person_id is None:
+        return None
+    actor = member_rows.actor(work.session, offer.sig_id, offer.person_id)
+    if actor is None or not may(actor, Permission.STATE_OFFER, today=work.today):
+        return None
+    if not is_of(offer, actor.cluster_id, known):
+        return None
+    person = member_rows.person(work.session, offer.person_id)
+    return person if person.user_id else None
+
+
 def request(
-    session: Session,
-    introduction: Introduction,
-    side: OfferKind,
-    *,
-    day: date,
-    known: Holders,
+    work: Work, introduction: Introduction, side: OfferKind, known: Holders
 ) -> Request:
     """Return an introduction as one of its two people sees it."""
-    both = _both(session, introduction)
-    other = both[other_side(side)]
-    is_open = all(each.is_open(day) for each in both.values())
-    person = contact(session, other, day=day, known=known)
-    asked = introduction.person_of(other_side(side))
-    is_reachable = (
-        person is not None
-        and person.id == asked
-        and not _has_failed(session, introduction, person)
-    )
+    own, other = _both(work, introduction, side)
+    is_open = own.is_open(work.today) and other.is_open(work.today)
+    person, is_reachable = contact(work, other, known), False
+    if person and person.id == introduction.person_of(other_side(side)):
+        asked = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
+        is_reachable = asked is None or asked.state is not MessageState.FAILED
+    standing = introduction.standing(side, is_open=is_open, is_reachable=is_reachable)
     return Request(
-        introduction=introduction,
-        side=side,
-        own=both[side],
-        other=other,
-        standing=introduction.standing(
-            side, is_open=is_open, is_reachable=is_reachable
-        ),
+        introduction=introduction, side=side, own=own, other=other, standing=standing
     )
 
 
-def ask(
-    work: Work, introduction: Introduction, people: Mapping[OfferKind, Person]
-) -> None:
+def ask(work: Work, introduction: Introduction, people: Mapping[Offer, Person]) -> None:
     """Ask both people, each once, when their quiet hours allow it."""
-    sig, both = work.sig, _both(work.session, introduction)
-    ends = sig.end_of(min(each.until for each in both.values()))
-    for side, person in people.items():
-        if introduction.answer_of(side) is not None:
-            continue
-        due = sig.when_awake(work.now, person.zone)
-        work.send(
-            MessageKind.INTRODUCTION_ASKED,
-            introduction.id,
-            to=person.user_id,
-            key=_asked_key(introduction.id, person.id),
-            due=due,
-            until=min(due + _USEFUL, max(ends, due)),
-        )
+    ends = work.sig.end_of(min(each.until for each in people))
+    for offer, person in people.items():
+        if introduction.answer_of(offer.kind) is None:
+            due = work.sig.when_awake(work.now, person.zone)
+            work.send(
+                MessageKind.INTRODUCTION_ASKED,
+                introduction.id,
+                to=person.user_id,
+                key=_asked_key(introduction.id, person.id),
+                due=due,
+                until=min(due + _USEFUL, max(ends, due)),
+            )
 
 
 def bring_together(work: Work, introduction: Introduction) -> None:
     """Open one message for the two who agreed."""
-    people = _people(work.session, introduction)
+    people = _people(work, introduction)
     work.send(
         MessageKind.INTRODUCTION,
         introduction.id,
@@ -148,14 +100,7 @@ def bring_together(work: Work, introduction: Introduction) -> None:
 
 def refresh(work: Work, introduction: Introduction, *, mark: str) -> None:
     """Let the questions to both people say what is true now, without a new ping."""
-    for person in _people(work.session, introduction):
-        work.send(
-            MessageKind.INTRODUCTION_ANSWERED,
-            introduction.id,
-            to=person.user_id,
-            key=f"introduction:{introduction.id}:{mark}:{person.id}",
-            until=work.now + _USEFUL,
-        )
+    _tell_each(work, introduction, MessageKind.INTRODUCTION_ANSWERED, mark, _USEFUL)
 
 
 def refresh_requests(work: Work, offer: Offer) -> None:
@@ -172,14 +117,9 @@ def request_of(work: Work, message: Message) -> Request | None:
     A question that is not sent yet is void once there is nothing to ask; one that
     stands already still has to say how it ended.
     """
-    found = _for_message(work.session, message)
-    if found is None:
-        return None
-    introduction, side = found
     known = rows.cluster_holders(work.session, work.sig.id)
-    day = work.today
-    asked = request(work.session, introduction, side, day=day, known=known)
-    if contact(work.session, asked.own, day=day, known=known) is None:
+    asked = request(work, *_for_message(work, message), known)
+    if contact(work, asked.own, known) is None:
         return None  # the reader has left: what stands there stays
     is_question = message.kind is MessageKind.INTRODUCTION_ASKED
     return None if is_question and asked.standing is not Standing.ASKED else asked
@@ -188,10 +128,7 @@ def request_of(work: Work, message: Message) -> Request | None:
 @tells
 def question_of(work: Work, message: Message) -> Message | None:
     """Return the question that a refresh changes."""
-    found = _for_message(work.session, message)
-    if found is None:
-        return None
-    introduction, side = found
+    introduction, side = _for_message(work, message)
     person_id = introduction.person_of(side) or 0
     return outbox.by_key(work.session, _asked_key(introduction.id, person_id))
 
@@ -200,19 +137,11 @@ def question_of(work: Work, message: Message) -> Message | None:
 def together(work: Work, message: Message) -> Together | None:
     """Return the two who agreed, or None when one of them has left since."""
     introduction = rows.introduction(work.session, work.sig.id, message.object_id)
-    both = _both(work.session, introduction)
-    people = _contacts(work, both)
-    need, offer = people[OfferKind.NEED], people[OfferKind.OFFER]
-    if not (
-        introduction.is_agreed and need and offer and need.user_id and offer.user_id
-    ):
+    need, offer = _both(work, introduction, OfferKind.NEED)
+    needs, offers = _users(work, need, offer)
+    if not (introduction.is_agreed and needs and offers):
         return None
-    return Together(
-        need=both[OfferKind.NEED],
-        offer=both[OfferKind.OFFER],
-        need_user=need.user_id,
-        offer_user=offer.user_id,
-    )
+    return Together(need=need, offer=offer, need_user=needs, offer_user=offers)
 
 
 def introduce_directly(
@@ -225,98 +154,77 @@ def introduce_directly(
     who left in the meantime. Where it cannot be found out whether the common message
     was posted, a word to each is the lesser evil: the message itself is not repeated.
     """
-    with db.begin() as session:
-        is_mine = outbox.finish(
-            session,
-            message,
-            state=MessageState.CANCELLED,
-            worker=worker,
-            reason=reason,
-        )
-        introduction = _introduction(session, message)
-        if not is_mine or introduction is None or not introduction.is_agreed:
+    with db.begin() as session, suppress(NotFoundError):
+        over = MessageState.CANCELLED
+        if not outbox.finish(
+            session, message, state=over, worker=worker, reason=reason
+        ):
             return
-        sig = sig_rows.get(session, message.sig_id)
-        work = Work(session=session, sig=sig, now=now)
-        for person in _people(session, introduction):
-            work.send(
-                MessageKind.INTRODUCTION_DIRECT,
-                introduction.id,
-                to=person.user_id,
-                key=f"introduction:{introduction.id}:direct:{person.id}",
-                until=now + _USEFUL_TOGETHER,
+        introduction = rows.introduction(session, message.sig_id, message.object_id)
+        if introduction.is_agreed:
+            work = Work(
+                session=session, sig=sig_rows.get(session, message.sig_id), now=now
             )
+            kind = MessageKind.INTRODUCTION_DIRECT
+            _tell_each(work, introduction, kind, "direct", _USEFUL_TOGETHER)
 
 
 @tells
 def direct(work: Work, message: Message) -> Direct | None:
     """Return what one of two who agreed is told directly; None for who left."""
-    found = _for_message(work.session, message)
-    if found is None or not found[0].is_agreed:
+    introduction, side = _for_message(work, message)
+    own, other = _both(work, introduction, side)
+    reader, user = _users(work, own, other)
+    if not (introduction.is_agreed and reader):
         return None
-    introduction, side = found
-    both = _both(work.session, introduction)
-    people = _contacts(work, both)
-    if people[side] is None:
-        return None
-    other = people[other_side(side)]
     given_up = outbox.by_key(work.session, _together_key(introduction.id))
     why = outbox.with_reason(work.session, given_up.id) if given_up else None
-    return Direct(
-        own=both[side],
-        other=both[other_side(side)],
-        other_user=other.user_id if other else None,
-        is_doubtful=why is not None and why[1] in _UNREACHABLE,
-    )
+    is_doubtful = why is not None and why[1] in _UNREACHABLE
+    return Direct(own=own, other=other, other_user=user, is_doubtful=is_doubtful)
 
 
-def _contacts(
-    work: Work, both: Mapping[OfferKind, Offer]
-) -> Mapping[OfferKind, Person | None]:
+def _tell_each(
+    work: Work,
+    introduction: Introduction,
+    kind: MessageKind,
+    mark: str,
+    useful: timedelta,
+) -> None:
+    for person in _people(work, introduction):
+        key, until = (
+            f"introduction:{introduction.id}:{mark}:{person.id}",
+            work.now + useful,
+        )
+        work.send(kind, introduction.id, to=person.user_id, key=key, until=until)
+
+
+def _users(work: Work, *offers: Offer) -> list[str | None]:
+    """Return the Slack ids of their contacts."""
     known = rows.cluster_holders(work.session, work.sig.id)
-    return {
-        side: contact(work.session, offer, day=work.today, known=known)
-        for side, offer in both.items()
-    }
+    people = (contact(work, each, known) for each in offers)
+    return [each.user_id if each else None for each in people]
 
 
-def _both(session: Session, introduction: Introduction) -> Mapping[OfferKind, Offer]:
-    sig_id = introduction.sig_id
-    return {
-        OfferKind.NEED: rows.offer(session, sig_id, introduction.need_id),
-        OfferKind.OFFER: rows.offer(session, sig_id, introduction.offer_id),
-    }
+def _both(work: Work, introduction: Introduction, first: OfferKind) -> list[Offer]:
+    """Return what is stated on one side, and on the other."""
+    ids = introduction.need_id, introduction.offer_id
+    both = [rows.offer(work.session, work.sig.id, each) for each in ids]
+    return both if first is OfferKind.NEED else both[::-1]
 
 
-def _people(session: Session, introduction: Introduction) -> list[Person]:
+def _people(work: Work, introduction: Introduction) -> list[Person]:
     asked = (introduction.need_person_id, introduction.offer_person_id)
-    return [member_rows.person(session, each) for each in asked if each is not None]
+    return [member_rows.person(work.session, each) for each in asked if each]
 
 
-def _introduction(session: Session, message: Message) -> Introduction | None:
-    try:
-        return rows.introduction(session, message.sig_id, message.object_id)
-    except NotFoundError:
-        return None
-
-
-def _for_message(
-    session: Session, message: Message
-) -> tuple[Introduction, OfferKind] | None:
+def _for_message(work: Work, message: Message) -> tuple[Introduction, OfferKind]:
     """Return the introduction, and which side the message's reader is."""
-    introduction = _introduction(session, message)
-    if introduction is None:
-        return None
-    for person in _people(session, introduction):
+    introduction = rows.introduction(work.session, work.sig.id, message.object_id)
+    for person in _people(work, introduction):
         side = introduction.side_of(person.id)
         if person.user_id == message.recipient and side is not None:
             return introduction, side
-    return None
-
-
-def _has_failed(session: Session, introduction: Introduction, person: Person) -> bool:
-    asked = outbox.by_key(session, _asked_key(introduction.id, person.id))
-    return asked is not None and asked.state is MessageState.FAILED
+    raise NotFoundError("Somebody else is asked about this now.")
 
 
 def _asked_key(introduction_id: int, person_id: int) -> str:

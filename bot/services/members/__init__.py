@@ -7,7 +7,6 @@ from bot.services.callers import (
     find,
     require_access,
     require_permission,
-    sig_of,
     today,
 )
 from bot.services.members.accounts import (
@@ -16,8 +15,6 @@ from bot.services.members.accounts import (
     chairless_for_message,
 )
 from bot.services.members.changing import (
-    Account,
-    PlaceForm,
     change,
     leave,
     place_form,
@@ -26,6 +23,7 @@ from bot.services.members.changing import (
     require_leavable,
     to_remove,
 )
+from bot.services.members.following import ending_for_message, replan
 from bot.services.members.inviting import (
     extend,
     invitation_for_message,
@@ -34,7 +32,6 @@ from bot.services.members.inviting import (
     let_end,
 )
 from bot.services.members.joining import (
-    Arrival,
     Joined,
     arrival,
     join,
@@ -42,6 +39,7 @@ from bot.services.members.joining import (
     returned,
     search_clusters,
 )
+from bot.services.members.people import Account
 from bot.services.members.proposing import (
     accept_cluster,
     decline_cluster,
@@ -49,4 +47,3 @@ from bot.services.members.proposing import (
     question_of,
 )
 from bot.services.members.roster import id_of, listed, shown
-from bot.services.members.warning import ending_for_message, replan

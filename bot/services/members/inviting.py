@@ -3,33 +3,25 @@
 from dataclasses import replace
 from datetime import date, timedelta
 
-from sqlmodel import Session
-
 from bot.domain import externals as rules
 from bot.domain.clusters import Cluster
-from bot.domain.errors import (
-    InvalidInputError,
-    NotAllowedError,
-    NotFoundError,
-    StaleVersionError,
-)
+from bot.domain.errors import NotAllowedError, NotFoundError, StaleVersionError
 from bot.domain.externals import InvitationForm, Terms
-from bot.domain.members import Entry, Guest, Member
+from bot.domain.members import Entry, Guest
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, Role
-from bot.domain.registers.clusters import is_former, ordered
+from bot.domain.registers.clusters import ordered
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
 from bot.services.callers import Caller
 from bot.services.members import people
-from bot.services.members.changing import Account, add
-from bot.services.members.people import Group
-from bot.services.members.roster import entry_of
-from bot.services.members.warning import replan
+from bot.services.members.following import note
+from bot.services.members.people import Account, Group
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import externals as external_rows
 from storage import members as rows
+from storage.mapping import record_of
 
 _USEFUL = timedelta(days=14)
 _STALE = (
@@ -44,10 +36,10 @@ def invitation_form(work: Asked, *, person_id: int | None = None) -> InvitationF
     group, entry = people.load(work.session, work.sig), None
     if person_id is not None:
         _require_sponsor(work, group, person_id)
-        entry = _entry(work, person_id)
+        entry = group.entry(person_id)
     return InvitationForm(
         sponsors=_sponsors(group, work.caller),
-        usual_end=rules.usual_end(work.today),
+        usual_end=work.today + rules.USUAL,
         latest_end=rules.latest_end(work.today),
         entry=entry,
     )
@@ -62,7 +54,7 @@ def invite(work: Asked, *, account: Account, version: int, typed: Values) -> Ent
     """
     reading, session, sig_id = Typed(typed), work.session, work.sig.id
     group = people.lock(session, sig_id)
-    person = rows.find_person(session, account.team_id, account.user_id)
+    person = account.find(session)
     known = rows.place(session, sig_id, person.id) if person else None
     if person and (problem := _problem(work, person, known)):
         reading.complain("person", problem)
@@ -72,15 +64,16 @@ def invite(work: Asked, *, account: Account, version: int, typed: Values) -> Ent
     if known is not None and known.sponsor_cluster_id is not None:
         sponsors.add(known.sponsor_cluster_id)
     terms = rules.read_terms(reading, sponsors=sponsors, today=work.today)
-    if reading.problems:
-        raise InvalidInputError(reading.problems)
-    if known is not None and _is_same(session, known, terms):
-        return _entry(work, known.person_id)
+    reading.require()
+    if known is not None:
+        entry = group.entry(known.person_id)
+        if terms == record_of(Terms, known, organisation=entry.organisation):
+            return entry
     if (known.version if known else 0) != version:
         raise StaleVersionError(_STALE)
-    person = person or add(work, account)
+    person = person or account.add(session)
     _store(work, person, terms, known)
-    return _entry(work, person.id)
+    return people.entry(work, person.id)
 
 
 @saves(Permission.INVITE_EXTERNAL)
@@ -94,9 +87,8 @@ def extend(work: Asked, *, person_id: int, seen: date) -> Entry:
     if place.expires_on == seen:
         longer = replace(place, expires_on=rules.extended(seen, work.today))
         rows.set_membership(work.session, longer)
-        work.log("extended", "person", person_id)
-        replan(work.session, work.sig, work.now)
-    return _entry(work, person_id)
+        note(work, "extended", person_id)
+    return people.entry(work, person_id)
 
 
 @saves(Permission.INVITE_EXTERNAL)
@@ -105,17 +97,15 @@ def let_end(work: Asked, *, person_id: int) -> Entry:
     group = people.lock(work.session, work.sig.id)
     _require_sponsor(work, group, person_id)
     work.log("let_end", "person", person_id)
-    return _entry(work, person_id)
+    return group.entry(person_id)
 
 
 @tells
 def invitation_for_message(work: Work, message: Message) -> Guest | None:
     """Return what an invitation says, or None when it holds no more."""
-    group = people.load(work.session, work.sig)
-    known = external_rows.organisations(work.session, work.sig.id)
-    _external(group, message.object_id)
-    entry = entry_of(group, known, message.object_id)
-    return Guest(sig=group.sig, entry=entry)
+    entry = people.entry(work, message.object_id)
+    holds = entry.member.place.role is Role.EXTERNAL
+    return Guest(sig=work.sig, entry=entry) if holds else None
 
 
 def _sponsors(group: Group, caller: Caller) -> tuple[Cluster, ...]:
@@ -124,7 +114,7 @@ def _sponsors(group: Group, caller: Caller) -> tuple[Cluster, ...]:
     Raises:
         NotAllowedError: they speak for none.
     """
-    offered = ordered([each for each in group.clusters if not is_former(each)])
+    offered = ordered(group.active)
     if caller.actor.role not in rules.LEADERS:
         offered = tuple(c for c in offered if c.id == caller.actor.cluster_id)
     if not offered:
@@ -137,7 +127,9 @@ def _sponsors(group: Group, caller: Caller) -> tuple[Cluster, ...]:
 
 def _require_sponsor(work: Asked, group: Group, person_id: int) -> Membership:
     """Return the place of an external whom the caller may decide about."""
-    place = _external(group, person_id).place
+    place = group.member(person_id).place
+    if place.role is not Role.EXTERNAL:
+        raise NotFoundError("This person is not an external of the group.")
     rules.require_sponsor(group.member(work.caller.person.id), place)
     return place
 
@@ -153,58 +145,14 @@ def _problem(work: Asked, person: Person, place: Membership | None) -> str | Non
     return None
 
 
-def _is_same(session: Session, place: Membership, terms: Terms) -> bool:
-    known = external_rows.organisations(session, place.sig_id)
-    return terms == Terms(
-        sponsor_cluster_id=place.sponsor_cluster_id or 0,
-        organisation=known.get(place.person_id, ""),
-        purpose=place.purpose,
-        expires_on=place.expires_on or date.min,
-        may_submit=place.may_submit,
-        meetings=place.meetings,
-    )
-
-
 def _store(work: Asked, person: Person, terms: Terms, known: Membership | None) -> None:
     session, sig_id = work.session, work.sig.id
-    place = Membership(
-        sig_id=sig_id,
-        person_id=person.id,
-        role=Role.EXTERNAL,
-        sponsor_cluster_id=terms.sponsor_cluster_id,
-        purpose=terms.purpose,
-        expires_on=terms.expires_on,
-        may_submit=terms.may_submit,
-        meetings=terms.meetings,
-        invited_by=(known.invited_by if known else None) or work.actor_id,
-    )
-    rows.set_membership(session, place)
-    rows.forget(session, sig_id, person.id)
+    by = (known.invited_by if known else None) or work.actor_id
+    whose = {"sig_id": sig_id, "person_id": person.id, "invited_by": by}
+    rows.admit(session, record_of(Membership, terms, role=Role.EXTERNAL, **whose))
     external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     if known is None:
-        work.send(
-            MessageKind.EXTERNAL_INVITED,
-            person.id,
-            to=person.user_id,
-            key=f"invited:{sig_id}:{person.id}:{int(work.now.timestamp())}",
-            until=work.now + _USEFUL,
-        )
-    work.log("changed_invitation" if known else "invited", "person", person.id)
-    replan(session, work.sig, work.now)
-
-
-def _external(group: Group, person_id: int) -> Member:
-    """Return an external of the group.
-
-    Raises:
-        NotFoundError: the person is not in the group, or no external.
-    """
-    member = group.member(person_id)
-    if member.place.role is not Role.EXTERNAL:
-        raise NotFoundError("This person is not an external of the group.")
-    return member
-
-
-def _entry(work: Asked, person_id: int) -> Entry:
-    known = external_rows.organisations(work.session, work.sig.id)
-    return entry_of(people.load(work.session, work.sig), known, person_id)
+        key = f"invited:{sig_id}:{person.id}:{int(work.now.timestamp())}"
+        kind, until = MessageKind.EXTERNAL_INVITED, work.now + _USEFUL
+        work.send(kind, person.id, to=person.user_id, key=key, until=until)
+    note(work, "changed_invitation" if known else "invited", person.id)

@@ -14,14 +14,13 @@ from bot.domain.registers.typed import Values
 from bot.domain.sigs import Membership, Person, PersonState, Sig
 from bot.services.callers import Caller, Origin, Profile, sig_of
 from bot.services.members import people
+from bot.services.members.people import Account
 from bot.services.members.proposing import propose
 from bot.services.work import Work
 from storage import clusters as cluster_rows
 from storage import inbound
 from storage import members as rows
 from storage.database import Database
-
-_GONE = "This cluster is not in the list any more. Please choose again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -81,10 +80,9 @@ def arrival(db: Database, origin: Origin) -> Arrival:
         SetupNeededError: no group belongs to this channel or person.
     """
     with db.read() as session:
-        sig = sig_of(session, origin)
-        person = rows.find_person(session, origin.home_team_id, origin.user_id)
+        sig, person = sig_of(session, origin), _account(origin).find(session)
         place = _place(session, sig, origin, person)
-        known = cluster_rows.clusters(session, sig.id)
+        known = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
         return Arrival(
             sig=sig,
             chairs=rows.members_with(session, sig.id, [Role.CHAIR]),
@@ -92,9 +90,7 @@ def arrival(db: Database, origin: Origin) -> Arrival:
             is_new=place is None,
             asks_cluster=rules.is_asked_for_cluster(place),
             shows_notice=person is None or not privacy.has_seen(person.notice_version),
-            cluster=next(
-                (c for c in known if place and c.id == place.cluster_id), None
-            ),
+            cluster=known.get(place.cluster_id or 0) if place else None,
         )
 
 
@@ -107,8 +103,7 @@ def search_clusters(db: Database, origin: Origin, typed: str) -> tuple[Cluster, 
         SetupNeededError: no group belongs to this channel or person.
     """
     with db.read() as session:
-        sig = sig_of(session, origin)
-        person = rows.find_person(session, origin.home_team_id, origin.user_id)
+        sig, person = sig_of(session, origin), _account(origin).find(session)
         place = rows.place(session, sig.id, person.id) if person else None
         if place.role is Role.EXTERNAL if place else origin.is_outside:
             return ()
@@ -136,25 +131,36 @@ def join(
         NotAllowedError: the person was taken out of the group, or needs a sponsor.
         SetupNeededError: no group belongs to this channel or person.
     """
-    now = clock()
     with db.begin() as session:
-        sig = sig_of(session, origin)
-        people.lock(session, sig.id)
-        person = rows.find_person(session, origin.home_team_id, origin.user_id)
+        sig, account = sig_of(session, origin), _account(origin, zone)
+        group, person = people.lock(session, sig.id), account.find(session)
         place = _place(session, sig, origin, person)
-        person = person or _add_person(session, origin, zone)
-        cluster = _chosen(session, sig, cluster_id)
-        work = Work(session=session, sig=sig, now=now, actor_id=person.id)
-        has_changed = place is None or (cluster and place.cluster_id is None)
+        if cluster_id not in {None, *(each.id for each in group.active)}:
+            raise InvalidInputError({"cluster": people.NOT_OFFERED})
+        person = person or account.add(session)
+        work = Work(session=session, sig=sig, now=clock(), actor_id=person.id)
+        has_changed = place is None or bool(cluster_id and place.cluster_id is None)
+        if place is None:
+            place = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
+            work.log("joined", "person", person.id)
         if has_changed:
-            place = _settle(work, person.id, place, cluster)
-        if proposed is not None and place and place.cluster_id is None:
-            propose(work, person, proposed)
+            place = rules.speaking_for(place, cluster_id, group.members)
+            rows.admit(session, place)
+        has_proposed = proposed is not None and place.cluster_id is None
+        if has_proposed:
+            propose(work, group, person, proposed or {})
         person = _note_notice(work, person)
-        return replace(
-            _joined(session, sig, person, has_proposed=proposed is not None),
-            has_changed=bool(has_changed),
-            is_repeated=not inbound.first_time(session, f"welcome:{nonce}", now),
+        actor = rows.actor(session, sig.id, person.id)
+        if actor is None:
+            raise NotAllowedError("You have no place in this group now. Ask its chair.")
+        voter = rules.voting(rows.roster(session, sig.id)).get(actor.cluster_id or 0)
+        return Joined(
+            caller=Caller(sig=sig, person=person, actor=actor),
+            cluster=group.cluster(actor.cluster_id),
+            voice=group.member(voter).person if voter and voter != person.id else None,
+            has_proposed=has_proposed,
+            has_changed=has_changed,
+            is_repeated=not inbound.first_time(session, f"welcome:{nonce}", work.now),
         )
 
 
@@ -164,8 +170,7 @@ def returned(db: Database, clock: Clock, origin: Origin) -> Caller | None:
     Slack tells of it by an event too; whoever types has an account that works.
     """
     with db.read() as session:
-        sig = sig_of(session, origin)
-        person = rows.find_person(session, origin.home_team_id, origin.user_id)
+        sig, person = sig_of(session, origin), _account(origin).find(session)
     if person is None or person.state is not PersonState.LEFT:
         return None
     with db.begin() as session:
@@ -176,6 +181,10 @@ def returned(db: Database, clock: Clock, origin: Origin) -> Caller | None:
         work.log("returned", "person", person.id)
         actor = rows.actor(session, sig.id, person.id)
     return Caller(sig=sig, person=person, actor=actor) if actor else None
+
+
+def _account(origin: Origin, zone: str | None = None) -> Account:
+    return Account(team_id=origin.home_team_id, user_id=origin.user_id, zone=zone)
 
 
 def _place(
@@ -195,39 +204,6 @@ def _place(
     return place
 
 
-def _add_person(session: Session, origin: Origin, zone: str | None) -> Person:
-    new = Person(team_id=origin.home_team_id, user_id=origin.user_id, zone=zone)
-    return rows.add_person(session, new)
-
-
-def _chosen(session: Session, sig: Sig, cluster_id: int | None) -> Cluster | None:
-    if cluster_id is None:
-        return None
-    for each in cluster_rows.active(session, sig.id):
-        if each.id == cluster_id:
-            return each
-    raise InvalidInputError({"cluster": _GONE})
-
-
-def _settle(
-    work: Work, person_id: int, place: Membership | None, cluster: Cluster | None
-) -> Membership:
-    """Give somebody a place, or the place they have its cluster."""
-    session, sig_id = work.session, work.sig.id
-    cluster_id = cluster.id if cluster else None
-    others = [m for m in rows.roster(session, sig_id) if m.person.id != person_id]
-    role = rules.role_of_newcomer(others, cluster_id)
-    if place is None:
-        place = Membership(sig_id=sig_id, person_id=person_id, role=role)
-        work.log("joined", "person", person_id)
-    elif place.role is Role.MEMBER:
-        place = replace(place, role=role)
-    place = replace(place, cluster_id=cluster_id)
-    rows.set_membership(session, place)
-    rows.forget(session, sig_id, person_id)
-    return place
-
-
 def _note_notice(work: Work, person: Person) -> Person:
     if privacy.has_seen(person.notice_version):
         return person
@@ -235,19 +211,3 @@ def _note_notice(work: Work, person: Person) -> Person:
     version, now = privacy.NOTICE_VERSION, work.now
     seen = replace(person, notice_version=version, notice_seen_at=now)
     return rows.save_person(work.session, seen)
-
-
-def _joined(
-    session: Session, sig: Sig, person: Person, *, has_proposed: bool
-) -> Joined:
-    actor = rows.actor(session, sig.id, person.id)
-    if actor is None:
-        raise NotAllowedError("You have no place in this group now. Ask its chair.")
-    group = people.load(session, sig)
-    voter = rules.voting(group.members).get(actor.cluster_id or 0)
-    return Joined(
-        caller=Caller(sig=sig, person=person, actor=actor),
-        cluster=group.cluster(actor.cluster_id),
-        voice=group.member(voter).person if voter not in {None, person.id} else None,
-        has_proposed=has_proposed and actor.cluster_id is None,
-    )

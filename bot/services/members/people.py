@@ -1,27 +1,55 @@
 """What every use case about people needs: the group as it is now."""
 
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
 from sqlmodel import Session
 
 from bot.domain.clusters import Cluster
 from bot.domain.errors import NotFoundError
-from bot.domain.members import Member
-from bot.domain.sigs import Sig
+from bot.domain.members import Entry, Member, voting
+from bot.domain.registers.clusters import is_former
+from bot.domain.sigs import Person, Sig
+from bot.services.work import Work
 from storage import clusters as cluster_rows
+from storage import externals as external_rows
 from storage import members as rows
 from storage import sigs as sig_rows
 
-_NOBODY = "This person is not in the group."
+NOBODY = "This person is not in the group."
+NOT_OFFERED = "This cluster is not in the list any more. Please choose again."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Account:
+    """Somebody's Slack account; ``zone`` where Slack says it."""
+
+    user_id: str
+    team_id: str
+    zone: str | None = None
+
+    def find(self, session: Session) -> Person | None:
+        """Return whose it is, where that is known."""
+        return rows.find_person(session, self.team_id, self.user_id)
+
+    def add(self, session: Session) -> Person:
+        """Note somebody who is not known yet."""
+        new = Person(team_id=self.team_id, user_id=self.user_id, zone=self.zone)
+        return rows.add_person(session, new)
+
+
+@dataclass(frozen=True, kw_only=True)
 class Group:
     """A group with everybody who has a place in it, and its clusters."""
 
+    session: Session
     sig: Sig
     members: tuple[Member, ...]
     clusters: tuple[Cluster, ...]
+
+    def find(self, person_id: int) -> Member | None:
+        """Return somebody's place, if they have one."""
+        return next((e for e in self.members if e.person.id == person_id), None)
 
     def member(self, person_id: int) -> Member:
         """Return somebody's place.
@@ -29,32 +57,46 @@ class Group:
         Raises:
             NotFoundError: they have none in this group.
         """
-        for each in self.members:
-            if each.person.id == person_id:
-                return each
-        raise NotFoundError(_NOBODY)
+        if found := self.find(person_id):
+            return found
+        raise NotFoundError(NOBODY)
 
     def cluster(self, cluster_id: int | None) -> Cluster | None:
         """Return a cluster of the group."""
         return next((each for each in self.clusters if each.id == cluster_id), None)
 
+    @property
+    def active(self) -> list[Cluster]:
+        """The clusters that still exist under their name."""
+        return [each for each in self.clusters if not is_former(each)]
+
+    def entries(self, members: Iterable[Member]) -> Iterator[Entry]:
+        """Yield people as the list shows them."""
+        voters = voting(self.members)
+        known = external_rows.represented(self.session, self.sig.id)
+        for each in members:
+            organisation, kind = known.get(each.person.id, ("", ""))
+            yield Entry(
+                member=each,
+                cluster=self.cluster(each.place.cluster_id),
+                sponsor=self.cluster(each.place.sponsor_cluster_id),
+                is_voting=voters.get(each.place.cluster_id or 0) == each.person.id,
+                organisation=organisation,
+                kind=kind,
+            )
+
+    def entry(self, person_id: int) -> Entry:
+        """Return one of them, or raise ``NotFoundError``."""
+        return next(self.entries([self.member(person_id)]))
+
 
 def load(session: Session, sig: Sig) -> Group:
     """Return the group as it is now."""
-    return Group(
-        sig=sig,
-        members=rows.roster(session, sig.id),
-        clusters=cluster_rows.clusters(session, sig.id),
+    members, known = (
+        rows.roster(session, sig.id),
+        cluster_rows.clusters(session, sig.id),
     )
-
-
-def of(session: Session, sig_id: int) -> Group:
-    """Return a group by its id.
-
-    Raises:
-        NotFoundError: there is none.
-    """
-    return load(session, sig_rows.get(session, sig_id))
+    return Group(session=session, sig=sig, members=members, clusters=known)
 
 
 def lock(session: Session, sig_id: int) -> Group:
@@ -64,3 +106,8 @@ def lock(session: Session, sig_id: int) -> Group:
     chairs could step down at the same moment.
     """
     return load(session, sig_rows.lock(session, sig_id))
+
+
+def entry(work: Work, person_id: int) -> Entry:
+    """Return somebody as the list shows them now, or raise ``NotFoundError``."""
+    return load(work.session, work.sig).entry(person_id)

@@ -8,7 +8,7 @@ from bot.domain.clock import Clock
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.sigs import ChannelStatus, Sig, Sighting, SigState
 from bot.services.members import Origin
-from bot.services.sigs.leading import tell_leaders
+from bot.services.sigs.founding import leaders
 from bot.services.work import Work
 from storage import outbox
 from storage import sigs as rows
@@ -67,17 +67,9 @@ def greet(db: Database, clock: Clock, *, team_id: str, channel_id: str) -> None:
     with db.begin() as session:
         if rows.is_used(session, channel_id):
             return
-        outbox.enqueue(
-            session,
-            Message(
-                key=f"greeting:{team_id}:{channel_id}",
-                kind=MessageKind.BOT_GREETING,
-                sig_id=0,
-                object_id=0,
-                recipient=channel_id,
-                due_at=clock(),
-            ),
-        )
+        key = f"greeting:{team_id}:{channel_id}"
+        nobodys = Work(session=session, sig=Sig(), now=clock())
+        nobodys.send(MessageKind.BOT_GREETING, 0, to=channel_id, key=key)
 
 
 def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
@@ -87,12 +79,9 @@ def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
         mine = rows.of_person(session, origin.home_team_id, origin.user_id)
         if sig is None or sig.id in {each.id for each in mine}:
             return
-        Work(session=session, sig=sig, now=clock()).send(
-            MessageKind.MEMBER_GREETING,
-            sig.id,
-            to=origin.user_id,
-            key=f"welcome:{sig.id}:{origin.user_id}",
-        )
+        work, user = Work(session=session, sig=sig, now=clock()), origin.user_id
+        key = f"welcome:{sig.id}:{user}"
+        work.send(MessageKind.MEMBER_GREETING, sig.id, to=user, key=key)
 
 
 def is_free(db: Database, channel_id: str) -> bool:
@@ -116,12 +105,12 @@ def for_message(db: Database, message: Message) -> Sig | None:
 
 
 def _see_home(work: Work, sighting: Sighting) -> None:
-    sig = work.sig
-    after = replace(
-        sig,
-        state=_state(sig, sighting),
-        is_shared=sig.is_shared if sighting.is_shared is None else sighting.is_shared,
-    )
+    sig = after = work.sig
+    if sighting.status is not None:
+        is_open = sighting.status is ChannelStatus.OPEN
+        after = replace(after, state=SigState.ACTIVE if is_open else SigState.ARCHIVED)
+    if sighting.is_shared is not None:
+        after = replace(after, is_shared=sighting.is_shared)
     if after == sig:
         return
     work = replace(work, sig=rows.save(work.session, after))
@@ -129,9 +118,9 @@ def _see_home(work: Work, sighting: Sighting) -> None:
     if after.state is not sig.state:
         work.log("lost_channel" if is_lost else "regained_channel", "sig", sig.id)
     if is_lost and sig.state is SigState.ACTIVE:
-        tell_leaders(work, _LOST[sighting.status or ChannelStatus.ARCHIVED])
+        _tell_leaders(work, _LOST[sighting.status or ChannelStatus.ARCHIVED])
     if after.is_shared and not sig.is_shared:
-        tell_leaders(work, MessageKind.CHANNEL_SHARED)
+        _tell_leaders(work, MessageKind.CHANNEL_SHARED)
 
 
 def _see_chairs_channel(work: Work, sighting: Sighting) -> None:
@@ -141,11 +130,12 @@ def _see_chairs_channel(work: Work, sighting: Sighting) -> None:
         return
     after = rows.save(work.session, replace(work.sig, chairs_channel_id=None))
     work.log("lost_chairs_channel", "sig", after.id)
-    tell_leaders(replace(work, sig=after), MessageKind.CHAIRS_CHANNEL_LOST)
+    _tell_leaders(replace(work, sig=after), MessageKind.CHAIRS_CHANNEL_LOST)
 
 
-def _state(sig: Sig, sighting: Sighting) -> SigState:
-    if sighting.status is None:
-        return sig.state
-    is_open = sighting.status is ChannelStatus.OPEN
-    return SigState.ACTIVE if is_open else SigState.ARCHIVED
+def _tell_leaders(work: Work, kind: MessageKind) -> None:
+    """Tell those who lead a group, each alone, what this version of it is about."""
+    sig = work.sig
+    for person in leaders(work.session, sig.id):
+        key = f"sig:{sig.id}:{kind}:{sig.version}:{person.id}"
+        work.send(kind, sig.id, to=person.user_id, key=key)

@@ -8,7 +8,8 @@ from sqlmodel import Session
 from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
-from bot.services.sigs.leading import give_themes, make_chair
+from bot.services.members import Account
+from bot.services.sigs.founding import give_themes, make_chair
 from storage import members as member_rows
 from storage import sigs as rows
 from storage.database import Database, alone
@@ -34,39 +35,27 @@ def set_up(
     removed from the settings stays chair, and one who gave the chair to somebody else
     in Slack does not get it back, unless nobody has it.
     """
+    new = Sig(
+        name=name,
+        zone=zone,
+        team_id=team_id,
+        channel_id=channel_id,
+        is_shared=is_shared,
+    )
     with db.begin() as session:
         alone(session)  # two processes may start at once
         sig = (
             rows.by_channel(session, team_id, channel_id)
             or rows.by_configured_channel(session, team_id, channel_id)
-            or _move_in(
-                session,
-                Sig(
-                    name=name,
-                    zone=zone,
-                    team_id=team_id,
-                    channel_id=channel_id,
-                    is_shared=is_shared,
-                ),
-            )
+            or _move_in(session, new)
         )
         rows.note_configured(session, sig.id, channel_id)
-        for user_id in _to_appoint(session, sig, chairs, team_id=team_id):
-            make_chair(session, sig, team_id=team_id, user_id=user_id)
+        has_chair = member_rows.members_with(session, sig.id, (Role.CHAIR,))
+        for account in (Account(team_id=team_id, user_id=each) for each in chairs):
+            # Of those who are known the group itself has decided.
+            if not (has_chair and account.find(session)):
+                make_chair(session, sig, account)
     return sig
-
-
-def _to_appoint(
-    session: Session, sig: Sig, chairs: Sequence[str], *, team_id: str
-) -> list[str]:
-    """Return who is new; of those who are known the group itself has decided."""
-    if not member_rows.members_with(session, sig.id, (Role.CHAIR,)):
-        return list(chairs)
-    return [
-        user_id
-        for user_id in chairs
-        if member_rows.find_person(session, team_id, user_id) is None
-    ]
 
 
 def _move_in(session: Session, new: Sig) -> Sig:
@@ -85,11 +74,7 @@ def _move_in(session: Session, new: Sig) -> Sig:
     sig = waiting or rows.add(session, new)
     give_themes(session, sig)
     return rows.bind(
-        session,
-        sig.id,
-        team_id=team_id,
-        channel_id=channel_id,
-        is_shared=new.is_shared,
+        session, sig.id, team_id=team_id, channel_id=channel_id, is_shared=new.is_shared
     )
 
 

@@ -14,15 +14,17 @@ from bot.domain.errors import (
     NotFoundError,
     SetupNeededError,
 )
-from bot.domain.permissions import Permission, may
+from bot.domain.outbox import MessageKind
+from bot.domain.permissions import TABLE, Permission, Role, may
+from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.setup import FIELDS, Typed
-from bot.domain.sigs import Person, PersonState, Sig, SigState
-from bot.services.members import today
-from bot.services.sigs.leading import announce_home, give_themes, leaders, make_chair
+from bot.domain.sigs import Membership, Person, PersonState, Sig, SigState
+from bot.services.members import Account, today
 from bot.services.work import Work
 from storage import members as member_rows
 from storage import outbox
 from storage import sigs as rows
+from storage import themes as theme_rows
 from storage.database import Database, alone
 
 _ADMINS_ONLY = (
@@ -40,16 +42,13 @@ _HAS_CHANNEL = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Founder:
+class Founder(Account):
     """Somebody who sets a group up, as Slack describes the account.
 
     ``is_admin``: an admin or owner of the workspace ``team_id`` itself.
     """
 
-    team_id: str
-    user_id: str
     is_admin: bool = False
-    zone: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -98,7 +97,9 @@ def offers(db: Database, clock: Clock, *, founder: Founder) -> tuple[Sig, ...]:
     """Return the groups without a usable channel that this person may move."""
     with db.read() as session:
         found = rows.homeless(session, founder.team_id)
-        return tuple(s for s in found if _may_move(session, clock, s, founder))
+        return tuple(
+            e for e in found if founder.is_admin or _leads(session, clock, e, founder)
+        )
 
 
 def require_free(db: Database, *, team_id: str, channel_id: str) -> None:
@@ -151,11 +152,19 @@ def found(
         alone(session)  # no row to lock yet, and a name must stay free
         known = rows.by_channel(session, founder.team_id, channel_id)
         if known is not None:
-            return _second(session, clock, known, wanted, founder=founder)
+            leads = _leads(session, clock, known, founder)
+            is_same = setup.typed_of(known) == setup.typed_of(wanted)
+            return Founded(sig=known, is_theirs=leads and is_same, may_change=leads)
         _require_no_leaders(session, founder.team_id, channel_id)
         require_new_name(session, founder.team_id, wanted)
         require_chairs_channel(session, wanted)
-        sig = _add(session, clock, wanted, founder)
+        sig = rows.add(session, wanted)
+        give_themes(session, sig)
+        chair = _chair(session, sig, founder)
+        work = Work(session=session, sig=sig, now=clock(), actor_id=chair.id)
+        if sig.objectives:
+            keep_objectives(work, sig)
+        _announce(work, "set_up")
     return Founded(sig=sig, is_theirs=True, may_change=True)
 
 
@@ -181,34 +190,27 @@ def move(
     """
     with db.begin() as session:
         alone(session)
-        sig = rows.lock(session, sig_id)
-        if sig.team_id != founder.team_id and sig not in rows.homeless(
-            session, founder.team_id
-        ):
+        sig, team_id = rows.lock(session, sig_id), founder.team_id
+        if sig.team_id != team_id and sig not in rows.homeless(session, team_id):
             raise NotFoundError("There is no such group.")
-        if not _may_move(session, clock, sig, founder):
+        if not (founder.is_admin or _leads(session, clock, sig, founder)):
             raise NotAllowedError(_NOT_YOURS)
         if sig.channel_id == channel_id:
             return sig  # pressed twice
         if sig.channel_id is not None and sig.state is SigState.ACTIVE:
             raise InvalidTransitionError(_HAS_CHANNEL.format(sig.name))
-        _require_no_leaders(session, founder.team_id, channel_id)
+        _require_no_leaders(session, team_id, channel_id)
         moved = rows.bind(
-            session,
-            sig.id,
-            team_id=founder.team_id,
-            channel_id=channel_id,
-            is_shared=is_shared,
+            session, sig.id, team_id=team_id, channel_id=channel_id, is_shared=is_shared
         )
         give_themes(session, moved)
-        person = _account(session, founder)
+        person = founder.find(session)
         if not leaders(session, sig.id):
             person = _chair(session, moved, founder)
         if sig.channel_id is not None:
             outbox.redirect(session, sig.id, old=sig.channel_id, new=channel_id)
-        work = _work(session, moved, person, clock)
-        work.log("moved", "sig", moved.id)
-        announce_home(work)
+        by = person.id if person else None
+        _announce(Work(session=session, sig=moved, now=clock(), actor_id=by), "moved")
     return moved
 
 
@@ -233,8 +235,9 @@ def take_over(db: Database, clock: Clock, *, founder: Founder, channel_id: str) 
         rows.lock(session, sig.id)
         there = leaders(session, sig.id)
         if not there:
-            person = _chair(session, sig, founder)
-            _work(session, sig, person, clock).log("took_over", "sig", sig.id)
+            chair = _chair(session, sig, founder)
+            work = Work(session=session, sig=sig, now=clock(), actor_id=chair.id)
+            work.log("took_over", "sig", sig.id)
         elif founder.user_id not in {person.user_id for person in there}:
             raise NotAllowedError(f"{sig.name} has somebody who leads it by now.")
     return sig
@@ -283,70 +286,51 @@ def _require_no_leaders(session: Session, team_id: str, channel_id: str) -> None
         )
 
 
-def keep_objectives(
-    session: Session, clock: Clock, sig: Sig, *, author: Person
-) -> None:
+def keep_objectives(work: Work, sig: Sig) -> None:
     """Keep the text of the objectives with its day and its author."""
-    rows.add_objectives(
-        session,
-        sig.id,
-        sig.objectives,
-        set_on=today(clock, sig),
-        author_id=author.id,
-    )
-
-
-def _add(session: Session, clock: Clock, wanted: Sig, founder: Founder) -> Sig:
-    sig = rows.add(session, wanted)
-    give_themes(session, sig)
-    person = _chair(session, sig, founder)
-    if sig.objectives:
-        keep_objectives(session, clock, sig, author=person)
-    work = _work(session, sig, person, clock)
-    work.log("set_up", "sig", sig.id)
-    announce_home(work)
-    return sig
-
-
-def _second(
-    session: Session, clock: Clock, known: Sig, wanted: Sig, *, founder: Founder
-) -> Founded:
-    """Answer a form for a channel that is a home by now."""
-    may_change = _leads(session, clock, known, founder)
-    is_same = all(getattr(known, name) == getattr(wanted, name) for name in FIELDS)
-    return Founded(sig=known, is_theirs=may_change and is_same, may_change=may_change)
-
-
-def _may_move(session: Session, clock: Clock, sig: Sig, founder: Founder) -> bool:
-    return founder.is_admin or _leads(session, clock, sig, founder)
+    day, by = today(work.clock, sig), work.actor_id
+    rows.add_objectives(work.session, sig.id, sig.objectives, set_on=day, author_id=by)
 
 
 def _leads(session: Session, clock: Clock, sig: Sig, founder: Founder) -> bool:
-    person = _account(session, founder)
+    person = founder.find(session)
     actor = member_rows.actor(session, sig.id, person.id) if person else None
-    return actor is not None and may(
-        actor, Permission.CHANGE_GROUP, today=today(clock, sig)
-    )
-
-
-def _account(session: Session, founder: Founder) -> Person | None:
-    return member_rows.find_person(session, founder.team_id, founder.user_id)
+    return bool(actor and may(actor, Permission.CHANGE_GROUP, today=today(clock, sig)))
 
 
 def _chair(session: Session, sig: Sig, founder: Founder) -> Person:
-    known = _account(session, founder)
+    known = founder.find(session)
     if known is not None and known.state is not PersonState.ACTIVE:
         # Whoever types has an account again.
         member_rows.save_person(session, replace(known, state=PersonState.ACTIVE))
-    return make_chair(
-        session,
-        sig,
-        team_id=founder.team_id,
-        user_id=founder.user_id,
-        zone=founder.zone,
-    )
+    return make_chair(session, sig, founder)
 
 
-def _work(session: Session, sig: Sig, person: Person | None, clock: Clock) -> Work:
-    actor_id = person.id if person else None
-    return Work(session=session, sig=sig, now=clock(), actor_id=actor_id)
+def _announce(work: Work, verb: str) -> None:
+    """Let the channel know that it is home of the group, once."""
+    sig = work.sig
+    work.log(verb, "sig", sig.id)
+    key = f"sig:{sig.id}:home:{sig.channel_id}"
+    work.send(MessageKind.GROUP_SET_UP, sig.id, to=sig.channel_id, key=key)
+
+
+def leaders(session: Session, sig_id: int) -> tuple[Person, ...]:
+    """Return the active people who may change the group's settings."""
+    return member_rows.members_with(session, sig_id, TABLE[Permission.CHANGE_GROUP])
+
+
+def make_chair(session: Session, sig: Sig, account: Account) -> Person:
+    """Give somebody the chair of a group, or leave it with them."""
+    person = account.find(session) or account.add(session)
+    known = member_rows.membership(session, sig.id, person.id)
+    if known is None or known.role is not Role.CHAIR:
+        place = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
+        cluster_id = known.cluster_id if known else None
+        member_rows.set_membership(session, replace(place, cluster_id=cluster_id))
+    return person
+
+
+def give_themes(session: Session, sig: Sig) -> None:
+    """Give a group that has no themes those that every group begins with."""
+    if not theme_rows.all_themes(session, sig.id):
+        theme_rows.ensure_themes(session, sig.id, DEFAULT_THEMES)

@@ -68,7 +68,7 @@ def save(
         _keep_imported(session, before)
     after = rows.save(session, replace(wanted, version=version))
     if after.objectives != before.objectives:
-        keep_objectives(session, work.clock, after, author=work.caller.person)
+        keep_objectives(work, after)
     if (after.licence, after.language) != (before.licence, before.language):
         _carry_into_paper(session, after)
     work.log("changed_settings", "sig", after.id)

@@ -1,0 +1,349 @@
+"""`/sig setup`, and what happens to the group's channel: archived, left, shared.
+
+Events may come twice and in any order, so each only says where to look: what Slack
+says of the channel now is what counts (https://docs.slack.dev/apis/events-api).
+"""
+
+import logging
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.models.views import View
+
+from bot.deps import Deps
+from bot.domain import setup
+from bot.domain.errors import InvalidInputError, SetupNeededError, UnavailableError
+from bot.domain.setup import typed_of
+from bot.domain.sigs import ChannelStatus, Sig, Sighting, SigState
+from bot.services import members, sigs
+from bot.services.sigs import Founder
+from bot.workspaces import Workspace
+from handlers.asking import Ask, Asking, Options
+from handlers.callers import profile_of
+from handlers.errors import Work
+from templates.sigs import form, inputs, views
+from templates.sigs.form import Form
+
+COMMAND = "/sig"
+# What each event says, for when Slack itself cannot be asked.
+_SAYS: Mapping[str, Sighting] = {
+    "channel_archive": Sighting(status=ChannelStatus.ARCHIVED),
+    "channel_unarchive": Sighting(status=ChannelStatus.OPEN),
+    "channel_deleted": Sighting(status=ChannelStatus.DELETED),
+    "channel_left": Sighting(status=ChannelStatus.LEFT),
+    "group_archive": Sighting(status=ChannelStatus.ARCHIVED),
+    "group_unarchive": Sighting(status=ChannelStatus.OPEN),
+    "group_deleted": Sighting(status=ChannelStatus.DELETED),
+    "group_left": Sighting(status=ChannelStatus.LEFT),
+    "channel_shared": Sighting(is_shared=True),
+    "channel_unshared": Sighting(is_shared=False),
+}
+_THERE = Sighting(status=ChannelStatus.OPEN)
+_NOT_THERE = Sighting(status=ChannelStatus.LEFT)
+logger = logging.getLogger(__name__)
+_NO_ANSWER = (
+    "I could not look at the channel in Slack just now. Please try again in a minute."
+)
+
+
+def register(on: Asking) -> None:
+    """Bind the command, the steps of the form, its buttons, and the events."""
+    listeners = on.listeners
+
+    def asks(then: Callable[[Ask], None]) -> Work:
+        """Let somebody ask whom no group has to know yet."""
+        return lambda args: then(Ask(args, on.deps))
+
+    listeners.word(COMMAND, "setup", then=lambda args, _: _set_up(Ask(args, on.deps)))
+    for step in form.WIZARD[:-1]:
+        listeners.view(step, take=asks(_take_step))
+    listeners.view(form.WIZARD[-1], take=asks(_take_last), then=asks(_confirm))
+    listeners.action(form.BACK, then=asks(_go_back))
+    listeners.action(views.FOUND, then=asks(partial(_set_up, is_new=True)))
+    listeners.action(views.MOVE, then=asks(_move))
+    listeners.action(views.TAKE_OVER, then=asks(_take_over))
+    on.options(inputs.ZONE, take=_find_zone)
+    on.action(views.CHANGE, then=_change)
+    on.action(form.OVERVIEW, then=_show_settings)
+    on.form(*form.SETTINGS, take=_take_settings)
+    for name in _SAYS:
+        listeners.event(name, then=asks(_changed))
+    listeners.event("channel_id_changed", then=asks(_renumbered))
+    listeners.event("member_joined_channel", then=asks(_joined))
+
+
+def _set_up(ask: Ask, *, is_new: bool = False) -> None:
+    """Open the settings, or the first step; groups that can move here come first."""
+    if here := _here(ask):
+        _open_settings(ask, here)
+        return
+    channel = _channel(ask)
+    place = _require_home(ask.args.client, channel)
+    sigs.require_free(ask.deps.db, team_id=ask.origin.team_id, channel_id=channel)
+    founder = _founder(ask)
+    if not is_new and (offered := sigs.offers(*ask.deps.given, founder=founder)):
+        ask.tell(views.offer(offered, may_found=founder.is_admin))
+        return
+    sigs.require_founder(founder)
+    typed = typed_of(Sig(name="", zone=founder.zone or Sig().zone))
+    about = Form(channel=channel, typed=typed, is_shared=bool(place.is_shared))
+    ask.open(form.wizard(about))
+
+
+def _open_settings(ask: Ask, here: Sig) -> None:
+    """Open the settings of the group that lives here."""
+    if here.state is SigState.ARCHIVED:
+        # Somebody types in it, so it is there: an event got lost.
+        _look(ask, _channel(ask), _THERE)
+    if sigs.is_leaderless(ask.deps.db, here.id):
+        sigs.require_successor(_founder(ask), here)
+        ask.tell(views.offer_chair(here))
+    else:
+        ask.open(_overview(ask.read(sigs.read)))
+
+
+def _move(ask: Ask) -> None:
+    place = _require_home(ask.args.client, _channel(ask))
+    sig = sigs.move(
+        *ask.deps.given,
+        founder=_founder(ask),
+        sig_id=int(ask.value),
+        channel_id=_channel(ask),
+        is_shared=bool(place.is_shared),
+    )
+    ask.deps.wake()
+    ask.tell(views.moved(sig), instead=True)
+
+
+def _take_over(ask: Ask) -> None:
+    founder, channel = _founder(ask), _channel(ask)
+    sig = sigs.take_over(*ask.deps.given, founder=founder, channel_id=channel)
+    ask.tell(views.took_over(sig), instead=True)
+
+
+def _find_zone(_: Ask, typed: str) -> Options:
+    return [inputs.zone_option(each).to_dict() for each in setup.find_zones(typed)]
+
+
+def _take_step(ask: Ask) -> None:
+    about, team_id = form.read_form(ask.view), ask.origin.team_id
+    if here := _here(ask):
+        sigs.require_founder(_founder(ask))  # its settings are shown
+        view = views.taken(here, about.typed, may_change=False)
+    else:
+        sigs.check(ask.deps.db, team_id=team_id, typed=about.typed, fields=about.fields)
+        view = form.wizard(about.at(about.step + 1))
+    ask.args.ack(response_action="update", view=view)
+
+
+def _take_last(ask: Ask) -> None:
+    about = form.read_form(ask.view)
+    _check_chairs_channel(ask, about)
+    done = sigs.found(
+        *ask.deps.given,
+        founder=_founder(ask),
+        channel_id=about.channel,
+        typed=about.typed,
+        is_shared=about.is_shared,
+    )
+    if done.is_theirs:
+        ask.args.context["founded"] = done.sig
+        ask.args.ack()
+    else:
+        view = views.taken(done.sig, about.typed, may_change=done.may_change)
+        ask.args.ack(response_action="update", view=view)
+
+
+def _confirm(ask: Ask) -> None:
+    """Answer, unless the form was sent back or somebody else was quicker."""
+    if sig := ask.args.context.get("founded"):
+        ask.deps.wake()
+        ask.tell(views.founded(sig))
+
+
+def _go_back(ask: Ask) -> None:
+    about = form.read_form(ask.view)
+    ask.change(form.wizard(about.at(about.step - 1)))
+
+
+def _change(ask: Ask) -> None:
+    sig, step = ask.read(sigs.read).sig, int(ask.value)
+    about = Form(channel=_channel(ask), typed=typed_of(sig), version=sig.version)
+    ask.change(form.settings(about.at(step)))
+
+
+def _show_settings(ask: Ask) -> None:
+    ask.change(_overview(ask.read(sigs.read)))
+
+
+def _take_settings(ask: Ask) -> View:
+    about = form.read_form(ask.view)
+    version, typed, fields = about.version or 0, about.typed, about.fields
+    if now := ask.read(sigs.conflict, version=version, typed=typed, fields=fields):
+        warning = views.changed_meanwhile(now, about.step)
+        return form.settings(replace(about, version=now.version), warning=warning)
+    if "chairs_channel_id" in fields:
+        _check_chairs_channel(ask, about)
+    saved = ask.save(sigs.save, version=version, typed=typed, fields=fields)
+    return _overview(saved, note=views.SAVED)
+
+
+def _overview(known: sigs.Settings, *, note: str = "") -> View:
+    return views.overview(known.sig, objectives_since=known.objectives_since, note=note)
+
+
+def _check_chairs_channel(ask: Ask, about: Form) -> None:
+    if chosen := about.typed.get("chairs_channel_id"):
+        _require_chairs_channel(ask.args.client, str(chosen))
+
+
+def _founder(ask: Ask) -> Founder:
+    origin = ask.origin
+    profile = profile_of(ask.args, origin)
+    is_ours = not (profile.is_outside or profile.is_guest or profile.is_bot)
+    return Founder(
+        team_id=origin.team_id,
+        user_id=origin.user_id,
+        is_admin=profile.is_admin and is_ours and not origin.is_outside,
+        zone=profile.zone,
+    )
+
+
+def _here(ask: Ask) -> Sig | None:
+    return sigs.at(ask.deps.db, team_id=ask.origin.team_id, channel_id=_channel(ask))
+
+
+def _channel(ask: Ask) -> str:
+    channel, body = ask.channel or "", ask.args.body
+    # To look a group message up would take one more permission.
+    name = body.get("channel_name") or (body.get("channel") or {}).get("name")
+    if not channel or channel.startswith("D") or str(name).startswith("mpdm-"):
+        raise SetupNeededError(views.NOT_A_CHANNEL)
+    return channel
+
+
+def look_around(workspace: Workspace, deps: Deps) -> None:
+    """Look at every group's channels: events of the time before now are lost."""
+    client, team_id = workspace.client, workspace.team_id
+    if team_id is None:
+        return
+    for channel_id in sigs.homes(deps.db, team_id):
+        found = _sighting(client, channel_id, hidden=_NOT_THERE)
+        _note(deps, team_id, channel_id, found)
+
+
+def _changed(ask: Ask) -> None:
+    event = ask.args.body["event"]
+    _look(ask, str(event["channel"]), _SAYS[str(event["type"])])
+
+
+def _renumbered(ask: Ask) -> None:
+    event = ask.args.body["event"]
+    old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
+    sigs.follow(*ask.deps.given, team_id=ask.origin.team_id, old=old, new=new)
+    # Sharing changes the id, and the event about it may have come first.
+    _look(ask, new, Sighting())
+
+
+def _joined(ask: Ask) -> None:
+    """Greet a channel, or whoever may come into its group: guests are invited."""
+    event, team_id = ask.args.body["event"], ask.origin.team_id
+    channel_id, user = str(event["channel"]), str(event["user"])
+    is_ours = user == ask.args.context.bot_user_id
+    is_used = channel_id in sigs.homes(ask.deps.db, team_id)
+    if is_ours and is_used:
+        _look(ask, channel_id, _THERE)
+    elif is_ours:
+        sigs.greet(*ask.deps.given, team_id=team_id, channel_id=channel_id)
+        ask.deps.wake()
+    elif is_used:
+        origin = replace(ask.origin, user_id=user, channel_id=channel_id)
+        members.require_welcome(profile_of(ask.args, origin))
+        sigs.welcome(*ask.deps.given, origin=origin)
+        ask.deps.wake()
+
+
+def _look(ask: Ask, channel_id: str, says: Sighting) -> None:
+    """Look at a channel; what an event ``says`` counts where Slack does not answer."""
+    team_id = ask.origin.team_id
+    if channel_id in sigs.homes(ask.deps.db, team_id):
+        found = _sighting(ask.args.client, channel_id, hidden=says)
+        is_shared = says.is_shared if found.is_shared is None else found.is_shared
+        found = Sighting(status=found.status or says.status, is_shared=is_shared)
+        _note(ask.deps, team_id, channel_id, found)
+
+
+def _note(deps: Deps, team_id: str, channel_id: str, found: Sighting) -> None:
+    sigs.seen(*deps.given, team_id=team_id, channel_id=channel_id, sighting=found)
+    deps.wake()
+
+
+def _sighting(client: WebClient, channel: str, *, hidden: Sighting) -> Sighting:
+    """Look at a channel; ``hidden`` is what it means when Slack does not show it.
+
+    Where Slack does not answer, nothing is known.
+    """
+    try:
+        found = _info(client, channel)
+    except UnavailableError:
+        return Sighting()
+    if found is None:
+        return hidden
+    return _seen(found) if found else Sighting()
+
+
+def _require_home(client: WebClient, channel: str) -> Sighting:
+    """Let a channel pass that can be the home of a group.
+
+    Raises:
+        SetupNeededError: the bot is not in it, or it is no channel.
+        UnavailableError: Slack does not say.
+    """
+    found = _info(client, channel)
+    if found and (found.get("is_im") or found.get("is_mpim")):
+        raise SetupNeededError(views.NOT_A_CHANNEL)
+    if found is None or not found.get("is_member", True):
+        raise SetupNeededError(views.INVITE_ME)
+    return _seen(found)
+
+
+def _require_chairs_channel(client: WebClient, channel: str) -> None:
+    """Let a channel pass in which those who lead a group are among themselves.
+
+    Raises:
+        InvalidInputError: the bot is not in it, or others can read it.
+        UnavailableError: Slack does not say.
+    """
+    found, field = _info(client, channel), "chairs_channel_id"
+    if found is None or not found.get("is_member", True):
+        raise InvalidInputError({field: views.INVITE_ME_THERE})
+    if not found.get("is_private", True) or found.get("is_ext_shared"):
+        raise InvalidInputError({field: views.NOT_PRIVATE})
+    if found.get("is_archived"):
+        raise InvalidInputError({field: views.ARCHIVED})
+
+
+def _info(client: WebClient, channel: str) -> dict[str, Any] | None:
+    """Return what Slack says of a channel; None where it does not show it."""
+    try:
+        return dict(client.conversations_info(channel=channel)["channel"])
+    except SlackApiError as error:
+        code = error.response.get("error")
+    except (SlackClientError, OSError) as error:
+        code = type(error).__name__
+    if code == "channel_not_found":
+        return None
+    logger.warning("A channel could not be looked at: %s", code)
+    if code == "unknown_method":
+        return {}  # a Slack that cannot tell has no such channels
+    raise UnavailableError(_NO_ANSWER)
+
+
+def _seen(found: dict[str, Any]) -> Sighting:
+    status = ChannelStatus.OPEN if found.get("is_member", True) else ChannelStatus.LEFT
+    status = ChannelStatus.ARCHIVED if found.get("is_archived") else status
+    return Sighting(status=status, is_shared=bool(found.get("is_ext_shared")))

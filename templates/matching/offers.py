@@ -1,0 +1,369 @@
+"""Needs and offers: their form, everybody's, one's own, and pairs that fit."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date
+from typing import Any
+
+from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
+
+from bot.domain.clusters import Theme
+from bot.domain.matching import MAX_TEXT, Offer, OfferKind, Shown, Statement
+from bot.domain.matching.pairs import Listed, Match
+from bot.domain.practices import Practice
+from bot.domain.references import Kind, label
+from templates import forms, pages
+from templates.documents.words import long_date
+from templates.growing import Growing
+from templates.matching import asking
+from templates.messages import Post, button, paragraph, row, section
+from templates.options import MOST, option
+from templates.text import mrkdwn
+
+OFFER_FORM = "offer_form"
+PRACTICE_SEARCH = "offer_practice"
+_KINDS: Mapping[str, str] = {
+    OfferKind.NEED: "We are looking for something",
+    OfferKind.OFFER: "We offer something",
+}
+_PRINT = {"print": "It may be listed in the white paper's annex."}
+_PRINTED = {"print": "It names your organisation, never you. Untick it at any time."}
+_TEXT_HINT = (
+    f"One or two sentences, up to {MAX_TEXT} characters, for example: A hospital that "
+    "tries our remote heart check for six months."
+)
+_UNTIL_HINT = "Its last day; after it, it is closed by itself. At most two years ahead."
+_PRACTICE_HINT = (
+    "A practice of your cluster, or one that is accepted and open to everybody."
+)
+_LETTERS = {
+    "nonce": "n",
+    "sig_id": "g",
+    "offer_id": "o",
+    "version": "v",
+    "confirmed": "w",
+}
+NEW = "offer_new"
+EDIT = "offer_edit"
+CLOSE = "offer_close"
+REOPEN = "offer_reopen"
+SHOW: Mapping[Shown, str] = {shown: f"offer_show_{shown}" for shown in Shown}
+BEFORE = "offer_page_before"
+AFTER = "offer_page_after"
+INTRODUCE = "match_introduce"
+MATCH_BEFORE = "match_page_before"
+MATCH_AFTER = "match_page_after"
+PAGE = 6
+MATCH_PAGE = 4
+_NAMES: Mapping[Shown, str] = {
+    Shown.OURS: "Ours",
+    Shown.ALL: "Everybody's",
+    Shown.NEEDS: "Needs",
+    Shown.OFFERS: "Offers",
+}
+_HEADS: Mapping[Shown, str] = {
+    Shown.OURS: "Needs and offers of you and your cluster",
+    Shown.ALL: "Open needs and offers of everybody",
+    Shown.NEEDS: "What clusters look for",
+    Shown.OFFERS: "What clusters offer",
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Form:
+    """What a form is about; travels in the view's ``private_metadata``.
+
+    ``nonce`` makes a repeated submission the same offer; ``offer_id`` is set when one
+    is changed, ``version`` is the one that was opened. ``confirmed`` is the
+    fingerprint of a text whose contact details were asked about.
+    """
+
+    nonce: str = ""
+    sig_id: int = 0
+    offer_id: int | None = None
+    version: int = 1
+    confirmed: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Filled:
+    """What stands in the form; ``practice`` is the name of the one that is chosen."""
+
+    statement: Statement = field(default_factory=Statement)
+    practice: str = ""
+
+
+def view(
+    form: Form,
+    filled: Filled,
+    themes: Sequence[Theme],
+    *,
+    warned: Sequence[str] = (),
+    newer: Offer | None = None,
+) -> View:
+    """Return the form with what is known so far, and what to think about on top."""
+    said, labels = filled.statement, {each.slug: each.label for each in themes}
+    theme = said.theme if said.theme in labels else None
+    number, name = said.practice_id, filled.practice or f"Practice {said.practice_id}"
+    blocks: list[Block] = [*_notes(warned, newer)]
+    if not form.offer_id:
+        blocks.append(
+            forms.radios("kind", "What is it?", _KINDS, said.kind, required=True)
+        )
+    if themes:
+        blocks.append(forms.menu("theme", "Theme", labels, theme, required=True))
+    blocks += [
+        forms.text(
+            "text",
+            "What exactly?",
+            said.text,
+            limit=MAX_TEXT,
+            lines=True,
+            hint=_TEXT_HINT,
+            required=True,
+        ),
+        forms.day("until", "Until", said.until, hint=_UNTIL_HINT, required=True),
+        forms.search(
+            "practice",
+            "Does it belong to a practice?",
+            PRACTICE_SEARCH,
+            option(str(number), name) if number else None,
+            placeholder="Type a number or a word of its title",
+            hint=_PRACTICE_HINT,
+        ),
+        forms.ticks(
+            "print",
+            "White paper",
+            _PRINT,
+            _PRINT if said.may_print else (),
+            meaning=_PRINTED,
+        ),
+    ]
+    meta = forms.written(form, _LETTERS)
+    title = "Change it" if form.offer_id else "Need or offer"
+    shown = forms.dialog(OFFER_FORM, meta, blocks, title=title, submit="Save")
+    return Growing(shown, Offer)
+
+
+def filled_with(offer: Offer) -> Filled:
+    """Return the form's contents for changing what was stated before."""
+    number = offer.practice_number
+    return Filled(
+        statement=Statement(
+            kind=offer.kind,
+            theme=offer.theme,
+            text=offer.text,
+            until=offer.until,
+            practice_id=offer.practice_id,
+            may_print=offer.may_print,
+        ),
+        practice=label(Kind.PRACTICE, number) if number else "",
+    )
+
+
+def read_form(submitted: Mapping[str, Any]) -> Form:
+    """Read what the view is about."""
+    return forms.read_as(Form, _LETTERS, submitted)
+
+
+def read_filled(submitted: Mapping[str, Any]) -> Filled:
+    """Read what somebody entered."""
+    typed: dict[str, Any] = forms.read_typed(submitted)
+    kind, until, practice = (typed.get(each) for each in ("kind", "until", "practice"))
+    return Filled(
+        statement=Statement(
+            kind=OfferKind(kind) if kind else None,
+            theme=typed.get("theme"),
+            text=typed.get("text") or "",
+            until=date.fromisoformat(until) if until else None,
+            practice_id=int(practice) if practice else None,
+            may_print=bool(typed.get("print")),
+        ),
+        practice=forms.read_word(submitted, "practice"),
+    )
+
+
+def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
+    """Return practices as the options of the search."""
+    return [
+        option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
+        for each in practices[:MOST]
+    ]
+
+
+def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
+    notes = []
+    if newer is not None:
+        notes.append(
+            ":warning: *Somebody saved another text in the meantime:*\n"
+            f"{asking.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
+            "it in the place of theirs."
+        )
+    if warned:
+        listed = ", ".join(mrkdwn(each) for each in warned)
+        notes.append(
+            f":warning: *This looks like contact details: {listed}.* Everybody in the "
+            "group reads the text, and everybody at all if you tick the white paper. "
+            "Nobody needs them to reach you: I introduce people who both want it. "
+            "Take them out, or press *Save* again to keep them."
+        )
+    return [section(note) for note in notes]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """Which part of a list somebody looks at, and from where on."""
+
+    shown: Shown = Shown.OURS
+    offset: int = 0
+
+
+def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
+    """List needs and offers, a page at a time; ``said`` is what just happened."""
+    offset = pages.start_of(len(lines), place.offset, PAGE)
+    here = Place(shown=place.shown, offset=offset)
+    page = lines[offset : offset + PAGE]
+    head = f"*{_HEADS[place.shown]}:* {_counted(len(lines), offset, len(page))}"
+    if not lines:
+        head += " Type `/sig offer` to state one."
+    blocks: list[Block] = [section(said)] if said else []
+    blocks += [section(head), *_filters(place.shown)]
+    for line in page:
+        blocks += _row(line, here)
+    turning = pages.turning(
+        (BEFORE, AFTER),
+        offset,
+        len(lines),
+        value=lambda at: f"{here.shown}:{at}",
+        size=PAGE,
+    )
+    blocks += row(*turning)
+    return Post(text=f"{said} {head}".strip(), blocks=blocks)
+
+
+def saved(offer: Offer) -> Post:
+    """Confirm what was stated or changed."""
+    printed = (
+        "It may be listed in the white paper's annex."
+        if offer.may_print
+        else "It is not printed in the white paper."
+    )
+    text = (
+        f"*Saved until {long_date(offer.until)}.* Members of the group can read it. "
+        f"{printed} `/sig match` shows what fits."
+    )
+    place = _value(offer.id, Place())
+    buttons = [
+        button("Edit", EDIT, place),
+        button("Close", CLOSE, place),
+        button("All of ours", SHOW[Shown.OURS], f"{Shown.OURS}:0"),
+    ]
+    blocks = [section(text), section(asking.statement(offer)), *row(*buttons)]
+    return Post(text=text, blocks=blocks)
+
+
+def closed(offer: Offer) -> str:
+    """Say that it is closed."""
+    what = "need" if offer.kind is OfferKind.NEED else "offer"
+    return f"Closed. This {what} is compared no more; *Re-open* brings it back."
+
+
+def reopened(offer: Offer) -> str:
+    """Say that it is open again, and until when."""
+    return f"Open again until {long_date(offer.until)}. *Edit* changes that day."
+
+
+def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
+    """List pairs that fit, the best first, a page at a time."""
+    if not found:
+        text = (
+            f"{said} Nothing fits at the moment. State what your cluster looks for or "
+            "offers with `/sig offer`: I compare all clusters each time you ask."
+        ).strip()
+        return paragraph(text)
+    offset = pages.start_of(len(found), offset, MATCH_PAGE)
+    page = found[offset : offset + MATCH_PAGE]
+    head = f"*Needs and offers that fit:* {_counted(len(found), offset, len(page))}"
+    blocks: list[Block] = [section(said)] if said else []
+    blocks.append(section(head))
+    for match in page:
+        blocks += _pair(match, offset)
+    actions = (MATCH_BEFORE, MATCH_AFTER)
+    blocks += row(*pages.turning(actions, offset, len(found), size=MATCH_PAGE))
+    return Post(text=f"{said} {head}".strip(), blocks=blocks)
+
+
+def asked(match: Match) -> str:
+    """Say what follows after somebody asked for an introduction."""
+    need, offer = asking.cluster(match.pair.need), asking.cluster(match.pair.offer)
+    return (
+        f"I ask the two people of *{need}* and *{offer}* privately. If both agree, I "
+        "introduce them; you need not do anything more."
+    )
+
+
+def read_place(value: str) -> Place:
+    """Read which part of the list a button keeps."""
+    shown, _, offset = value.partition(":")
+    return Place(shown=Shown(shown), offset=int(offset))
+
+
+def read_row(value: str) -> tuple[int, Place]:
+    """Read which need or offer a button is about, and where the list stood."""
+    offer_id, _, place = value.partition(":")
+    return int(offer_id), read_place(place)
+
+
+def _value(offer_id: int, place: Place) -> str:
+    return f"{offer_id}:{place.shown}:{place.offset}"
+
+
+def _counted(total: int, offset: int, shown: int) -> str:
+    if total == 0:
+        return "none yet."
+    if shown == total:
+        return f"{total}."
+    return f"{total}, here {offset + 1} to {offset + shown}."
+
+
+def _filters(shown: Shown) -> list[Block]:
+    buttons = [
+        button(
+            name, SHOW[each], f"{each}:0", style="primary" if each is shown else None
+        )
+        for each, name in _NAMES.items()
+    ]
+    return row(*buttons, button("New", NEW))
+
+
+def _row(line: Listed, place: Place) -> list[Block]:
+    offer = line.offer
+    text = asking.statement(offer)
+    if not line.is_open:
+        text = f"_Closed._ {text}"
+    elif line.may_change:
+        text += "\n_May be printed._" if offer.may_print else "\n_Not printed._"
+    value = _value(offer.id, place)
+    buttons = []
+    if line.may_change:
+        buttons.append(button("Edit", EDIT, value))
+    if line.may_close:
+        buttons.append(button("Close", CLOSE, value))
+    if line.may_change and not line.is_open:
+        buttons.append(button("Re-open", REOPEN, value))
+    return [section(text), *row(*buttons)]
+
+
+def _pair(match: Match, offset: int) -> list[Block]:
+    need, offer = match.pair.need, match.pair.offer
+    text = f"{asking.statement(need)}\n{asking.statement(offer)}"
+    if match.can_ask:
+        value = f"{need.id}:{offer.id}:{offset}"
+        return [section(text), *row(button("Introduce them", INTRODUCE, value))]
+    # A no looks like an answer that is still to come.
+    is_done = match.introduction is not None and match.introduction.is_agreed
+    done = (
+        "They are introduced" if is_done else "Both were asked privately; they decide"
+    )
+    return [section(f"{text}\n_{done}._")]
