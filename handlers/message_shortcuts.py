@@ -18,7 +18,7 @@ from templates import messages
 T = TypeVar("T")
 GROUP = "group"
 _OWN = "That is a message of mine. Choose one that somebody wrote."
-_NOT_IN = "You are not in this group any more."
+NOT_IN = "You are not in this group any more."
 
 
 def groups_of(ask: Ask) -> tuple[Sig, ...]:
@@ -36,7 +36,7 @@ def in_group(ask: Ask, sig_id: int) -> Ask:
     is_theirs = sig_id in {sig.id for sig in groups_of(ask)}
     who = members.find(ask.deps.db, chosen) if is_theirs else None
     if who is None:
-        raise InvalidInputError({GROUP: _NOT_IN})
+        raise InvalidInputError({GROUP: NOT_IN})
     return replace(ask, found=who)
 
 

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from sqlalchemy.orm import Mapped
 from sqlmodel import Session, col, select
 
-from bot.domain.actions import ActionStatus
+from bot.domain.actions import FINISHED
 from bot.domain.home import (
     SIZES,
     OwnSection,
@@ -33,9 +33,8 @@ from bot.domain.practices import (
     ReviewState,
 )
 from bot.domain.sigs import PersonState
-from storage.actions.loading import unowned
 from storage.conditions import After, Not
-from storage.mapping import record_of
+from storage.mapping import places, record_of
 from storage.queries import Query, through
 from storage.statements import lock_rows, put
 from storage.tables import (
@@ -56,7 +55,6 @@ from storage.tables import (
 )
 
 T = TypeVar("T")
-_FINISHED = (ActionStatus.DONE, ActionStatus.CANCELLED)
 _COMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
 # A meeting of more than a day is none; longer ago than that it is over.
 _LONGEST = timedelta(days=1)
@@ -76,6 +74,14 @@ _FIRST = (
     PracticeStatus.ACCEPTED,
     PracticeStatus.PUBLISHED,
     PracticeStatus.REJECTED,
+)
+_TABS = Query(
+    lambda row: record_of(Tab, row, places={Part(k): v for k, v in row.places.items()}),
+    HomeTabRow,
+    "read_at",
+    **through(
+        HomeTabRow.person_id, PersonRow.team_id, PersonRow.user_id, PersonRow.state
+    ),
 )
 
 
@@ -107,15 +113,6 @@ class Whose:
         return sa.case(*cases, else_=sa.literal(Share.HELPS.value))
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Kept:
-    """Somebody's Home, and their Slack account."""
-
-    tab: Tab
-    team_id: str | None
-    user_id: str
-
-
 def coming(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of the meetings that run or come, the next one first."""
     where = {"sig_id": sig_id, "status": _COMING, "starts_at": After(now - _LONGEST)}
@@ -124,113 +121,80 @@ def coming(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
 
 def actions(session: Session, whose: Whose, today: date) -> Page[ToDo]:
     """Return somebody's open actions: late ones first, those put off last."""
-    helps = select(ActionCoOwnerRow.action_id).where(
-        whose.owns(col(ActionCoOwnerRow.person_id), col(ActionCoOwnerRow.cluster_id))
+    row, helper = ActionItemRow, ActionCoOwnerRow
+    helps = select(helper.action_id).where(
+        whose.owns(col(helper.person_id), col(helper.cluster_id))
     )
-    mine = whose.owns(
-        col(ActionItemRow.owner_person_id), col(ActionItemRow.owner_cluster_id)
+    mine = whose.owns(col(row.owner_person_id), col(row.owner_cluster_id))
+    query = (
+        _fields(ToDo, row)
+        .add_columns(whose.share().label("share"))
+        .where(
+            row.sig_id == whose.sig_id,
+            col(row.status).not_in(FINISHED),
+            mine | col(row.id).in_(helps),
+        )
     )
-    due, snoozed = col(ActionItemRow.due_on), col(ActionItemRow.snoozed_until)
-    query: Any = sa.select(
-        col(ActionItemRow.number),
-        col(ActionItemRow.title),
-        col(ActionItemRow.status),
-        due,
-        snoozed,
-        col(ActionItemRow.reason),
-        whose.share().label("share"),
-    ).where(
-        col(ActionItemRow.sig_id) == whose.sig_id,
-        col(ActionItemRow.status).not_in(_FINISHED),
-        sa.or_(mine, col(ActionItemRow.id).in_(helps)),
-    )
-    query = query.order_by(
-        sa.case((snoozed > today, 1), else_=0),
-        sa.case((due.is_(None), 1), else_=0),
-        due,
-        col(ActionItemRow.number),
-    )
-    return _page(session, query, Part.ACTIONS, whose=whose, make=_named(ToDo))
+    is_put_off = sa.case((col(row.snoozed_until) > today, 1), else_=0)
+    query = query.order_by(is_put_off, col(row.due_on).nulls_last(), row.number)
+    return _page(session, query, Part.ACTIONS, whose, ToDo)
 
 
 def practices(session: Session, whose: Whose) -> Page[Practice]:
     """Return somebody's practices: those that wait for them first."""
-    status = col(PracticeRow.status)
+    row, status = PracticeRow, col(PracticeRow.status)
     query = _practices().where(
-        col(PracticeRow.sig_id) == whose.sig_id,
-        col(PracticeRow.author_id) == whose.person_id,
-        status.in_(_FIRST),
+        row.sig_id == whose.sig_id, row.author_id == whose.person_id, status.in_(_FIRST)
     )
     rank = sa.case({each: at for at, each in enumerate(_FIRST)}, value=status)
-    query = query.order_by(
-        rank, col(PracticeRow.number).desc(), col(PracticeRow.id).desc()
-    )
-    return _page(session, query, Part.PRACTICES, whose=whose, make=_practice)
+    query = query.order_by(rank, col(row.number).desc(), col(row.id).desc())
+    return _page(session, query, Part.PRACTICES, whose, _practice)
 
 
 def reviews(session: Session, whose: Whose) -> Page[Task]:
     """Return what waits for somebody's review, longest first."""
     query = (
         _practices()
-        .add_columns(col(ReviewRow.asked_at))
-        .join(ReviewRow, col(ReviewRow.practice_id) == PracticeRow.id)
+        .add_columns(ReviewRow.asked_at)
         .where(
-            col(ReviewRow.sig_id) == whose.sig_id,
-            col(ReviewRow.reviewer_id) == whose.person_id,
-            col(ReviewRow.state) == ReviewState.OPEN,
-            col(ReviewRow.revision) == PracticeRow.revision,
-            col(PracticeRow.status).in_(list(IN_REVIEW)),
+            ReviewRow.practice_id == PracticeRow.id,
+            ReviewRow.sig_id == whose.sig_id,
+            ReviewRow.reviewer_id == whose.person_id,
+            ReviewRow.state == ReviewState.OPEN,
+            ReviewRow.revision == PracticeRow.revision,
+            col(PracticeRow.status).in_(IN_REVIEW),
         )
     )
-    query = query.order_by(col(ReviewRow.asked_at), col(ReviewRow.id))
-    return _page(session, query, Part.REVIEWS, whose=whose, make=_task)
+    query = query.order_by(ReviewRow.asked_at, ReviewRow.id)
+    return _page(session, query, Part.REVIEWS, whose, _task)
 
 
 def polls(session: Session, whose: Whose, now: datetime) -> Page[Poll]:
     """Return the open polls that somebody has not answered, the first to end first."""
-    answered = (
-        select(PollSlotRow.poll_id)
-        .join(PollAnswerRow, col(PollAnswerRow.slot_id) == PollSlotRow.id)
-        .where(PollAnswerRow.person_id == whose.person_id)
+    answered = select(PollSlotRow.poll_id).where(
+        PollAnswerRow.slot_id == PollSlotRow.id,
+        PollAnswerRow.person_id == whose.person_id,
     )
-    query: Any = sa.select(
-        col(PollRow.id),
-        col(PollRow.number),
-        col(PollRow.title),
-        col(PollRow.zone),
-        col(PollRow.duration_minutes),
-        col(PollRow.mode),
-        col(PollRow.deadline_at),
-    ).where(
-        col(PollRow.sig_id) == whose.sig_id,
-        col(PollRow.state) == PollState.OPEN,
-        col(PollRow.deadline_at) > now,
+    query = _fields(Poll, PollRow).where(
+        PollRow.sig_id == whose.sig_id,
+        PollRow.state == PollState.OPEN,
+        PollRow.deadline_at > now,
         col(PollRow.id).not_in(answered),
     )
-    query = query.order_by(col(PollRow.deadline_at), col(PollRow.id))
-    return _page(session, query, Part.POLLS, whose=whose, make=_named(Poll))
+    query = query.order_by(PollRow.deadline_at, PollRow.id)
+    return _page(session, query, Part.POLLS, whose, Poll)
 
 
 def sections(session: Session, whose: Whose) -> Page[OwnSection]:
     """Return the sections of the paper that somebody writes, in the paper's order."""
-    query: Any = (
-        sa.select(col(SectionRow.title), col(SectionRow.state), col(SectionRow.due_on))
-        .join(WhitePaperRow, col(WhitePaperRow.id) == SectionRow.paper_id)
-        .where(
-            col(WhitePaperRow.sig_id) == whose.sig_id,
-            col(SectionRow.removed_at).is_(None),
-            whose.owns(
-                col(SectionRow.owner_person_id), col(SectionRow.owner_cluster_id)
-            ),
-        )
+    query = _fields(OwnSection, SectionRow).where(
+        WhitePaperRow.id == SectionRow.paper_id,
+        WhitePaperRow.sig_id == whose.sig_id,
+        col(SectionRow.removed_at).is_(None),
+        whose.owns(col(SectionRow.owner_person_id), col(SectionRow.owner_cluster_id)),
     )
-    query = query.order_by(col(SectionRow.position), col(SectionRow.id))
-    return _page(session, query, Part.SECTIONS, whose=whose, make=_named(OwnSection))
-
-
-def without_owner(session: Session, sig_id: int) -> tuple[int, ...]:
-    """Return the numbers of the open actions that nobody owns."""
-    return tuple(sorted(unowned(session, sig_id)))
+    query = query.order_by(SectionRow.position, SectionRow.id)
+    return _page(session, query, Part.SECTIONS, whose, OwnSection)
 
 
 def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
@@ -261,11 +225,11 @@ def keep(session: Session, person_id: int, now: datetime, **values: Any) -> None
     put(session, HomeTabRow, {"person_id": person_id}, values, first=first)
 
 
-def tabs(session: Session, since: datetime) -> tuple[Kept, ...]:
-    """Return the Homes that were opened since then, longest unread first."""
+def tabs(session: Session, since: datetime) -> list[tuple[Tab, str, str]]:
+    """Return the Homes opened since then with their accounts, longest unread first."""
     reachable = {"user_id": Not(None), "state": PersonState.ACTIVE}
     rows = _TABS.rows(session, opened_at=After(since), **reachable)
-    return tuple(record_of(Kept, row, tab=_tab(row)) for row in rows)
+    return [(_TABS.of(row), str(row.team_id), row.user_id) for row in rows]
 
 
 def last_event(session: Session) -> int:
@@ -284,65 +248,36 @@ def last_events(session: Session, after: int) -> Mapping[int, int]:
 
 
 def _page(
-    session: Session, query: Any, part: Part, *, whose: Whose, make: Callable[[Any], T]
+    session: Session, query: Any, part: Part, whose: Whose, make: Callable[..., T]
 ) -> Page[T]:
     """Return the page of a list at which somebody is: always two queries."""
     run = session.connection().execute
     counted = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
     total = run(counted).scalar_one()
     offset = start_of(part, whose.places.get(part, 0), total)
-    items = tuple(map(make, run(query.limit(SIZES[part]).offset(offset))))
+    rows = run(query.limit(SIZES[part]).offset(offset)).mappings()
+    items = tuple(make(**row) for row in rows)
     return Page(part=part, total=total, offset=offset, items=items)
 
 
-def _named(kind: Callable[..., T]) -> Callable[[Any], T]:
-    return lambda row: kind(**row._asdict())
-
-
-def _task(row: Any) -> Task:
-    return Task(practice=_practice(row), asked_at=row.asked_at)
+def _fields(record: type[Any], table: type[Any]) -> Any:
+    """Select of a table only what a record has."""
+    found = (each for each in places(record, table) if not each.is_link)
+    return sa.select(*(getattr(table, e.column).label(e.field) for e in found))
 
 
 def _practices() -> Any:
-    return sa.select(
-        col(PracticeRow.id),
-        col(PracticeRow.sig_id),
-        col(PracticeRow.number),
-        col(PracticeRow.status),
-        col(PracticeRow.label),
-        col(PracticeRow.revision),
-        col(PracticeRevisionRow.title),
-    ).join(
-        PracticeRevisionRow,
-        sa.and_(
-            col(PracticeRevisionRow.practice_id) == PracticeRow.id,
-            col(PracticeRevisionRow.revision) == PracticeRow.revision,
-        ),
+    names = ("id", "sig_id", "number", "status", "label", "revision")
+    own, text = (getattr(PracticeRow, each) for each in names), PracticeRevisionRow
+    return sa.select(*own, col(text.title)).where(
+        col(text.practice_id) == PracticeRow.id,
+        col(text.revision) == PracticeRow.revision,
     )
 
 
-def _practice(row: Any) -> Practice:
-    return Practice(
-        id=row.id,
-        sig_id=row.sig_id,
-        number=row.number,
-        status=row.status,
-        label=row.label,
-        revision=row.revision,
-        content=PracticeContent(title=row.title),
-    )
+def _practice(title: str, **own: Any) -> Practice:
+    return Practice(content=PracticeContent(title=title), **own)
 
 
-def _tab(row: HomeTabRow) -> Tab:
-    places = {Part(name): int(at) for name, at in row.places.items()}
-    return record_of(Tab, row, places=places)
-
-
-_TABS = Query(
-    _tab,
-    HomeTabRow,
-    "read_at",
-    **through(
-        HomeTabRow.person_id, PersonRow.team_id, PersonRow.user_id, PersonRow.state
-    ),
-)
+def _task(asked_at: datetime, **own: Any) -> Task:
+    return Task(practice=_practice(**own), asked_at=asked_at)

@@ -4,12 +4,11 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.actions import ActionStatus
+from bot.domain.actions import FINISHED, ActionStatus
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import (
     LATE,
@@ -18,39 +17,46 @@ from bot.domain.outbox import (
     MessageState,
     Subject,
     minutes_of,
-    name_of,
     subject_of,
 )
 from bot.domain.permissions import CLUSTER_VOICES, Role
-from bot.domain.references import Kind
+from bot.domain.references import Kind, label
 from bot.domain.sigs import PersonState, ProposalState, Sig
-from bot.domain.status import Actions, Delivery, LastEdition, Someone, is_leaving
+from bot.domain.status import (
+    DELIVERY_WINDOW,
+    Actions,
+    Delivery,
+    LastEdition,
+    Someone,
+    is_leaving,
+)
 from bot.domain.whitepaper import Paper, Snapshot
 from storage import clusters, recommendations, whitepaper
 from storage import networks as network_rows
 from storage import themes as theme_rows
 from storage.conditions import Not
+from storage.mapping import record_of
 from storage.meetings import MEETINGS
 from storage.members import MEMBERS
 from storage.practices.outlines import Outline
-from storage.queries import column, columns, pairs
+from storage.queries import Row, column, columns, pairs
 from storage.successions.loading import PARTS
 from storage.tables import (
     ActionItemRow,
     ClusterProposalRow,
     EditionRow,
     MeetingRow,
-    MembershipRow,
     OutboxRow,
-    PersonRow,
     PracticeRow,
 )
 
 # How many messages that did not arrive are named.
 _TROUBLES = 3
-_FINISHED = (ActionStatus.DONE, ActionStatus.CANCELLED)
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _LOST = (MessageState.MISSED, MessageState.FAILED)
+_STATE, _DUE = col(OutboxRow.state), col(OutboxRow.due_at)
+_WAITED = sa.extract("epoch", col(OutboxRow.sent_at)) - sa.extract("epoch", _DUE)
+_IS_LATE = (_STATE == MessageState.SENT) & (LATE.total_seconds() < _WAITED)
 
 _TABLES: Mapping[Kind, type[MeetingRow | PracticeRow]] = {
     Kind.MEETING: MeetingRow,
@@ -60,21 +66,17 @@ _TABLES: Mapping[Kind, type[MeetingRow | PracticeRow]] = {
 
 def actions(session: Session, sig_id: int, today: date) -> Actions:
     """Count the action items that are not finished."""
-    query: Any = sa.select(
-        sa.func.count(),
-        _how_many(col(ActionItemRow.due_on) < today),
-        _how_many(col(ActionItemRow.status) == ActionStatus.BLOCKED),
-        _how_many(
-            col(ActionItemRow.owner_person_id).is_(None)
-            & col(ActionItemRow.owner_cluster_id).is_(None)
-        ),
-    ).where(
-        col(ActionItemRow.sig_id) == sig_id, col(ActionItemRow.status).not_in(_FINISHED)
+    row, count = ActionItemRow, sa.func.count()
+    is_nobodys = col(row.owner_person_id).is_(None) & col(row.owner_cluster_id).is_(
+        None
     )
-    found = session.connection().execute(query).one()
-    return Actions(
-        open=found[0], overdue=found[1], blocked=found[2], without_owner=found[3]
-    )
+    query = sa.select(
+        count.label("open"),
+        count.filter(col(row.due_on) < today).label("overdue"),
+        count.filter(col(row.status) == ActionStatus.BLOCKED).label("blocked"),
+        count.filter(is_nobodys).label("without_owner"),
+    ).where(col(row.sig_id) == sig_id, col(row.status).not_in(FINISHED))
+    return Actions(**session.connection().execute(query).one()._asdict())
 
 
 def last_edition(session: Session, sig_id: int) -> LastEdition | None:
@@ -120,41 +122,22 @@ def meetings(session: Session, sig_id: int) -> tuple[Meeting, ...]:
     return MEETINGS.all(session, sig_id=sig_id)
 
 
-def delivery(
-    session: Session, sig_id: int, *, since: datetime, now: datetime
-) -> Delivery:
-    """Count the messages since a day: sent, late, never, or still waiting."""
-    state, due = col(OutboxRow.state), col(OutboxRow.due_at)
-    waits = state.in_(_UNSENT) & (due <= now)
-    ended = state.in_((MessageState.SENT, *_LOST)) & (due >= since)
-    late = (state == MessageState.SENT) & is_late()
-    query = (
-        sa.select(state, col(OutboxRow.reason), sa.func.count(), sa.func.min(due), late)
-        .where(col(OutboxRow.sig_id) == sig_id, waits | ended)
-        .group_by(state, col(OutboxRow.reason), late)
-    )
-    found = _delivery(session.connection().execute(query).all())
-    if found.is_well:
-        return found
-    troubles = latest(
-        session, sig_id, since=since, now=now, limit=_TROUBLES, only_troubles=True
-    )
-    return replace(found, troubles=troubles)
-
-
-def _delivery(found: Iterable[Any]) -> Delivery:
-    numbers: Counter[MessageState] = Counter()
-    reasons: Counter[str] = Counter()
-    waiting: list[datetime] = []
-    late = 0
-    for state, reason, count, oldest, is_late_row in found:
+def delivery(session: Session, sig_id: int, now: datetime) -> Delivery:
+    """Count the messages of thirty days: sent, late, never, or still waiting."""
+    waits = _STATE.in_(_UNSENT) & (now >= _DUE)
+    ended = _STATE.in_((MessageState.SENT, *_LOST)) & (now - DELIVERY_WINDOW <= _DUE)
+    alike = _STATE, col(OutboxRow.reason), _IS_LATE
+    query = sa.select(*alike, sa.func.count(), sa.func.min(_DUE)).group_by(*alike)
+    query = query.where(col(OutboxRow.sig_id) == sig_id, waits | ended)
+    numbers, reasons, late, waiting = Counter[MessageState](), Counter[str](), 0, []
+    for state, reason, is_late, count, oldest in session.connection().execute(query):
         numbers[state] += count
-        late += count if is_late_row else 0
+        late += count if is_late else 0
         if state is MessageState.FAILED:
             reasons[reason or ""] += count
         if state in _UNSENT:
             waiting.append(oldest)
-    return Delivery(
+    found = Delivery(
         sent=numbers[MessageState.SENT],
         late=late,
         missed=numbers[MessageState.MISSED],
@@ -163,6 +146,11 @@ def _delivery(found: Iterable[Any]) -> Delivery:
         waiting_since=min(waiting, default=None),
         reasons=tuple(sorted(reasons.items(), key=lambda each: (-each[1], each[0]))),
     )
+    if found.is_well:
+        return found
+    is_trouble = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
+    troubles = latest(session, sig_id, now, is_trouble, limit=_TROUBLES)
+    return replace(found, troubles=troubles)
 
 
 def people(
@@ -177,8 +165,8 @@ def people(
     guests = MEMBERS.rows(session, role=Role.EXTERNAL, expires_on=Not(None), **where)
     guests.sort(key=lambda row: row.expires_on)
     return (
-        tuple(_someone(e.person, e) for e in voices if e.user_id),
-        tuple(_someone(e.person, e) for e in guests if is_leaving(e.expires_on, today)),
+        tuple(_someone(e) for e in voices if e.user_id),
+        tuple(_someone(e) for e in guests if is_leaving(e.expires_on, today)),
     )
 
 
@@ -191,85 +179,46 @@ def open_proposals(session: Session, sig_id: int) -> tuple[str, ...]:
 def latest(
     session: Session,
     sig_id: int,
-    *,
-    since: datetime,
     now: datetime,
+    *only: sa.ColumnElement[bool],
     limit: int,
-    only_troubles: bool = False,
 ) -> tuple[LogLine, ...]:
-    """Return what was due between two times; what was called off is no line.
-
-    With ``only_troubles`` what came late, never, or still waits.
-    """
-    query = (
-        select(OutboxRow)
-        .where(
-            OutboxRow.sig_id == sig_id,
-            OutboxRow.state != MessageState.CANCELLED,
-            col(OutboxRow.due_at) >= since,
-            col(OutboxRow.due_at) <= now,
+    """Return what was due in thirty days; what was called off is no line."""
+    query = select(OutboxRow).where(
+        OutboxRow.sig_id == sig_id,
+        OutboxRow.state != MessageState.CANCELLED,
+        _DUE.between(now - DELIVERY_WINDOW, now),
+        *only,
+    )
+    query = query.order_by(_DUE.desc(), col(OutboxRow.id).desc()).limit(limit)
+    rows = session.exec(query.execution_options(populate_existing=True)).all()
+    names = _names(session, sig_id, [subject_of(row.key) for row in rows])
+    return tuple(
+        record_of(
+            LogLine,
+            row,
+            kind=MessageKind(row.kind),
+            is_private=row.recipient[0] not in "CG",
+            about=names.get(subject_of(row.key), ""),
+            minutes=minutes_of(row.key),
+            reason=row.reason or "",
         )
-        .order_by(col(OutboxRow.due_at).desc(), col(OutboxRow.id).desc())
-        .limit(limit)
-        .execution_options(populate_existing=True)
-    )
-    if only_troubles:
-        query = query.where(is_trouble())
-    rows = session.exec(query).all()
-    numbers = _numbers(session, sig_id, [subject_of(row.key) for row in rows])
-    return tuple(_line(row, numbers) for row in rows)
-
-
-def is_trouble() -> sa.ColumnElement[bool]:
-    """Whether a message did not arrive as it should."""
-    state = col(OutboxRow.state)
-    return sa.or_(
-        state.in_((*_LOST, *_UNSENT)), (state == MessageState.SENT) & is_late()
+        for row in rows
     )
 
 
-def is_late() -> sa.ColumnElement[bool]:
-    """Whether a message was sent later than it should have been."""
-    seconds = sa.extract("epoch", col(OutboxRow.sent_at)) - sa.extract(
-        "epoch", col(OutboxRow.due_at)
-    )
-    late: sa.ColumnElement[bool] = seconds > LATE.total_seconds()
-    return late
-
-
-def _someone(person: PersonRow, place: MembershipRow) -> Someone:
-    return Someone(
-        user_id=person.user_id,
-        words=place.title or place.role.replace("_", " "),
-        expires_on=place.expires_on,
-    )
-
-
-def _how_many(condition: sa.ColumnElement[bool]) -> Any:
-    return sa.func.coalesce(sa.func.sum(sa.case((condition, 1), else_=0)), 0)
-
-
-def _numbers(
+def _names(
     session: Session, sig_id: int, subjects: Sequence[Subject | None]
-) -> Mapping[Subject, int]:
-    """Return the numbers of what messages are about, as far as the group has it."""
-    found: dict[Subject, int] = {}
+) -> Mapping[Subject | None, str]:
+    """Return the names of what messages are about, as far as the group has it."""
+    found: dict[Subject | None, str] = {}
     for kind, table in _TABLES.items():
         ids = [each.id for each in subjects if each and each.kind is kind]
         numbered = pairs(session, table.number, table.id, sig_id=sig_id, id=ids)
-        found |= {Subject(kind=kind, id=e): number for number, e in numbered.items()}
+        found |= {Subject(kind=kind, id=e): label(kind, n) for n, e in numbered.items()}
     return found
 
 
-def _line(row: OutboxRow, numbers: Mapping[Subject, int]) -> LogLine:
-    subject = subject_of(row.key)
-    return LogLine(
-        kind=MessageKind(row.kind),
-        state=row.state,
-        due_at=row.due_at,
-        sent_at=row.sent_at,
-        is_private=row.recipient[0] not in "CG",
-        about=name_of(subject, numbers.get(subject) if subject else None),
-        minutes=minutes_of(row.key),
-        reason=row.reason or "",
-    )
+def _someone(row: Row) -> Someone:
+    words = row.title or row.role.replace("_", " ")
+    return Someone(user_id=row.user_id, words=words, expires_on=row.expires_on)

@@ -141,9 +141,7 @@ def _words(invitation: Invitation, links: Links | None) -> str:
         if address := link(meeting.join_url):
             lines.append(f"Join: {address}")
         if links:
-            asked = Matter(
-                purpose=Purpose.MEETING, about=meeting.id, until=meeting.starts_at
-            )
+            asked = Matter(Purpose.MEETING, meeting.starts_at, meeting.id)
             lines += ["", _ASKS[asked.purpose], links.to(links.box.link(asked))]
     why = (
         f"You get this because {group} invited you as a guest. If you do not want "

@@ -2,14 +2,13 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
-from itertools import chain
 from zoneinfo import ZoneInfo
 
 from slack_sdk.models.blocks import Block
 
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import LogLine, MessageKind, MessageState
-from bot.domain.status import Delivery, ForLeaders, Someone, Status
+from bot.domain.status import Delivery, ForLeaders, LastEdition, Someone, Status
 from bot.domain.whitepaper import GapKind
 from templates import labels
 from templates.documents import missing_lines
@@ -103,33 +102,28 @@ def clock_words(moment: datetime, zone: str) -> str:
 
 def log(delivery: Delivery, lines: Sequence[LogLine]) -> Post:
     """List the last messages, with the figures of thirty days on top."""
-    head = f"*Delivery log.* In the last 30 days: {figures(delivery)}."
-    shown = [f"• {line(each)}" for each in lines]
-    rest = "\n".join(shown) if shown else "Nothing was due in the last 30 days."
-    title = f"*The last {len(shown)}, newest first*\n" if shown else ""
-    parts = [head, cut(title + rest, SECTION_LIMIT)]
+    late = f", {delivery.late} of them late" if delivery.late else ""
+    head = (
+        f"*Delivery log.* In the last 30 days: {delivery.sent} sent{late}, "
+        f"{delivery.missed} missed, {delivery.failed} failed, "
+        f"{delivery.waiting} waiting."
+    )
+    shown = [f"*The last {len(lines)}, newest first*", *map(_line, lines)]
+    rest = "\n".join(shown) if lines else "Nothing was due in the last 30 days."
+    parts = [head, cut(rest, SECTION_LIMIT)]
     return Post(text="\n".join(parts), blocks=[section(part) for part in parts])
 
 
-def figures(delivery: Delivery) -> str:
-    """Return how many messages were sent, came late or never, or wait."""
-    parts = [f"{delivery.sent} sent"]
-    parts += [f"{delivery.late} of them late"] if delivery.late else []
-    parts += [
-        f"{number} {word}"
-        for number, word in (
-            (delivery.missed, "missed"),
-            (delivery.failed, "failed"),
-            (delivery.waiting, "waiting"),
-        )
-    ]
-    return ", ".join(parts)
+def tally(numbers: Mapping[str, int]) -> str:
+    """Return each number before its words; what there is none of is left out."""
+    return ", ".join(f"{number} {words}" for words, number in numbers.items() if number)
 
 
-def line(found: LogLine) -> str:
-    """Say of one message what it is, when it was due, and what became of it."""
-    due = reader_time(found.due_at)
-    return cut(f"{_what(found)}, due {due}: {_became(found)}", _LOG_LINE)
+def drafted(edition: LastEdition | None) -> str:
+    """Say how far the paper is."""
+    if edition is None:
+        return "not drafted yet"
+    return f"edition {mrkdwn(edition.version)} of {long_date(edition.as_of)}"
 
 
 def _head(status: Status) -> Iterator[str]:
@@ -160,9 +154,7 @@ def _practices(status: Status) -> Iterator[str]:
         yield "*Practices:* none yet."
         yield f"{_DO} Share the first one: `/practice`"
         return
-    states = ", ".join(
-        f"{number} {labels.STATUSES[state]}" for state, number in status.by_status
-    )
+    states = ", ".join(f"{n} {labels.STATUSES[each]}" for each, n in status.by_status)
     yield f"*Practices:* {len(status.practices)}; {states}."
     if status.waiting:
         waits = "waits" if len(status.waiting) == 1 else "wait"
@@ -177,34 +169,21 @@ def _actions(status: Status) -> Iterator[str]:
     if not actions.open:
         yield "*Actions:* none is open."
         return
-    parts = [
-        f"{number} {word}"
-        for number, word in (
-            (actions.overdue, "overdue"),
-            (actions.blocked, "blocked"),
-            (actions.without_owner, "without an owner"),
-        )
-        if number
-    ]
-    yield f"*Actions:* {actions.open} open; {', '.join(parts) or 'all on their way'}."
-    if actions.overdue or actions.blocked:
+    stuck = {"overdue": actions.overdue, "blocked": actions.blocked}
+    lacks = tally(stuck | {"without an owner": actions.without_owner})
+    yield f"*Actions:* {actions.open} open; {lacks or 'all on their way'}."
+    if any(stuck.values()):
         yield f"{_DO} Go through them at the next meeting: done, later, or dropped?"
     if actions.without_owner:
         yield f"{_DO} Ask in the channel who takes what nobody owns yet."
 
 
 def _paper(status: Status) -> Iterator[str]:
-    edition = status.edition
-    drafted = (
-        f"edition {mrkdwn(edition.version)} of {long_date(edition.as_of)}"
-        if edition
-        else "not drafted yet"
-    )
-    missing = missing_lines(status.missing)
+    edition, missing = drafted(status.edition), missing_lines(status.missing)
     if not missing:
-        yield f"*White paper:* {drafted}; nothing is missing."
+        yield f"*White paper:* {edition}; nothing is missing."
         return
-    yield f"*White paper:* {drafted}; {count(len(missing), 'hole')} now:"
+    yield f"*White paper:* {edition}; {count(len(missing), 'hole')} now:"
     yield from _capped([f"• {cut(mrkdwn(line), _LINE)}" for line in missing])
     kinds = {gap.kind for gap in status.missing}
     for answered, advice in _REMEDIES:
@@ -263,30 +242,22 @@ def _delivery(delivery: Delivery) -> Iterator[str]:
     if delivery.is_well:
         yield "All messages of the last 30 days arrived in time."
         return
-    parts = [
-        f"{number} {word}"
-        for number, word in (
-            (delivery.late, "sent late"),
-            (delivery.missed, "missed, because it was too late for them"),
-            (delivery.failed, f"failed{_reasons(delivery)}"),
-        )
-        if number
-    ]
-    if parts:
-        yield f"Messages of the last 30 days: {', '.join(parts)}."
-    if delivery.waiting and delivery.waiting_since:
-        since = reader_time(delivery.waiting_since)
-        yield f"{count(delivery.waiting, 'message')} waiting since {since}."
-    yield from (f"• {line(each)}" for each in delivery.troubles)
-    yield f"{_DO} Whoever runs Convenor finds the reason with `convenor doctor`"
-
-
-def _reasons(delivery: Delivery) -> str:
-    shown = "; ".join(
+    why = "; ".join(
         f"{mrkdwn(reason.replace('_', ' ')) or 'no reason given'}: {number}"
         for reason, number in delivery.reasons[:3]
     )
-    return f" ({shown})" if shown else ""
+    troubles = {
+        "sent late": delivery.late,
+        "missed, because it was too late for them": delivery.missed,
+        f"failed ({why})" if why else "failed": delivery.failed,
+    }
+    if said := tally(troubles):
+        yield f"Messages of the last 30 days: {said}."
+    if delivery.waiting and delivery.waiting_since:
+        since = reader_time(delivery.waiting_since)
+        yield f"{count(delivery.waiting, 'message')} waiting since {since}."
+    yield from map(_line, delivery.troubles)
+    yield f"{_DO} Whoever runs Convenor finds the reason with `convenor doctor`"
 
 
 def _people(people: Sequence[Someone]) -> str:
@@ -305,23 +276,20 @@ def _names(names: Iterable[str]) -> str:
 
 
 def _capped(lines: Sequence[str]) -> list[str]:
-    if len(lines) <= _SHOWN:
-        return list(lines)
-    return list(chain(lines[:_SHOWN], [f"and {len(lines) - _SHOWN} more"]))
+    left = [f"and {len(lines) - _SHOWN} more"] if lines[_SHOWN:] else []
+    return [*lines[:_SHOWN], *left]
 
 
-def _what(found: LogLine) -> str:
-    word = _WHAT.get(found.kind, found.kind.replace("_", " "))
-    where = "to one person" if found.is_private else "to the channel"
-    words = [word, *_about(found), where]
-    return " ".join(words).capitalize().replace(found.about.lower(), found.about)
-
-
-def _about(found: LogLine) -> Iterator[str]:
+def _line(found: LogLine) -> str:
+    """Say of one message what it is, when it was due, and what became of it."""
+    what = _WHAT.get(found.kind, found.kind.replace("_", " ")).capitalize()
     if found.about:
-        yield f"of {found.about}"
+        what += f" of {found.about}"
     if found.minutes is not None:
-        yield f"({_length(found.minutes)} before)"
+        what += f" ({_length(found.minutes)} before)"
+    where = "to one person" if found.is_private else "to the channel"
+    said = f"{what} {where}, due {reader_time(found.due_at)}: {_became(found)}"
+    return f"• {cut(said, _LOG_LINE)}"
 
 
 def _length(minutes: int) -> str:

@@ -159,12 +159,6 @@ class Holes:
     missed: int = 0
     proposals: tuple[str, ...] = ()
 
-    @property
-    def is_empty(self) -> bool:
-        """Whether there is nothing to see to."""
-        lists = (self.without_owner, self.without_minutes, self.proposals)
-        return not (any(lists) or self.failed or self.missed)
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Home:

@@ -60,9 +60,8 @@ def claimed(token: str) -> Link | None:
     return Link(Purpose(found[1]), *map(int, found.groups()[1:])) if found else None
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Matter:
-    """Something that somebody is asked, until a moment."""
+class Matter(NamedTuple):
+    """Something that somebody is asked, until a moment; ``about`` a record's id."""
 
     purpose: Purpose
     until: datetime
@@ -88,7 +87,7 @@ class Mailbox:
 
     def way_out(self, now: datetime) -> str:
         """Return the link below each e-mail."""
-        return self.link(Matter(purpose=Purpose.SETTINGS, until=now + _WAY_OUT))
+        return self.link(Matter(Purpose.SETTINGS, now + _WAY_OUT))
 
     def opens(self, token: str, link: Link, now: datetime) -> bool:
         """Whether a link is theirs, and has not ended."""

@@ -159,10 +159,7 @@ _ORDER = (
 def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
     """Return the meeting that goes on now, or else the one that comes next."""
     coming = (
-        each
-        for each in meetings
-        if each.status in _COMING
-        and each.starts_at + timedelta(minutes=each.duration_minutes) > now
+        each for each in meetings if each.status in _COMING and each.ends_at > now
     )
     return min(coming, key=lambda each: (each.starts_at, each.number), default=None)
 

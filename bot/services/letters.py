@@ -37,7 +37,7 @@ _ASKED_FOR = {Purpose.AGREE: GRACE, Purpose.DATA: _DAY, Purpose.SETTINGS: GRACE}
 def write(work: Work, person_id: int, purpose: Purpose) -> None:
     """Send what somebody asked for; once a day, however often they ask."""
     if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
-        matter = Matter(purpose=purpose, until=work.now + _DAY)
+        matter = Matter(purpose, work.now + _DAY)
         stamp = f"{work.today}:{_mark(box)}"
         outbox.enqueue(work.session, _message(work, box, matter, stamp))
 
@@ -85,7 +85,7 @@ def for_message(db: Database, message: Message, *, now: datetime) -> Letter | No
         if purpose in {Purpose.WEEK, Purpose.SETTINGS}:
             return _summary(work, letter)
     if purpose in _ASKED_FOR:
-        asked = Matter(purpose=purpose, until=now + _ASKED_FOR[purpose])
+        asked = Matter(purpose, now + _ASKED_FOR[purpose])
         is_done = purpose is Purpose.AGREE and box.agreed_at
         return None if is_done else replace(letter, matters=[asked])
     meant = purpose, message.object_id
@@ -102,7 +102,7 @@ def _wanted(work: Asked, box: Mailbox) -> Iterator[Message]:
         yield _message(work, box, matter, "last" if is_soon else "first")
     local = work.now.astimezone(work.sig.clock_of(box.member.person.zone))
     if is_reminded and local.weekday() == _MONDAY and local.hour >= _MORNING:
-        week = Matter(purpose=Purpose.WEEK, until=work.now + _SOON)
+        week = Matter(Purpose.WEEK, work.now + _SOON)
         yield _message(work, box, week, str(local.date()))
 
 
@@ -115,16 +115,16 @@ def _open(work: Asked, box: Mailbox) -> Iterator[Matter]:
         for poll in polls.polls(session, work.sig.id):
             is_open = poll.at(work.now).state is PollState.OPEN
             if is_open and not polls.answers_of(session, poll.id, actor.person_id):
-                yield _matter(Purpose.POLL, poll.id, poll.title, poll.deadline_at)
+                yield Matter(Purpose.POLL, poll.deadline_at, poll.id, poll.title)
     for each in calls.running(work, actor):
         if each.may_answer and each.own is None:
             asks = "Practices about " if each.call.is_for_practices else ""
             title = asks + each.call.text
-            yield _matter(Purpose.CALL, each.call.id, title, each.call.closes_at)
+            yield Matter(Purpose.CALL, each.call.closes_at, each.call.id, title)
     for idea in practices.ideas_of(session, work.sig.id, actor.person_id):
         if is_time(idea.submitted_at or work.now, work.now) and about(work, idea):
             until = work.now + GRACE
-            yield _matter(Purpose.PRACTICE, idea.id, idea.content.title, until)
+            yield Matter(Purpose.PRACTICE, until, idea.id, idea.content.title)
 
 
 def _summary(work: Asked, letter: Letter) -> Letter | None:
@@ -139,7 +139,7 @@ def _summary(work: Asked, letter: Letter) -> Letter | None:
         if actor.person_id in each.people or actor.cluster_id in each.clusters
     ]
     unanswered = [
-        _matter(Purpose.MEETING, each.id, each.title, each.starts_at)
+        Matter(Purpose.MEETING, each.starts_at, each.id, each.title)
         for each in meetings
         if each.starts_at - work.now < GRACE
         and actor.person_id
@@ -150,10 +150,6 @@ def _summary(work: Asked, letter: Letter) -> Letter | None:
         return None
     theirs = Outlook(meetings=meetings, actions=actions)
     return replace(letter, matters=matters, outlook=theirs)
-
-
-def _matter(purpose: Purpose, record_id: int, title: str, until: datetime) -> Matter:
-    return Matter(purpose=purpose, about=record_id, title=title, until=until)
 
 
 def _mark(box: Mailbox) -> str:

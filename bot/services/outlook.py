@@ -1,8 +1,7 @@
 """What lies ahead of a group, and its page in Slack that says so."""
 
-from datetime import date, timedelta
+from datetime import timedelta
 
-from bot.domain.actions.items import FINISHED
 from bot.domain.clock import Clock
 from bot.domain.outlook import GroupPage, Outlook
 from bot.domain.permissions import Permission
@@ -11,7 +10,7 @@ from bot.domain.whitepaper import EditionState
 from bot.services.actions import common
 from bot.services.meetings.common import COMING
 from bot.services.work import Asked, Work, reads, saves
-from storage import actions, meetings
+from storage import meetings
 from storage import outlook as rows
 from storage.database import Database
 from storage.whitepaper import editions
@@ -25,14 +24,11 @@ def of(work: Work) -> Outlook:
     session, sig_id = work.session, work.sig.id
     known = meetings.all_meetings(session, sig_id)
     ahead = [m for m in known if m.status in COMING and m.starts_at > work.now]
-    to_do = [
-        a for a in actions.all_actions(session, sig_id) if a.status not in FINISHED
-    ]
-    to_do.sort(key=lambda each: each.due_on or date.max)
+    to_do = common.those(work, lambda each: each.is_open)
     newest = reversed(editions.all_editions(session, sig_id))
     return Outlook(
         meetings=sorted(ahead, key=lambda each: each.starts_at)[:_MEETINGS],
-        actions=common.shown(session, sig_id, to_do),
+        actions=sorted(to_do, key=lambda each: each.action.place),
         edition=next(
             (e for e in newest if e.state is not EditionState.WITHDRAWN), None
         ),

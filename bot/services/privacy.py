@@ -27,7 +27,7 @@ from bot.services.members.changing import end_place
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters, members, networks, sigs, themes
 from storage.database import Database
-from storage.privacy import consents, erasing, finding, register
+from storage.privacy import erasing, finding, register
 from storage.whitepaper import editions
 
 _NOTHING = "This group has nothing stored about {}."
@@ -80,7 +80,7 @@ def send_link(work: Asked) -> None:
 def choices(work: Asked) -> Choices:
     """Return the caller's name and what they have agreed to."""
     person = members.person(work.session, work.caller.person.id)
-    said = consents.given(work.session, work.sig.id, person.id)
+    said = finding.given(work.session, work.sig.id, person.id)
     return Choices(
         name=person.display_name, said={**said, Consent.REMINDERS: person.is_reminded}
     )
@@ -89,10 +89,8 @@ def choices(work: Asked) -> Choices:
 @saves(None, after_access=True)
 def choose(work: Asked, *, name: str, said: Mapping[Consent, bool]) -> None:
     """Correct the caller's name, and change what they say otherwise than before."""
-    person, form = (
-        members.person(work.session, work.caller.person.id),
-        Typed({"name": name}),
-    )
+    person = members.person(work.session, work.caller.person.id)
+    form = Typed({"name": name})
     is_needed = said.get(Consent.NAME) or not person.user_id
     missing = "Please write your name, or your role." if is_needed else ""
     name = form.line("name", NAME_LIMIT, missing=missing) or ""
@@ -102,15 +100,15 @@ def choose(work: Asked, *, name: str, said: Mapping[Consent, bool]) -> None:
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
     theirs = work.session, work.sig.id, person.id
-    for consent, was in consents.given(*theirs).items():
+    for consent, was in finding.given(*theirs).items():
         if said.get(consent, was) == was:
             continue
         if consent is Consent.PRINT:
-            consents.withdraw(*theirs, work.today if was else None)
+            finding.withdraw(*theirs, work.today if was else None)
         elif consent is Consent.NAME:
-            consents.name_printed(*theirs, is_printed=not was)
+            finding.name_printed(*theirs, is_printed=not was)
         else:
-            consents.name_shown(*theirs, is_shown=not was)
+            finding.name_shown(*theirs, is_shown=not was)
         work.log(
             f"{'withdrew' if was else 'gave'}_consent_{consent}", "person", person.id
         )

@@ -14,7 +14,6 @@ from bot.services.work import Work
 from storage import inbound, members, sigs
 from storage.database import Database
 from storage.privacy import erasing
-from storage.privacy import retention as rows
 
 Over = Mapping[Sig, Mapping[Period, int]]
 
@@ -24,7 +23,7 @@ def over(db: Database, clock: Clock, keeping: Keeping) -> Over:
     with db.read() as session:
         return {
             sig: {
-                period: rows.count(session, sig.id, period, before)
+                period: erasing.count_over(session, sig.id, period, before)
                 for period, before in _limits(keeping, clock()).items()
             }
             for sig in sigs.all_sigs(session)
@@ -65,11 +64,11 @@ def _limits(keeping: Keeping, now: datetime) -> Mapping[Period, datetime]:
 
 def _delete(work: Work, limits: Mapping[Period, datetime]) -> None:
     for period, before in limits.items():
-        rows.delete(work.session, work.sig.id, period, before)
+        erasing.delete_over(work.session, work.sig.id, period, before)
     if Period.LOG in limits:
         inbound.forget_before(work.session, limits[Period.LOG])
     if Period.FORMER in limits:
-        for each in rows.gone(work.session, work.sig.id, limits[Period.FORMER]):
+        for each in erasing.gone(work.session, work.sig.id, limits[Period.FORMER]):
             privacy.forget(work, members.person(work.session, each))
 
 

@@ -1,22 +1,310 @@
 """Action items with their owners, what they belong to, and where they were carried."""
 
-from storage.actions.carrying import (
-    carry,
-    carry_rows,
-    read_out_in,
-    reading_out,
-    recorded_since,
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import datetime
+from typing import Any
+
+from sqlmodel import Session, col, select
+
+from bot.domain.actions import FINISHED, ActionItem, ActionStatus
+from bot.domain.errors import InvalidInputError
+from bot.domain.references import Kind, label
+from storage.conditions import Not
+from storage.directory import Directory, directory
+from storage.mapping import record_of, values_of
+from storage.meetings import decision_ids, meeting_ids, practice_ids
+from storage.queries import Query, column, columns, only, pairs, through
+from storage.sigs import next_number
+from storage.statements import (
+    advance,
+    delete_rows,
+    insert_new,
+    insert_row,
+    lock_rows,
+    revise_rows,
 )
-from storage.actions.loading import (
-    all_actions,
-    by_id,
-    by_source,
-    find,
-    has_finished,
-    latest_actor,
-    lock,
-    of_meeting,
-    open_of,
-    unowned,
+from storage.tables import (
+    ActionCarryRow,
+    ActionCoOwnerRow,
+    ActionItemRow,
+    AgendaItemRow,
+    AuditEventRow,
+    DecisionRow,
+    MeetingRow,
+    PracticeRow,
+    SectionRow,
+    WhitePaperRow,
 )
-from storage.actions.saving import add, change, save
+
+_ACTIONS = Query(
+    ActionItem,
+    ActionItemRow,
+    "number",
+    meeting=(ActionItemRow.meeting_id, MeetingRow.number),
+    decision=(ActionItemRow.decision_id, DecisionRow.number),
+    practice=(ActionItemRow.practice_id, PracticeRow.number),
+    section=(ActionItemRow.section_id, SectionRow.key),
+)
+_HELPERS = Query(
+    lambda row: (row.person_id, row.cluster_id),
+    ActionCoOwnerRow,
+    "position",
+    sig_id=(ActionCoOwnerRow.action_id, ActionItemRow.sig_id),
+)
+_CARRIED = Query(
+    tuple, ActionCarryRow, sig_id=(ActionCarryRow.action_id, ActionItemRow.sig_id)
+)
+_READ_OUT = Query(
+    lambda row: (row.action_id, row.starts_at),
+    ActionCarryRow,
+    "starts_at",
+    **through(ActionCarryRow.meeting_id, MeetingRow.sig_id, MeetingRow.starts_at),
+)
+# The ids of what action items can belong to: by field, and by what stands there.
+_Ids = Mapping[str, Mapping[Any, int]]
+
+
+def all_actions(
+    session: Session, sig_id: int, *, who: Directory | None = None
+) -> tuple[ActionItem, ...]:
+    """Return the group's action items, by number."""
+    return _load(session, sig_id, who=who)
+
+
+def find(
+    session: Session, sig_id: int, number: int, *, who: Directory | None = None
+) -> ActionItem:
+    """Return an action item.
+
+    Raises:
+        NotFoundError: the group has none with this number.
+    """
+    missing = f"There is no action {label(Kind.ACTION, number)}. See /action list all."
+    return only(_load(session, sig_id, who=who, number=number), missing)
+
+
+def lock(session: Session, sig_id: int, number: int) -> None:
+    """Let nobody else change an action item until the commit."""
+    lock_rows(session, ActionItemRow, sig_id=sig_id, number=number)
+
+
+def by_id(session: Session, sig_id: int, action_id: int) -> ActionItem | None:
+    """Return an action item of the group, for messages that know only its id."""
+    return next(iter(_load(session, sig_id, id=action_id)), None)
+
+
+def by_source(session: Session, sig_id: int, source: str) -> ActionItem | None:
+    """Return the action item that was made of this before."""
+    stored = _source_in(sig_id, source)
+    return next(iter(_load(session, sig_id, source=stored)), None)
+
+
+def _source_in(sig_id: int, source: str) -> str:
+    """Return what is stored: the same message may be of interest to two groups."""
+    return f"{sig_id}:{source}"
+
+
+def open_of(session: Session, sig_id: int, *, person_id: int) -> tuple[int, ...]:
+    """Return the numbers of what a person has still to do, also one who has left."""
+    where = {"sig_id": sig_id, "owner_person_id": person_id, "status": Not(FINISHED)}
+    return tuple(column(session, ActionItemRow.number, **where))
+
+
+def has_finished(session: Session, sig_id: int, person_id: int) -> bool:
+    """Whether an action of a person was done, or they did one of somebody else."""
+    who = ActionItemRow.owner_person_id, ActionItemRow.done_by_id
+    done = columns(session, *who, sig_id=sig_id, status=ActionStatus.DONE)
+    return any(person_id in each for each in done)
+
+
+def unowned(session: Session, sig_id: int) -> frozenset[int]:
+    """Return the numbers of what is still to be done and has no owner."""
+    nobody = {"owner_person_id": None, "owner_cluster_id": None}
+    where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}
+    return frozenset(column(session, ActionItemRow.number, **where))
+
+
+def of_meeting(
+    session: Session, sig_id: int, number: int
+) -> tuple[tuple[int, ActionItem], ...]:
+    """Return what is to be done since a meeting, each with its id."""
+    found = _load(session, sig_id, meeting=number)
+    return tuple((each.id, each) for each in found)
+
+
+def _load(
+    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
+) -> tuple[ActionItem, ...]:
+    rows = _ACTIONS.rows(session, sig_id=sig_id, **where)
+    if not rows:
+        return ()
+    who = who or directory(session, sig_id)
+    theirs: dict[str, Any] = (
+        {"action_id": [e.id for e in rows]} if where else {"sig_id": sig_id}
+    )
+    helpers = _HELPERS.by(session, "action_id", **theirs)
+    carried = _CARRIED.by(session, "action_id", read_out=False, **theirs)
+    return tuple(
+        record_of(
+            ActionItem,
+            row,
+            owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
+            co_owners=tuple(filter(None, (who.key_of(*e) for e in helpers[row.id]))),
+            said_by=who.key_of(row.said_by_id, None),
+            carried=len(carried[row.id]),
+        )
+        for row in rows
+    )
+
+
+def section_ids(session: Session, sig_id: int) -> dict[str, int]:
+    """Return the ids of the paper's sections by name; of two the newer one is meant."""
+    papers = column(session, WhitePaperRow.id, sig_id=sig_id)
+    return pairs(session, SectionRow.key, SectionRow.id, paper_id=papers)
+
+
+def latest_actor(
+    session: Session, sig_id: int, action_id: int, *, verb: str
+) -> int | None:
+    """Return the id of the person who did this last; None: nobody, or the program."""
+    what = {"object_kind": "action", "object_id": action_id, "verb": verb}
+    found = column(session, AuditEventRow.actor_id, sig_id=sig_id, **what)
+    return found[-1] if found else None
+
+
+def add(
+    session: Session, sig_id: int, action: ActionItem, *, source: str | None = None
+) -> ActionItem:
+    """Store a new action item with the group's next number.
+
+    ``source`` is what it is made of; a second one of the same source is refused by the
+    database, so ask ``by_source`` first.
+
+    Raises:
+        InvalidInputError: its owner or what it belongs to is not known in the group.
+    """
+    number, who = next_number(session, sig_id, Kind.ACTION), directory(session, sig_id)
+    values = _values(replace(action, number=number), who, _ids(session, sig_id))
+    values["source"] = _source_in(sig_id, source) if source else None
+    action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
+    _write_co_owners(session, action_id, action, who)
+    return find(session, sig_id, number, who=who)
+
+
+def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
+    """Store a changed action item.
+
+    Raises:
+        InvalidInputError: its owner or what it belongs to is not known in the group.
+        StaleVersionError: somebody saved it since it was read.
+    """
+    who = directory(session, sig_id)
+    values = _values(action, who, _ids(session, sig_id))
+    stale = (
+        f"{action.ref} was changed by somebody else in the meantime, so nothing "
+        f"was saved. Look at it with /action show {action.ref} and try again."
+    )
+    advance(session, ActionItemRow, action, stale=stale, **values)
+    _write_co_owners(session, action.id, action, who)
+    return find(session, sig_id, action.number, who=who)
+
+
+def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:
+    """Store the action items of a file, new or in place of those with their numbers.
+
+    Raises:
+        InvalidInputError: an owner, or what one belongs to, is not known in the group.
+    """
+    who, ids = directory(session, sig_id), _ids(session, sig_id)
+    known = pairs(session, ActionItemRow.number, ActionItemRow.id, sig_id=sig_id)
+    for action in changed:
+        values = _values(action, who, ids)
+        if action_id := known.get(action.number):
+            revise_rows(session, ActionItemRow, values, id=action_id)
+        else:
+            action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
+        _write_co_owners(session, action_id, action, who)
+
+
+def _ids(session: Session, sig_id: int) -> _Ids:
+    meetings = meeting_ids(session, sig_id)
+    points = column(session, AgendaItemRow.id, meeting_id=meetings.values())
+    return {
+        "meeting": meetings,
+        "decision": decision_ids(session, sig_id),
+        "practice": practice_ids(session, sig_id),
+        "section": section_ids(session, sig_id),
+        "agenda_item": {each: each for each in points},
+    }
+
+
+def _values(action: ActionItem, who: Directory, ids: _Ids) -> dict[str, Any]:
+    values = values_of(action, ActionItemRow)
+    values["owner_person_id"], values["owner_cluster_id"] = who.ids_of(action.owner)
+    values["said_by_id"], _ = who.find(action.said_by)
+    for name, said in action.links.items():
+        if getattr(action, name) not in ids[name]:
+            raise InvalidInputError({name: f"There is no {name} {said}."})
+    # A point that went from the agenda takes the link with it.
+    return values | {f"{name}_id": ids[name].get(getattr(action, name)) for name in ids}
+
+
+def _write_co_owners(
+    session: Session, action_id: int, action: ActionItem, who: Directory
+) -> None:
+    delete_rows(session, ActionCoOwnerRow, action_id=action_id)
+    for position, key in enumerate(action.co_owners):
+        person_id, cluster_id = who.ids_of(key)
+        link = {"person_id": person_id, "cluster_id": cluster_id, "position": position}
+        insert_row(session, ActionCoOwnerRow, action_id=action_id, **link)
+
+
+def carry(
+    session: Session,
+    meeting_id: int,
+    *,
+    left_open: Collection[int],
+    read_out: Collection[int],
+) -> None:
+    """Note, by their ids, what a meeting left open and what was read out in it.
+
+    Noting it again changes nothing.
+    """
+    for ids, is_read_out in ((left_open, False), (read_out, True)):
+        for action_id in ids:
+            insert_new(
+                session,
+                ActionCarryRow,
+                action_id=action_id,
+                meeting_id=meeting_id,
+                read_out=is_read_out,
+            )
+
+
+def carry_rows(session: Session, meeting_id: int) -> frozenset[int]:
+    """Return the ids of what a meeting left open."""
+    where = {"meeting_id": meeting_id, "read_out": False}
+    return frozenset(column(session, ActionCarryRow.action_id, **where))
+
+
+def recorded_since(session: Session, sig_id: int, moment: datetime) -> frozenset[int]:
+    """Return the ids of what people wrote down at this moment or later."""
+    query = select(AuditEventRow.object_id).where(
+        AuditEventRow.sig_id == sig_id,
+        col(AuditEventRow.at) >= moment,
+        AuditEventRow.object_kind == "action",
+        AuditEventRow.verb == "recorded",
+    )
+    return frozenset(session.exec(query))
+
+
+def read_out_in(session: Session, meeting_id: int) -> frozenset[int]:
+    """Return the ids of what was read out as done in a meeting."""
+    where = {"meeting_id": meeting_id, "read_out": True}
+    return frozenset(column(session, ActionCarryRow.action_id, **where))
+
+
+def reading_out(session: Session, sig_id: int) -> dict[int, datetime]:
+    """Return when each action item, by its id, was last read out as done."""
+    return dict(_READ_OUT.all(session, sig_id=sig_id, read_out=True))

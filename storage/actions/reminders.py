@@ -12,7 +12,7 @@ from sqlmodel import Session
 from bot.domain.actions.reminders import ACTIVE, Task
 from bot.domain.outbox import Message, MessageKind, MessageState
 from storage import outbox
-from storage.conditions import After
+from storage.conditions import After, Not
 from storage.mapping import record_of
 from storage.planning import Plan, compared, still_waiting
 from storage.queries import Query, pairs
@@ -24,23 +24,20 @@ _TASKS = Query(Task, ActionItemRow, "number")
 
 
 def tasks(
-    session: Session,
-    sig_id: int,
-    *,
-    numbers: Collection[int] | None = None,
-    due: tuple[date, date] | None = None,
+    session: Session, sig_id: int, *, numbers: Collection[int] | None = None
 ) -> tuple[Task, ...]:
-    """Return the group's actions: those with these numbers, or all that are active.
+    """Return the group's actions: those with these numbers, or all that are active."""
+    if numbers is None:
+        return _TASKS.all(session, sig_id=sig_id, status=ACTIVE)
+    return _TASKS.all(session, sig_id=sig_id, number=numbers)
 
-    With ``due`` only those that are due between two days, both of them included.
-    """
-    which: dict[str, Any] = (
-        {"status": ACTIVE} if numbers is None else {"number": numbers}
-    )
-    rows = _TASKS.rows(session, sig_id=sig_id, **which)
-    if due is not None:
-        rows = [row for row in rows if row.due_on and due[0] <= row.due_on <= due[1]]
-    return tuple(record_of(Task, row) for row in rows)
+
+def due_between(
+    session: Session, sig_id: int, first: date, last: date
+) -> tuple[Task, ...]:
+    """Return the active ones that are due between two days, both of them included."""
+    rows = _TASKS.rows(session, sig_id=sig_id, status=ACTIVE, due_on=Not(None))
+    return tuple(record_of(Task, row) for row in rows if first <= row.due_on <= last)
 
 
 def plan(

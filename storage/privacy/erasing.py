@@ -1,20 +1,23 @@
-"""Deleting a person from a group, or a whole group."""
+"""Deleting a person, a whole group, or what has been kept longer than its period."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import datetime
 from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.privacy import Erasure, Signs
+from bot.domain.permissions import Role
+from bot.domain.privacy import Erasure, Period, Signs
 from bot.domain.sigs import Person, PersonState
 from bot.domain.whitepaper import EditionState, digest
 from storage import members
 from storage.mapping import record_of
 from storage.practices.indexing import reindex
-from storage.privacy import consents, finding, register
+from storage.privacy import finding, register
 from storage.privacy.finding import OUTBOX
 from storage.privacy.register import PERSON, Condition
+from storage.statements import update_rows
 from storage.tables import (
     ClusterRow,
     ErasureRow,
@@ -22,6 +25,7 @@ from storage.tables import (
     InboundRow,
     MembershipRow,
     OrganisationRow,
+    PersonRow,
     SigRow,
 )
 from storage.tables.personal import Holds
@@ -34,7 +38,7 @@ def erase(session: Session, sig_id: int, person: Person, signs: Signs) -> None:
     """Delete somebody who has no place in the group any more; note what is left."""
     run = session.connection().execute
     pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
-    consents.name_printed(session, sig_id, person.id, is_printed=False)
+    finding.name_printed(session, sig_id, person.id, is_printed=False)
     _change(
         session, finding.TEXTS, finding.texts_of(sig_id, person.id), submitter_role=""
     )
@@ -90,8 +94,7 @@ def unfinished(session: Session) -> Sequence[Erasure]:
 def note(session: Session, erasure_id: int, places: Mapping[str, str]) -> None:
     """Note which channels are left; after the last, who it was is forgotten too."""
     values: dict[str, Any] = {} if places else {"account": "", "names": []}
-    statement = sa.update(ErasureRow).filter_by(id=erasure_id)
-    session.exec(statement.values(places=dict(places), **values))
+    update_rows(session, ErasureRow, {"places": dict(places), **values}, id=erasure_id)
 
 
 def finish(session: Session, erasure_id: int) -> None:
@@ -151,8 +154,53 @@ def _drop_if_nowhere(session: Session, sig_id: int, person: Person) -> None:
     if not finding.is_elsewhere(session, sig_id, person.id):
         run(sa.delete(PERSON).where(PERSON.c.id == person.id))
         if person.user_id:
-            run(
-                sa.delete(InboundRow).where(
-                    col(InboundRow.key).contains(person.user_id)
-                )
-            )
+            is_theirs = col(InboundRow.key).contains(person.user_id)
+            run(sa.delete(InboundRow).where(is_theirs))
+
+
+def count_over(session: Session, sig_id: int, period: Period, before: datetime) -> int:
+    """Return how much has been over since ``before``."""
+    if period is Period.FORMER:
+        return len(gone(session, sig_id, before))
+    return sum(finding.count(session, *each) for each in _over(sig_id, period, before))
+
+
+def delete_over(
+    session: Session, sig_id: int, period: Period, before: datetime
+) -> None:
+    """Delete the rows that have been over since ``before``."""
+    for table, where in _over(sig_id, period, before):
+        session.connection().execute(sa.delete(table).where(where))
+
+
+def gone(session: Session, sig_id: int, before: datetime) -> Sequence[int]:
+    """Return who left, was deactivated or had their last day before then.
+
+    An external who is only a role in an imported list is nobody's data.
+    """
+    former, place, person = FormerMemberRow, MembershipRow, PersonRow
+    here = select(place.person_id).filter_by(sig_id=sig_id)
+    left = select(former.person_id).where(
+        former.sig_id == sig_id,
+        former.ended_at < before,
+        col(former.person_id).not_in(here),
+    )
+    is_off = (col(person.state) == PersonState.LEFT) & (col(person.updated_at) < before)
+    is_over = sa.and_(
+        col(place.role) == Role.EXTERNAL,
+        col(place.expires_on) < before.date(),
+        col(place.updated_at) < before,
+        col(place.invited_by).is_not(None) | col(place.key).is_(None),
+    )
+    ended = here.where(place.person_id == person.id, is_off | is_over)
+    return [*session.exec(left), *session.exec(ended)]
+
+
+def _over(
+    sig_id: int, period: Period, before: datetime
+) -> Iterator[tuple[sa.Table, Any]]:
+    for table in register.tables():
+        if (kept := register.kept(table)).period is period:
+            moment = sa.bindparam("before", before, type_=table.c.updated_at.type)
+            is_over = sa.text(f"({kept.over})").bindparams(moment)
+            yield table, sa.and_(register.of_group(table, sig_id), is_over)

@@ -1,8 +1,9 @@
 """What people hear after they said something of an action item, and others do."""
 
 from bot.domain.actions import ActionStatus
-from bot.domain.actions.telling import Notice, Verb, Worked
-from templates.actions import cards, words
+from bot.domain.actions.states import Verb
+from bot.domain.actions.telling import Notice, Worked
+from templates.actions import words
 from templates.documents.words import long_date
 from templates.messages import Post, row, section
 from templates.text import cut, mrkdwn
@@ -15,63 +16,46 @@ _BEFORE = {
     ActionStatus.IN_PROGRESS: "is in progress already",
     ActionStatus.OPEN: "is open already",
 }
-
-
-def done(worked: Worked) -> Post:
-    """Say that it is done, with a way back; or that it was done before, and by whom."""
-    if not worked.is_new:
-        return _before(worked)
-    said = f":white_check_mark: {worked.shown.action.ref} is done. Thank you!"
-    return cards.answered(worked, said, may_undo=True)
-
-
-def cancelled(worked: Worked) -> Post:
-    """Say that it is not to be done any more, with a way back."""
-    if not worked.is_new:
-        return _before(worked)
-    said = f"{worked.shown.action.ref} is cancelled. Those who had it are told why."
-    return cards.answered(worked, said, may_undo=True)
+_NOW = {
+    ActionStatus.DONE: ":white_check_mark: {} is done. Thank you!",
+    ActionStatus.CANCELLED: "{} is cancelled. Those who had it are told why.",
+    ActionStatus.BLOCKED: "{} is blocked. Those who lead the group are told why.",
+    ActionStatus.IN_PROGRESS: "{} is in progress.",
+    ActionStatus.OPEN: "{} is open again.",
+}
 
 
 def changed(worked: Worked) -> Post:
-    """Say how it stands now."""
+    """Say how it stands now, with a way back; or that it was so, and who said it."""
     action = worked.shown.action
-    if not worked.is_new:
-        return _before(worked)
-    said = {
-        ActionStatus.OPEN: "is open again",
-        ActionStatus.IN_PROGRESS: "is in progress",
-        ActionStatus.BLOCKED: "is blocked. Those who lead the group are told why",
-    }.get(action.status, f"is {words.state(action)}")
-    return cards.answered(worked, f"{action.ref} {said}.")
+    if worked.is_new:
+        said = _NOW[action.status].format(action.ref)
+        return _answered(worked, said, may_undo=not action.is_open)
+    by = f"<@{worked.by_user_id}>" if worked.by_user_id else mrkdwn(worked.by)
+    by = "you" if worked.by == "you" else by
+    said = f"{action.ref} {_BEFORE[action.status]}" + (f", as {by} said" if by else "")
+    if action.status is ActionStatus.DONE and action.done_on:
+        said += f", since {long_date(action.done_on)}"
+    return _answered(worked, f"{said}. Nothing has changed.")
 
 
 def assigned(worked: Worked) -> Post:
     """Say whose it is now."""
-    shown = worked.shown
-    if not worked.is_new:
-        said = f"{shown.action.ref} belongs to {words.owner(shown)} already."
-        return cards.answered(worked, said)
-    said = f"{shown.action.ref} belongs to {words.owner(shown)} now, who is told."
-    return cards.answered(worked, said)
+    ref, owner = worked.shown.action.ref, words.owner(worked.shown)
+    when = "now, who is told" if worked.is_new else "already"
+    return _answered(worked, f"{ref} belongs to {owner} {when}.")
 
 
 def taken(worked: Worked) -> Post:
     """Say that it is theirs now."""
-    said = f"{worked.shown.action.ref} is yours now. Thank you!"
-    return cards.answered(worked, said)
+    return _answered(worked, f"{worked.shown.action.ref} is yours now. Thank you!")
 
 
 def moved(worked: Worked) -> Post:
     """Say when it is due now."""
-    action = worked.shown.action
-    day = long_date(action.due_on) if action.due_on else ""
-    said = (
-        f"{action.ref} is due {day} now." if day else f"{action.ref} has no date now."
-    )
-    if not worked.is_new:
-        said = said.replace(" now.", " already.")
-    return cards.answered(worked, said)
+    action, when = worked.shown.action, "now" if worked.is_new else "already"
+    said = f"is due {long_date(action.due_on)}" if action.due_on else "has no date"
+    return _answered(worked, f"{action.ref} {said} {when}.")
 
 
 def snoozed(worked: Worked) -> Post:
@@ -83,34 +67,31 @@ def snoozed(worked: Worked) -> Post:
         said = f"No reminder of {action.ref} before {long_date(until)}."
         if action.due_on == until:
             said += " It is due on that day."
-    return cards.answered(worked, said)
+    return _answered(worked, said)
 
 
 def evidenced(worked: Worked) -> Post:
     """Say that what shows it is kept."""
-    return cards.answered(worked, f"Noted with {worked.shown.action.ref}.")
+    return _answered(worked, f"Noted with {worked.shown.action.ref}.")
 
 
 def linked(worked: Worked) -> Post:
     """Say what it belongs to now."""
     action = worked.shown.action
-    refs = ", ".join(map(mrkdwn, words.refs(action)))
-    said = (
-        f"{action.ref} belongs to {refs}." if refs else f"{action.ref} has no link now."
-    )
-    return cards.answered(worked, said)
+    refs = ", ".join(map(mrkdwn, action.links.values()))
+    said = f"belongs to {refs}" if refs else "has no link now"
+    return _answered(worked, f"{action.ref} {said}.")
 
 
-def _before(worked: Worked) -> Post:
-    action = worked.shown.action
-    by = f"<@{worked.by_user_id}>" if worked.by_user_id else mrkdwn(worked.by)
-    by = "you" if worked.by == "you" else by
-    who = f", as {by} said" if by else ""
-    day = ""
-    if action.status is ActionStatus.DONE and action.done_on:
-        day = f", since {long_date(action.done_on)}"
-    said = f"{action.ref} {_BEFORE[action.status]}{who}{day}. Nothing has changed."
-    return cards.answered(worked, said)
+def _answered(worked: Worked, said: str, *, may_undo: bool = False) -> Post:
+    """Tell whoever did something what came of it; ``said`` is a sentence."""
+    shown = worked.shown
+    ways = [words.button(words.REOPEN, shown, text="Undo")] if may_undo else []
+    if ways and shown.action.status is ActionStatus.DONE and not shown.action.evidence:
+        ways.append(words.button(words.EVIDENCE, shown))
+    ways.append(words.button(words.SHOW, shown))
+    text = f"{said}\n{words.line(shown, worked.today)}"
+    return Post(text=said, blocks=[section(text), *row(*ways)])
 
 
 def notice(found: Notice) -> Post:
@@ -136,6 +117,5 @@ def notice(found: Notice) -> Post:
     }.get(found.verb, f"{by} has changed *{action.ref}*.")
     details = words.line(shown, found.today)
     is_over = found.verb in {Verb.TAKEN_AWAY, Verb.SPONSORED}
-    show = row(words.button(words.SHOW, shown))
-    rest = show if is_over else words.buttons(shown)
+    rest = words.row(shown, words.SHOW) if is_over else words.buttons(shown)
     return Post(text=f"{text} {title}", blocks=[section(f"{text}\n{details}"), *rest])

@@ -1,65 +1,74 @@
-"""An action item as one person sees it, in full, with what leads to it."""
+"""Action items as one person sees them: one in full, those of a thing, and lists."""
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
+from functools import partial
 
 from slack_sdk.models.blocks import Block
 
-from bot.domain.actions import ActionStatus, Shown
-from bot.domain.actions.telling import Around, Story, Worked
+from bot.domain.actions import ActionItem, ActionStatus, Shown
+from bot.domain.actions.listing import Filter, Listing, OpenWork, Which, read_filter
+from bot.domain.actions.telling import Around, Story
 from bot.domain.references import Kind, label
+from templates import forms, pages
 from templates.actions import words
-from templates.documents.words import long_date
-from templates.messages import SECTION_LIMIT, Post, paragraph, row, section
+from templates.documents.words import long_date, sentence_case
+from templates.messages import SECTION_LIMIT, Post, paragraph, read_value, section
 from templates.text import cut, link, mrkdwn
 
 _DETAIL = 1200
 _ASIDE = 300
 _TITLE = 150
+_MOST = 20
+_SPOKEN = 3900
+_NAME = 100
+# A sign may take two in the value of a button, which has room for 2,000.
+_TYPED = 900
+BEFORE, AFTER = pages.turns("action")
+_LISTS = {
+    Which.OPEN: "Open actions",
+    Which.OVERDUE: "Actions past their date",
+    Which.ALL: "All actions",
+}
 
 
 def story(told: Story) -> Post:
     """Show everything about an action item, and what can be done about it."""
-    shown = told.shown
-    text = cut("\n".join(_facts(shown, told.today)), SECTION_LIMIT)
-    blocks: list[Block] = [section(text)]
-    if shown.action.detail:
-        blocks.append(section(mrkdwn(cut(shown.action.detail, _DETAIL))))
-    if chain := _chain(told):
-        blocks.append(section("\n".join(chain)))
-    blocks += _elements(told)
-    return Post(text=_heading(shown), blocks=blocks)
+    shown, action = told.shown, told.shown.action
+    texts = (
+        "\n".join(filter(None, _facts(shown, told.today))),
+        mrkdwn(cut(action.detail, _DETAIL)),
+        "\n↳ ".join(_chain(told)),
+    )
+    blocks: list[Block] = [section(each) for each in texts if each]
+    first = [words.DONE, words.SNOOZE] if told.may_work and action.is_open else []
+    first += [words.TAKE] if action.needs_owner else []
+    blocks += words.row(shown, *first)
+    if told.may_work:
+        blocks += words.row(shown, *words.MORE[action.status])
+    text = f"{action.ref} ({words.state(action)}): {_title(action.title)}"
+    return Post(text=text, blocks=blocks)
 
 
-def _elements(told: Story) -> list[Block]:
-    shown = told.shown
-    if not told.may_work:
-        is_free = shown.action.needs_owner
-        return row(words.button(words.TAKE, shown)) if is_free else []
-    return [*words.short(shown), *words.more(shown)]
+def _title(text: str) -> str:
+    return mrkdwn(cut(text, _TITLE))
 
 
-def _heading(shown: Shown) -> str:
+def _facts(shown: Shown, today: date) -> Iterator[str]:
     action = shown.action
-    said = words.state(action)
-    return f"{action.ref} ({said}): {mrkdwn(cut(action.title, _TITLE))}"
-
-
-def _facts(shown: Shown, today: date) -> list[str]:
-    action = shown.action
-    found = [f"*{action.ref}* {mrkdwn(cut(action.title, SECTION_LIMIT // 4))}"]
-    found += [_owned(shown), _dated(shown, today)]
+    yield f"*{action.ref}* {mrkdwn(cut(action.title, SECTION_LIMIT // 4))}"
+    yield _owned(shown)
+    yield _dated(action, today)
     if action.status is not ActionStatus.OPEN:
         reason = f": {mrkdwn(cut(action.reason, _ASIDE))}" if action.reason else "."
-        found.append(f"State: *{words.state(action)}*{reason}")
+        yield f"State: *{words.state(action)}*{reason}"
     if action.evidence:
-        found.append(f"Result: {mrkdwn(cut(action.evidence, _ASIDE))}")
+        yield f"Result: {mrkdwn(cut(action.evidence, _ASIDE))}"
     if carried := words.carried(action):
-        found.append(f":arrows_counterclockwise: {carried.capitalize()}.")
+        yield f":arrows_counterclockwise: {carried.capitalize()}."
     if action.note:
-        found.append(f"Note: {mrkdwn(cut(action.note, _ASIDE))}")
-    return [each for each in found if each]
+        yield f"Note: {mrkdwn(cut(action.note, _ASIDE))}"
 
 
 def _owned(shown: Shown) -> str:
@@ -70,56 +79,35 @@ def _owned(shown: Shown) -> str:
     return f"Owner: {words.owner(shown)}{with_help}."
 
 
-def _dated(shown: Shown, today: date) -> str:
-    action = shown.action
+def _dated(action: ActionItem, today: date) -> str:
     if action.due_on is None:
         return f"{words.NEEDS_DATE}." if action.is_open else ""
     if not action.is_open:
         late = "; it was done later" if action.is_done_late else ""
         return f"It was due {long_date(action.due_on)}{late}."
-    due = words.due(action, today)
-    said = f"{due[:1].upper()}{due[1:]}"
+    said = sentence_case(words.due(action, today))
     if action.snoozed_until is not None and action.snoozed_until > today:
         said += f"; no reminder before {long_date(action.snoozed_until)}"
     return f"{said}."
 
 
-def _chain(told: Story) -> list[str]:
-    """Return what leads to it, the first first: meeting, point, decision."""
-    action, found = told.shown.action, []
-    if told.meeting is not None:
-        meeting = told.meeting
+def _chain(told: Story) -> Iterator[str]:
+    """Yield what leads to it, the first first: meeting, point, decision."""
+    if meeting := told.meeting:
         day = long_date(meeting.starts_local.date())
-        title = mrkdwn(cut(meeting.title, _TITLE))
-        found.append(f"From meeting *{meeting.ref}* {title}, {day}")
-    if told.point is not None:
-        found.append(f"Point on its agenda: {mrkdwn(cut(told.point.title, _TITLE))}")
-    if told.decision is not None:
+        yield f"From meeting *{meeting.ref}* {_title(meeting.title)}, {day}"
+    if told.point:
+        yield f"Point on its agenda: {_title(told.point.title)}"
+    if told.decision:
         decision = told.decision.decision
-        said = mrkdwn(cut(decision.text, _ASIDE))
-        found.append(f"By decision *{decision.ref}* {said}")
-    if told.practice is not None:
-        title = mrkdwn(cut(told.practice.content.title, _TITLE))
-        found.append(f"About practice *{told.practice.ref}* {title}")
-    if action.section:
-        title = mrkdwn(cut(told.section, _TITLE))
-        found.append(f"For the section *{title}* of the paper")
-    if url := link(action.permalink):
+        yield f"By decision *{decision.ref}* {mrkdwn(cut(decision.text, _ASIDE))}"
+    if practice := told.practice:
+        yield f"About practice *{practice.ref}* {_title(practice.content.title)}"
+    if told.shown.action.section:
+        yield f"For the section *{_title(told.section)}* of the paper"
+    if url := link(told.shown.action.permalink):
         by = f", written by <@{told.said_by_user_id}>" if told.said_by_user_id else ""
-        found.append(f"Made of <{url}|this message>{by}")
-    return [f"{'↳ ' if at else ''}{each}" for at, each in enumerate(found)]
-
-
-def answered(done: Worked, said: str, *, may_undo: bool = False) -> Post:
-    """Tell whoever did something what came of it; ``said`` is a sentence."""
-    shown = done.shown
-    elements = [words.button(words.SHOW, shown)]
-    if may_undo:
-        elements.insert(0, words.undo(shown))
-        if shown.action.status is ActionStatus.DONE and not shown.action.evidence:
-            elements.insert(1, words.button(words.EVIDENCE, shown))
-    text = f"{said}\n{words.line(shown, done.today)}"
-    return Post(text=said, blocks=[section(text), *row(*elements)])
+        yield f"Made of <{url}|this message>{by}"
 
 
 def which(word: str) -> Post:
@@ -130,34 +118,23 @@ def which(word: str) -> Post:
     )
 
 
-_MOST = 20
-_SHORT = 150
-_SPOKEN = 3900
-
-
 def with_actions(post: Post, found: Around) -> Post:
     """Return the card of a thing with the decisions and actions that belong to it."""
-    parts = [
-        (
-            "*Decisions*",
-            [
-                f"*{each.ref}* {mrkdwn(cut(each.decision.text, _SHORT))}"
-                for each in found.decisions
-            ],
-        ),
-        ("*Actions*", [_line(each, found) for each in found.actions]),
-    ]
-    more: list[Block] = []
-    spoken = [post.text]
-    for heading, lines in parts:
-        if lines:
-            text = "\n".join([heading, *_few(lines)])
-            more.append(section(cut(text, SECTION_LIMIT)))
-            spoken.append(text)
-    if not more:
+    decided = [f"*{each.ref}* {_title(each.decision.text)}" for each in found.decisions]
+    parts = {
+        "*Decisions*": decided,
+        "*Actions*": [_line(each, found) for each in found.actions],
+    }
+    texts = [_few(heading, lines) for heading, lines in parts.items() if lines]
+    if not texts:
         return post
-    blocks = [*post.blocks, *more]
-    return replace(post, text=cut("\n".join(spoken), _SPOKEN), blocks=blocks)
+    spoken = cut("\n".join([post.text, *texts]), _SPOKEN)
+    return replace(post, text=spoken, blocks=[*post.blocks, *map(section, texts)])
+
+
+def _few(heading: str, lines: Sequence[str]) -> str:
+    left = [f"• and {len(lines) - _MOST} more"] if lines[_MOST:] else []
+    return "\n".join([heading, *lines[:_MOST], *left])
 
 
 def _line(shown: Shown, found: Around) -> str:
@@ -166,10 +143,68 @@ def _line(shown: Shown, found: Around) -> str:
     named = {each.decision.number for each in found.decisions}
     by = f" · by {label(Kind.DECISION, number)}" if number in named and number else ""
     point = found.points.get(shown.action.agenda_item or 0)
-    about = f" · about _{mrkdwn(cut(point, _SHORT))}_" if point else ""
+    about = f" · about _{_title(point)}_" if point else ""
     return f"• {said}{by}{about}"
 
 
-def _few(lines: Sequence[str]) -> list[str]:
-    left = len(lines) - _MOST
-    return [*lines[:_MOST], *([f"• and {left} more"] if left > 0 else [])]
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Place:
+    """A page of a list: its filter, and where the page begins."""
+
+    sig_id: int
+    chosen: Filter
+    offset: int = 0
+
+
+def listing(found: Listing, *, offset: int = 0) -> Post:
+    """Show a list; with what is missing in it, and buttons that keep the filter."""
+    title, total = _heading(found), len(found.found)
+    if not total:
+        hint = "`/action list all` shows also what is done."
+        if found.chosen.which is Which.ALL:
+            hint = "`/action @somebody send the list by 3 December` records one."
+        return paragraph(f"{title}: none. {hint}")
+    text = f"*{title}: {total}*{pages.shown(total, offset)}"
+    blocks: list[Block] = [section(text + _missing(found.work))]
+    is_alone = found.chosen.is_mine and all(len(e.people) == 1 for e in found.found)
+    for each in pages.page_of(found.found, offset):
+        said = words.line(each, found.today, with_owner=not is_alone)
+        blocks.append(section(said, words.button(words.SHOW, each)))
+    blocks += pages.pager("action", total, offset, partial(_place, found))
+    return Post(text=text, blocks=blocks)
+
+
+def _heading(found: Listing) -> str:
+    chosen = found.chosen
+    title = "Your actions" if chosen.is_mine else _LISTS[chosen.which]
+    if chosen.meeting is not None:
+        title += f" of {label(Kind.MEETING, chosen.meeting)}"
+    if found.cluster:
+        title += f" of {mrkdwn(cut(found.cluster, _NAME))}"
+    return title
+
+
+def _missing(found: OpenWork) -> str:
+    parts = [
+        (found.overdue, "past its date", "past their date"),
+        (found.without_owner, "needs an owner", "need an owner"),
+        (found.without_date, "needs a date", "need a date"),
+    ]
+    said = [f"{n} {one if n == 1 else many}" for n, one, many in parts if n]
+    return f"\n:warning: {', '.join(said)}" if said else ""
+
+
+def _place(found: Listing, offset: int) -> str:
+    typed, is_mine = cut(found.chosen.typed, _TYPED), found.chosen.is_mine
+    return forms.packed({"g": found.sig_id, "f": typed, "m": is_mine, "o": offset})
+
+
+def read_place(value: str) -> Place:
+    """Read which page a button leads to.
+
+    Raises:
+        ValueError: it is not what a button of ours says.
+    """
+    said = read_value(value)
+    chosen = read_filter(str(said.get("f", "")), is_mine=bool(said.get("m")))
+    return Place(sig_id=int(said["g"]), chosen=chosen, offset=int(said.get("o", 0)))

@@ -9,12 +9,13 @@ from typing import Any
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.actions.messages import Collected, Said
+from bot.domain.actions.lines import Collected, Said
 from bot.domain.actions.telling import Story
 from bot.domain.dates import Understood, in_words
 from bot.domain.sigs import Sig
 from templates import forms
 from templates.actions import cards
+from templates.home.answers import asking_group
 from templates.meetings.words import day
 from templates.messages import section
 from templates.text import cut, mrkdwn, size
@@ -45,12 +46,16 @@ class Kept:
 
 def saving() -> View:
     """Show that the message is being read: Slack's three seconds are short."""
-    return _said([section("Reading the message…")])
+    return _modal(section("Reading the message…"))
 
 
 def not_saved(sentence: str) -> View:
     """Say why there is no form."""
-    return _said([section(f":warning: {mrkdwn(sentence)}")])
+    return _modal(section(f":warning: {mrkdwn(sentence)}"))
+
+
+def _modal(*blocks: Block) -> View:
+    return View(type="modal", title="Save as action item", close="Close", blocks=blocks)
 
 
 def known(found: Story) -> View:
@@ -59,15 +64,17 @@ def known(found: Story) -> View:
     head = section(f"This message is *{ref}* already. Nothing new was saved.")
     shown = [each for each in cards.story(found).blocks if each.type == "section"]
     foot = section(f"`/action show {ref}` has its buttons.")
-    return _said([head, *shown, foot])
+    return _modal(head, *shown, foot)
 
 
 def problem_of(found: Collected) -> str:
     """Return what to ask on top of the form; nothing where all is well."""
-    said = [_asked(found), "" if found.draft.permalink else NO_LINK]
+    when, said = found.until.found.reading, []
     if not found.draft.title:
-        said.insert(0, ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
-    return " ".join(filter(None, said))
+        said.append(ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
+    if when is not None and not isinstance(when, Understood):
+        said.append(f"{mrkdwn(in_words(when))} If it has a due date, choose it below.")
+    return " ".join(said if found.draft.permalink else [*said, NO_LINK])
 
 
 def remark_of(found: Collected) -> str:
@@ -86,14 +93,6 @@ def remark_of(found: Collected) -> str:
     return f"{said} The hour stays in the title." if when.has_hour else said
 
 
-def _asked(found: Collected) -> str:
-    """Ask for the day that the words do not tell."""
-    when = found.until.found.reading
-    if when is None or isinstance(when, Understood):
-        return ""
-    return f"{mrkdwn(in_words(when))} If it has a due date, choose it below."
-
-
 def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
     """Ask which group it is for; the message travels along."""
     meta = {
@@ -105,11 +104,7 @@ def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
         "p": said.permalink,
     }
     meta["d"] = _fitting(said.whole, _META - len(forms.packed(meta)))
-    names = {str(sig.id): sig.name for sig in groups}
-    asks = forms.menu(
-        GROUP, "Which group is it for?", names, None, placeholder=None, required=True
-    )
-    return forms.dialog(WHICH, meta, [asks], title="Which group?", submit="Go on")
+    return asking_group(WHICH, meta, groups)
 
 
 def _fitting(text: str, room: int) -> str:
@@ -133,10 +128,4 @@ def read_group(view: Mapping[str, Any]) -> Kept:
             author=meta.get("u"),
             permalink=str(meta.get("p") or ""),
         ),
-    )
-
-
-def _said(blocks: Sequence[Block]) -> View:
-    return View(
-        type="modal", title="Save as action item", close="Close", blocks=list(blocks)
     )

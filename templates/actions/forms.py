@@ -1,20 +1,19 @@
 """Forms about one action item: until when, why, for whom, what it belongs to."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.actions import Shown
-from bot.domain.actions.states import MAX_EVIDENCE, MAX_REASON
+from bot.domain.actions import NUMBERED, Shown
+from bot.domain.actions.states import MAX_WORDS
 from bot.domain.actions.telling import Story
 from bot.domain.clusters import Cluster
-from bot.domain.references import Kind, label
 from templates import forms
 from templates.actions import words
+from templates.documents.words import sentence_case
 from templates.messages import section
 from templates.text import cut, mrkdwn
 
@@ -26,25 +25,17 @@ DUE = "action_due_form"
 EVIDENCE = "action_evidence_form"
 LINK = "action_link_form"
 MOVES = "moves"
-_SHORT = 200
+_TITLE = 200
 
 
-_LETTERS = {"sig_id": "g", "number": "a", "version": "v", "owner": "o"}
+def read_number(view: Mapping[str, Any]) -> int:
+    """Read which action item a form is about."""
+    return int(forms.unpacked(view).get("a") or 0)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class About:
-    """What a form is about: an action item of a group, as it was when it opened."""
-
-    sig_id: int = 0
-    number: int = 0
-    version: int = 0
-    owner: str | None = None
-
-
-def read_about(view: Mapping[str, Any]) -> About:
-    """Read what a form is about."""
-    return forms.read_as(About, _LETTERS, view)
+def _opened(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Read which version of it the form was opened with."""
+    return {"version": forms.unpacked(view).get("v") or 0}
 
 
 def read_text(view: Mapping[str, Any]) -> dict[str, Any]:
@@ -54,52 +45,42 @@ def read_text(view: Mapping[str, Any]) -> dict[str, Any]:
 
 def read_due(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read until when, if there is such a day."""
-    return {
-        "due_on": _day(forms.read_typed(view).get("due_on")),
-        "version": read_about(view).version,
-    }
+    return {"due_on": read_day(forms.read_typed(view).get("due_on")), **_opened(view)}
 
 
 def read_snooze(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read until when, and whether the due date moves as well."""
     typed = forms.read_typed(view)
     moves_due = MOVES in (typed.get("due") or ())
-    return {"until": _day(typed.get("until")), "moves_due": moves_due}
+    return {"until": read_day(typed.get("until")), "moves_due": moves_due}
 
 
 def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read what it is to belong to."""
-    names = ("meeting", "decision", "practice", "section", "point")
-    typed = forms.read_typed(view)
-    links = {name: str(typed[name] or "") for name in names if name in typed}
-    return {"typed": links, "version": read_about(view).version}
+    return {"typed": read_text(view), **_opened(view)}
 
 
 def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
     """Read who was chosen: whichever of the two is another one than before."""
-    typed, about = forms.read_typed(view), read_about(view)
+    typed, before = forms.read_typed(view), forms.unpacked(view).get("o")
     user, cluster = typed.get("owner"), typed.get("cluster")
-    if cluster and (not user or user == about.owner):
-        return {"cluster": cluster, "version": about.version}
-    return {"user_id": user, "version": about.version}
+    if cluster and (not user or user == before):
+        return {"cluster": cluster, **_opened(view)}
+    return {"user_id": user, **_opened(view)}
 
 
-def _day(chosen: object) -> date | None:
+def read_day(chosen: object) -> date | None:
+    """Read what a calendar says."""
     return date.fromisoformat(str(chosen)) if chosen else None
 
 
 def _modal(
     callback_id: str, shown: Shown, *asked: Block, title: str, submit: str = "Save"
 ) -> View:
-    action = shown.action
-    about = About(
-        sig_id=shown.sig_id,
-        number=action.number,
-        version=action.version,
-        owner=shown.owner_user_id,
-    )
-    head = section(f"*{action.ref}* {mrkdwn(cut(action.title, _SHORT))}")
-    meta = forms.written(about, _LETTERS)
+    """Return a form that remembers the action item, as it was when it opened."""
+    action, owner = shown.action, shown.owner_user_id
+    meta = {"g": shown.sig_id, "a": action.number, "v": action.version, "o": owner}
+    head = section(f"*{action.ref}* {mrkdwn(cut(action.title, _TITLE))}")
     return forms.dialog(
         callback_id, meta, [head, *asked], title=title, submit=submit, close="Close"
     )
@@ -117,7 +98,7 @@ def snooze(told: Story) -> View:
         "Its due date",
         {MOVES: "Move the due date to that day, if it is earlier"},
         (),
-        hint=f"{due[0].upper()}{due[1:]}. A reminder cannot wait longer than that.",
+        hint=f"{sentence_case(due)}. A reminder cannot wait longer than that.",
     )
     return _modal(SNOOZE, told.shown, until, moves, title="Snooze", submit="Snooze")
 
@@ -142,20 +123,28 @@ def cancel(told: Story) -> View:
 
 def _reason(label: str, hint: str) -> InputBlock:
     return forms.text(
-        "reason", label, None, limit=MAX_REASON, lines=True, required=True, hint=hint
+        "reason", label, None, limit=MAX_WORDS, lines=True, required=True, hint=hint
     )
 
 
 def assign(shown: Shown, clusters: Sequence[Cluster]) -> View:
     """Ask who does it: a person or a cluster."""
+    person = forms.person("owner", "A person", shown.owner_user_id)
+    others = or_cluster(clusters, shown.action.owner, hint="Choose one of the two.")
+    return _modal(ASSIGN, shown, person, *others, title="Who does it?", submit="Assign")
+
+
+def or_cluster(
+    clusters: Sequence[Cluster], chosen: str | None, *, hint: str | None = None
+) -> list[InputBlock]:
+    """Return the menu of the clusters that can own it, where there are some."""
     names = {each.key: each.name for each in clusters}
-    asked = [forms.person("owner", "A person", shown.owner_user_id)]
-    if names:
-        owner = shown.action.owner
-        chosen = owner if owner in names else None
-        hint = "Choose one of the two."
-        asked.append(forms.menu("cluster", "Or a cluster", names, chosen, hint=hint))
-    return _modal(ASSIGN, shown, *asked, title="Who does it?", submit="Assign")
+    known = chosen if chosen in names else None
+    return (
+        [forms.menu("cluster", "Or a cluster", names, known, hint=hint)]
+        if names
+        else []
+    )
 
 
 def due(told: Story) -> View:
@@ -170,7 +159,7 @@ def evidence(told: Story) -> View:
         "evidence",
         "Where is the result? A link, or a sentence.",
         told.shown.action.evidence,
-        limit=MAX_EVIDENCE,
+        limit=MAX_WORDS,
         lines=True,
         hint="A link, a document, a sentence.",
     )
@@ -178,36 +167,17 @@ def evidence(told: Story) -> View:
 
 
 def link(told: Story) -> View:
-    """Ask what it belongs to."""
-    action = told.shown.action
-    asked = [
-        _reference("meeting", "Meeting", Kind.MEETING, action.meeting),
-        *_points(told),
-        _reference("decision", "Decision", Kind.DECISION, action.decision),
-        _reference("practice", "Practice", Kind.PRACTICE, action.practice),
-        forms.text(
-            "section",
-            "Section of the paper",
-            action.section,
-            limit=100,
-            hint="Its short name, as /whitepaper shows it.",
-        ),
-    ]
-    return _modal(LINK, told.shown, *asked, title="Belongs to")
-
-
-def _points(told: Story) -> list[InputBlock]:
-    """Return the menu of the points of its meeting's agenda, where it has some."""
-    points = told.meeting.agenda if told.meeting and told.shown.action.meeting else ()
-    if not points:
-        return []
-    titles = {str(each.id): each.title for each in points}
-    chosen = str(told.point.id) if told.point else None
-    return [forms.menu("point", "Point of its agenda", titles, chosen)]
-
-
-def _reference(name: str, title: str, kind: Kind, number: int | None) -> InputBlock:
-    known = label(kind, number) if number is not None else None
-    return forms.text(
-        name, title, known, limit=20, hint=f"For example {kind}-7; empty: none."
+    """Ask what it belongs to; for a point, where its meeting's agenda has some."""
+    action, asked = told.shown.action, []
+    for name, kind in NUMBERED.items():
+        known, hint = action.links.get(name), f"For example {kind}-7; empty: none."
+        asked.append(forms.text(name, name.title(), known, limit=20, hint=hint))
+    if action.meeting and told.meeting and told.meeting.agenda:
+        titles = {str(each.id): each.title for each in told.meeting.agenda}
+        chosen = str(told.point.id) if told.point else None
+        asked.insert(1, forms.menu("point", "Point of its agenda", titles, chosen))
+    hint = "Its short name, as /whitepaper shows it."
+    paper = forms.text(
+        "section", "Section of the paper", action.section, limit=100, hint=hint
     )
+    return _modal(LINK, told.shown, *asked, paper, title="Belongs to")

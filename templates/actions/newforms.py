@@ -2,7 +2,6 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date
 from typing import Any
 
 from slack_sdk.models.blocks import Block, InputBlock, UserMultiSelectElement
@@ -17,10 +16,10 @@ from bot.domain.actions.drafts import (
     Form,
     Recorded,
 )
-from bot.domain.clusters import Cluster
 from bot.domain.meetings import Meeting
 from templates import forms
 from templates.actions import words
+from templates.actions.forms import or_cluster, read_day
 from templates.documents.words import long_date
 from templates.growing import Growing
 from templates.meetings.words import day
@@ -29,15 +28,23 @@ from templates.text import cut, mrkdwn, pieces_of
 
 FORM = "action_new"
 NO_MEETING = "none"
+# What the form has no input for.
 _LINKS = ("decision", "practice", "section", "agenda_item", "permalink", "said_by")
+_SHORT = 300
+_MOST_PIECES = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Sent:
-    """What came back with the form; ``source`` is what the action is made of."""
+class Kept:
+    """What a form or a button of a preview carries until it is recorded.
+
+    ``source`` is what the action is made of; ``words`` were read as no one day.
+    """
 
     draft: Draft
     source: str
+    group: int = 0
+    words: str = ""
 
 
 def form(
@@ -54,7 +61,8 @@ def form(
     to be mended, and what is good to know.
     """
     draft = offered.draft
-    meta = {"n": source, "g": group, "l": _links(draft)}
+    links = {name: said for name in _LINKS if (said := getattr(draft, name))}
+    meta = {"n": source, "g": group, "l": links}
     blocks: list[Block] = [section(f":warning: {problem}")] if problem else []
     if remark:
         blocks.append(forms.note(remark))
@@ -68,88 +76,52 @@ def form(
 
 
 def _inputs(offered: Form) -> list[InputBlock]:
-    draft = offered.draft
+    draft, title = offered.draft, cut(offered.draft.title, MAX_TITLE)
+    hint = "One person. A cluster can do it too, and others can help."
+    helpers = UserMultiSelectElement(
+        action_id=forms.VALUE,
+        initial_users=list(draft.co_owners) or None,
+        max_selected_items=MAX_CO_OWNERS,
+    )
     return [
         forms.text(
-            "title",
-            "What is to be done",
-            cut(draft.title, MAX_TITLE),
-            limit=MAX_TITLE,
-            required=True,
+            "title", "What is to be done", title, limit=MAX_TITLE, required=True
         ),
-        forms.person(
-            "owner",
-            "Who does it",
-            draft.owner or None,
-            hint="One person. A cluster can do it too, and others can help.",
-        ),
-        *_cluster(offered.clusters, draft.cluster),
-        _helpers(draft.co_owners),
+        forms.person("owner", "Who does it", draft.owner or None, hint=hint),
+        *or_cluster(offered.clusters, draft.cluster),
+        forms.field("co_owners", "Who helps", helpers),
         forms.day("due_on", "Until when", draft.due_on),
         *_meeting(offered.meetings, draft),
-        forms.text(
-            "detail",
-            "Details",
-            draft.detail,
-            limit=MAX_DETAIL,
-            lines=True,
-        ),
+        forms.text("detail", "Details", draft.detail, limit=MAX_DETAIL, lines=True),
     ]
 
 
-def read(view: Mapping[str, Any]) -> Sent:
+def read(view: Mapping[str, Any]) -> Kept:
     """Read the form that was sent."""
     meta, typed = forms.unpacked(view), forms.read_typed(view)
-    due_on, meeting = typed.get("due_on"), typed.get("meeting")
+    meeting = typed.get("meeting")
     draft = Draft(
         title=str(typed.get("title") or ""),
         detail=str(typed.get("detail") or ""),
         owner=str(typed.get("owner") or ""),
         co_owners=tuple(typed.get("co_owners") or ()),
         cluster=str(typed["cluster"]) if typed.get("cluster") else None,
-        due_on=date.fromisoformat(str(due_on)) if due_on else None,
+        due_on=read_day(typed.get("due_on")),
         meeting=int(str(meeting)) if meeting and meeting != NO_MEETING else None,
         **(meta.get("l") or {}),
     )
-    return Sent(draft=draft, source=str(meta.get("n") or ""))
-
-
-def _links(draft: Draft) -> dict[str, Any]:
-    """Return what the form has no input for."""
-    known = {name: getattr(draft, name) for name in _LINKS}
-    return {name: value for name, value in known.items() if value}
-
-
-def _cluster(clusters: Sequence[Cluster], chosen: str | None) -> list[InputBlock]:
-    options = {each.key: each.name for each in clusters}
-    if not options:
-        return []
-    known = chosen if chosen in options else None
-    return [forms.menu("cluster", "Or a cluster", options, known)]
-
-
-def _helpers(chosen: Sequence[str]) -> InputBlock:
-    element = UserMultiSelectElement(
-        action_id=forms.VALUE,
-        initial_users=list(chosen) or None,
-        max_selected_items=MAX_CO_OWNERS,
-    )
-    return forms.field("co_owners", "Who helps", element)
+    return Kept(draft=draft, source=str(meta.get("n") or ""))
 
 
 def _meeting(meetings: Sequence[Meeting], draft: Draft) -> list[InputBlock]:
     if not meetings:
         return []
     options = {NO_MEETING: "No meeting"} | {
-        str(each.number): _title(each) for each in meetings
+        str(m.number): f"{m.ref}, {long_date(m.starts_local.date())}: {m.title}"
+        for m in meetings
     }
     chosen = str(draft.meeting) if draft.meeting is not None else NO_MEETING
     return [forms.menu("meeting", "The meeting it belongs to", options, chosen)]
-
-
-def _title(meeting: Meeting) -> str:
-    day = long_date(meeting.starts_local.date())
-    return f"{meeting.ref}, {day}: {meeting.title}"
 
 
 def problem_of(title: str, *, helpers: int) -> str:
@@ -164,10 +136,6 @@ def problem_of(title: str, *, helpers: int) -> str:
     )
 
 
-_SHORT = 300
-_MOST_PIECES = 40
-
-
 def in_thread(shown: Shown) -> Post:
     """Show a new action where everybody sees it."""
     text = f":pushpin: {_said(shown)}"
@@ -175,15 +143,14 @@ def in_thread(shown: Shown) -> Post:
     if shown.action.is_open:
         names = [words.DONE, words.SNOOZE, *names]
         names += [] if shown.owner else [words.TAKE]
-    elements = [words.button(each, shown) for each in names]
-    return paragraph(text, *elements)
+    return paragraph(text, *(words.button(each, shown) for each in names))
 
 
 def thanks(recorded: Recorded) -> Post:
     """Tell whoever recorded it what it is called, and what is missing."""
     shown = recorded.shown
     if not recorded.is_new:
-        return again(shown)
+        return paragraph(f"That is recorded already: {_said(shown)}")
     text = f"Recorded as {_said(shown)}"
     if not shown.owner:
         text += (
@@ -193,11 +160,6 @@ def thanks(recorded: Recorded) -> Post:
     if recorded.told:
         text += "\nI have told those who answer for this external."
     return paragraph(text)
-
-
-def again(shown: Shown) -> Post:
-    """Say that the same was recorded before."""
-    return paragraph(f"That is recorded already: {_said(shown)}")
 
 
 def too_long(typed: str) -> Post:

@@ -1,15 +1,15 @@
 """What a typed line was understood as, before anything is recorded."""
 
-import json
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
-from datetime import date
+from dataclasses import replace
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions.drafts import Concern, Draft, Proposal
 from bot.domain.dates import Ambiguous, Past, Understood, in_words
 from templates import forms
+from templates.actions.forms import read_day
+from templates.actions.newforms import Kept
 from templates.meetings.words import day
 from templates.messages import Post, paragraph, read_value, row, section
 from templates.messages import button as made
@@ -22,6 +22,14 @@ DISCARD = "action_save_not"
 _BUTTON = 75
 _SHORT = 120
 _TITLE = 200
+_LETTERS = {
+    "title": "t",
+    "owner": "o",
+    "co_owners": "c",
+    "cluster": "k",
+    "due_on": "u",
+    "meeting": "m",
+}
 _CONCERNS = {
     Concern.NOT_HERE: (
         "<@{}> is not in the group. Ask them to type /sig members in its channel once, "
@@ -32,16 +40,6 @@ _CONCERNS = {
     ),
     Concern.EXTERNAL: ("<@{}> is an external: whoever answers for them is told, too."),
 }
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Kept:
-    """What a button of the preview carries: nothing is stored until one is pressed."""
-
-    draft: Draft
-    source: str
-    group: int
-    words: str = ""
 
 
 def preview(proposal: Proposal, *, source: str, group: int) -> Post:
@@ -77,7 +75,7 @@ def read(value: str) -> Kept:
         owner=str(said.get("o") or ""),
         co_owners=tuple(str(each) for each in said.get("c") or ()),
         cluster=str(said["k"]) if said.get("k") else None,
-        due_on=date.fromisoformat(said["u"]) if said.get("u") else None,
+        due_on=read_day(said.get("u")),
         meeting=int(said["m"]) if said.get("m") else None,
     )
     return Kept(
@@ -95,11 +93,10 @@ def discarded(draft: Draft) -> Post:
     )
 
 
-def problem_of(kept: Kept) -> str:
+def question(kept: Kept) -> str:
     """Say what the form should ask once more about the date."""
-    return f"Choose the day: I could not tell it from “{mrkdwn(kept.words)}”." * bool(
-        kept.words
-    )
+    said = f"Choose the day: I could not tell it from “{mrkdwn(kept.words)}”."
+    return said if kept.words else ""
 
 
 def _who(proposal: Proposal) -> str:
@@ -134,18 +131,20 @@ def _warnings(proposal: Proposal) -> Iterator[str]:
 
 def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
     def button(
-        text: str, action_id: str, draft: Draft, *, words: str = "", style: str = ""
+        text: str, action_id: str, draft: Draft, *, words: str = ""
     ) -> ButtonElement:
-        kept = Kept(draft=draft, source=source, group=group, words=words)
-        said = cut(text, _BUTTON)
-        return made(said, action_id, _value(kept), style=style or None)
+        said = {"n": source, "g": group, **forms.written(draft, _LETTERS), "w": words}
+        said["u"] = draft.due_on and draft.due_on.isoformat()
+        value = forms.packed({letter: each for letter, each in said.items() if each})
+        style = "primary" if action_id == SAVES[0] else None
+        return made(cut(text, _BUTTON), action_id, value, style=style)
 
     whole = replace(proposal.draft, title=proposal.whole)
     is_open = proposal.when is not None and proposal.draft.due_on is None
     changed = whole if is_open else proposal.draft
     said = proposal.when.words if is_open and proposal.when else ""
     saves = [
-        button(text, name, draft, style="primary" if name == SAVES[0] else "")
+        button(text, name, draft)
         for name, (text, draft) in zip(SAVES, _choices(proposal), strict=False)
     ]
     change = button("Change…", CHANGE, changed, words=said)
@@ -189,20 +188,3 @@ def _possible(proposal: Proposal) -> tuple[Draft, str]:
     owner = "" if draft.owner in out else draft.owner
     without = " without an owner" if draft.owner in out else " without them"
     return replace(draft, owner=owner, co_owners=helpers), without
-
-
-def _value(kept: Kept) -> str:
-    draft = kept.draft
-    said = {
-        "n": kept.source,
-        "g": kept.group,
-        "t": draft.title,
-        "o": draft.owner,
-        "c": draft.co_owners,
-        "k": draft.cluster,
-        "u": draft.due_on.isoformat() if draft.due_on else None,
-        "m": draft.meeting,
-        "w": kept.words,
-    }
-    known = {name: value for name, value in said.items() if value}
-    return json.dumps(known, separators=(",", ":"), ensure_ascii=False)

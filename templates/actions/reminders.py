@@ -8,12 +8,11 @@ from collections.abc import Iterator
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Nudge, OpenWork, Setting
+from bot.domain.actions.listing import OpenWork
+from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Nudge, Setting
 from bot.domain.meetings import Meeting
-from bot.domain.practices import Practice
 from bot.domain.sigs import Sig
 from templates.actions import words
-from templates.actions.words import buttons
 from templates.calls import cards as call_cards
 from templates.documents.words import count, long_date
 from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
@@ -28,6 +27,11 @@ from templates.times import reader_time
 PAUSE = "digest_pause"
 STOP = "digest_stop"
 RESUME = "digest_resume"
+_CHOICES = {
+    PAUSE: "Pause these for 4 weeks",
+    STOP: "Stop these",
+    RESUME: "Send them again",
+}
 _SHORT = 150
 _ESCAPED = 220
 _NAME = 80
@@ -52,7 +56,7 @@ def reminder(found: Nudge) -> Post:
         head = f"{said} ({group})"
         line = words.line(found.shown, found.today, with_owner=False)
     text = f"{head}\n{line}"
-    return Post(text=text, blocks=[section(text), *buttons(found.shown)])
+    return Post(text=text, blocks=[section(text), *words.buttons(found.shown)])
 
 
 def digest(found: Digest) -> Post:
@@ -62,12 +66,19 @@ def digest(found: Digest) -> Post:
         text = f"*{name}:* nothing waits for you any more. Thank you!"
         return paragraph(text)
     head = f":calendar: *This week in {name}: what waits for you*"
-    blocks: list[Block] = [section(head), *_actions(found), *_reviews(found)]
-    blocks += _rounds(found)
-    blocks += [call_cards.waiting(each) for each in found.calls[:SHOWN_OTHERS]]
-    blocks += _listed(_polls(found, _where(found.sig)))
-    blocks += _listed(_meeting(found.meeting, _where(found.sig)))
-    blocks += _listed(_sections(found))
+    blocks: list[Block] = [section(head)]
+    for action in found.actions:
+        said = words.line(action, found.today, with_owner=False)
+        blocks += [section(said), *words.buttons(action)]
+    channel = found.sig.channel_id
+    where = f"<#{channel}>" if channel else "the group's channel"
+    if found.more:
+        blocks.append(section(f"… and {found.more} more: `/action mine` in {where}"))
+    blocks += [*_reviews(found), *_rounds(found)]
+    blocks += map(call_cards.waiting, found.calls[:SHOWN_OTHERS])
+    for lines in _polls(found, where), _meeting(found.meeting, where), _sections(found):
+        if text := "\n".join(f"• {line}" for line in lines):
+            blocks.append(section(text))
     blocks += row(*_settings(found.sig, PAUSE, STOP))
     return Post(text=f"{head}\n{_counted(found)}", blocks=blocks)
 
@@ -78,8 +89,7 @@ def with_open_work(post: Post, work: OpenWork) -> Post:
         return post
     lines = [f"*Open actions:* {_numbers(work)}."]
     lines += [f"• {_title(each)}" for each in work.actions[:_TITLES]]
-    if len(work.actions) > _TITLES:
-        more = len(work.actions) - _TITLES
+    if more := len(work.actions[_TITLES:]):
         lines.append(f"… and {more} more: `/action list`")
     text = cut("\n".join(lines), SECTION_LIMIT)
     return Post(text=f"{post.text}\n{text}", blocks=[*post.blocks, section(text)])
@@ -106,29 +116,12 @@ def setting(found: Setting) -> Post:
     return paragraph(text, *_settings(found.sig, *choices))
 
 
-def read_group(value: str) -> int:
-    """Read of which group a button about the summary is.
-
-    Raises:
-        ValueError: it is not what a button of ours says.
-    """
-    return int(value)
-
-
-def _actions(found: Digest) -> Iterator[Block]:
-    for each in found.actions:
-        yield section(words.line(each, found.today, with_owner=False))
-        yield from buttons(each)
-    if found.more:
-        yield section(f"… and {found.more} more: `/action mine` in {_where(found.sig)}")
-
-
 def _reviews(found: Digest) -> Iterator[Block]:
     for practice in found.reviews[:SHOWN_OTHERS]:
-        yield section(f"Your review is awaited: {_practice(practice)}")
+        title = mrkdwn(cut(practice.content.title, _SHORT))
+        yield section(f"Your review is awaited: *{practice.ref}* {title}")
         yield from row(practice_button("Review", practice_buttons.REVIEW, practice))
-    if len(found.reviews) > SHOWN_OTHERS:
-        more = len(found.reviews) - SHOWN_OTHERS
+    if more := len(found.reviews[SHOWN_OTHERS:]):
         yield section(f"… and {count(more, 'more review')}.")
 
 
@@ -140,8 +133,7 @@ def _rounds(found: Digest) -> Iterator[Block]:
             "Silence is consent."
         )
         yield section(text, recommendations.open_button(asked))
-    if len(found.rounds) > SHOWN_OTHERS:
-        more = len(found.rounds) - SHOWN_OTHERS
+    if more := len(found.rounds[SHOWN_OTHERS:]):
         yield section(f"… and {count(more, 'more recommendation')}.")
 
 
@@ -175,12 +167,6 @@ def _sections(found: Digest) -> Iterator[str]:
         yield f"… and {len(found.sections) - SHOWN_OTHERS} more sections."
 
 
-def _listed(lines: Iterator[str]) -> Iterator[Block]:
-    text = "\n".join(f"• {line}" for line in lines)
-    if text:
-        yield section(text)
-
-
 def _counted(found: Digest) -> str:
     actions = len(found.actions) + found.more
     named = (
@@ -197,37 +183,18 @@ def _counted(found: Digest) -> str:
 
 def _numbers(work: OpenWork) -> str:
     """Count, so that the chair sees what is missing and nobody is pointed at."""
-    total = len(work.actions)
-    found = [
-        f"{number} {words_of}"
-        for number, words_of in (
-            (work.overdue, "past the due date"),
-            (work.without_owner, "without an owner"),
-            (work.without_date, "without a date"),
-        )
-        if number
-    ]
-    return f"{total} ({', '.join(found)})" if found else str(total)
+    lacks = {
+        "past the due date": work.overdue,
+        "without an owner": work.without_owner,
+        "without a date": work.without_date,
+    }
+    found = ", ".join(f"{number} {what}" for what, number in lacks.items() if number)
+    return f"{len(work.actions)} ({found})" if found else str(len(work.actions))
 
 
 def _title(action: ActionItem) -> str:
     return f"*{action.ref}* {cut(mrkdwn(action.title), _ESCAPED)}"
 
 
-def _practice(practice: Practice) -> str:
-    return f"*{practice.ref}* {mrkdwn(cut(practice.content.title, _SHORT))}"
-
-
-def _where(sig: Sig) -> str:
-    return f"<#{sig.channel_id}>" if sig.channel_id else "the group's channel"
-
-
 def _settings(sig: Sig, *choices: str) -> list[ButtonElement]:
     return [button(_CHOICES[each], each, str(sig.id)) for each in choices]
-
-
-_CHOICES = {
-    PAUSE: "Pause these for 4 weeks",
-    STOP: "Stop these",
-    RESUME: "Send them again",
-}

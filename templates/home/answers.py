@@ -4,27 +4,19 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    ActionsBlock,
-    ButtonElement,
-    InputBlock,
-    Option,
-    StaticSelectElement,
-)
 from slack_sdk.models.views import View
 
 from bot.domain.sigs import Sig
+from templates import forms
 from templates import help as helps
 from templates.home import buttons
 from templates.home.buttons import first_steps
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, button, paragraph, row, section
 from templates.text import cut, mrkdwn, plain
 from templates.wishes import Wish
 
 WHICH = "home_which_group"
 IN_GROUP = "home_in_group"
-_FIELD = "group"
-_VALUE = "value"
 _NAME = 75
 _MOST = 100
 _MOST_BUTTONS = 20
@@ -98,24 +90,28 @@ _HELLO = (
     "I look after *{}*. Write me *next meeting*, *my actions*, *practices* or a name "
     "such as *P-7*, *M-4* or *A-13*; or press a button."
 )
+_MOST_ASKED = {
+    buttons.MEETING: "Next meeting",
+    buttons.ACTIONS: "My actions",
+    buttons.PRACTICES: "My practices",
+    buttons.PROPOSE: "Share a practice",
+    buttons.NEW_ACTION: "New action",
+}
 
 
 def hello(sig: Sig, *, with_commands: bool = False) -> Post:
     """Say what one can ask for, with buttons for what is asked most."""
     text = _HELLO.format(mrkdwn(sig.name))
-    named = (
-        ("Next meeting", buttons.MEETING),
-        ("My actions", buttons.ACTIONS),
-        ("My practices", buttons.PRACTICES),
-        ("Share a practice", buttons.PROPOSE),
-        ("New action", buttons.NEW_ACTION),
-    )
-    found = [buttons.button(name, action_id, sig.id) for name, action_id in named]
-    more = section("\n".join(_commands()))
+    found = [buttons.button(name, each, sig.id) for each, name in _MOST_ASKED.items()]
     if not with_commands:
-        found.append(buttons.button("All commands", buttons.HELP, sig.id))
-    blocks = [section(text), ActionsBlock(elements=found)]
-    return Post(text=text, blocks=[*blocks, more] if with_commands else blocks)
+        every = buttons.button("All commands", buttons.HELP, sig.id)
+        return paragraph(text, *found, every)
+    lines = ["*All commands*, with examples when you add `help`:"]
+    for command in helps.COMMANDS:
+        words = ", ".join(helps.subcommands(command))
+        lines.append(f"• `{command}`: {cut(words, _ASKED)}")
+    blocks = [section(text), *row(*found), section("\n".join(lines))]
+    return Post(text=text, blocks=blocks)
 
 
 def understood(sig: Sig, wishes: Sequence[Wish]) -> Post:
@@ -132,8 +128,7 @@ def understood(sig: Sig, wishes: Sequence[Wish]) -> Post:
         for wish, action_id in zip(wishes, buttons.WISHES, strict=False)
     ]
     ways.append(buttons.button("Something else", buttons.MORE, sig.id))
-    said = section(mrkdwn(text))
-    return Post(text=mrkdwn(text), blocks=[said, ActionsBlock(elements=ways)])
+    return paragraph(mrkdwn(text), *ways)
 
 
 def _asked(wish: Wish) -> str:
@@ -145,17 +140,14 @@ def _asked(wish: Wish) -> str:
 
 def welcome(sig: Sig) -> Post:
     """Greet somebody who came into the channel of a group: no reminder follows."""
-    text = _WELCOME.format(mrkdwn(sig.name))
-    start = buttons.button("Start", buttons.START, sig.id, style="primary")
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[start])])
+    return paragraph(_WELCOME.format(mrkdwn(sig.name)), buttons.start(sig.id))
 
 
 def come_in(sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None) -> Post:
     """Ask somebody to come into the group; what they asked for is shown then."""
     text = _COMES_IN.format(mrkdwn(sig.name), first_steps(asks_cluster=asks_cluster))
     asked = f"{asks.command} {asks.about}" if asks else ""
-    start = buttons.button("Start", buttons.START, sig.id, about=asked, style="primary")
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=[start])])
+    return paragraph(text, buttons.start(sig.id, asked))
 
 
 def nowhere() -> Post:
@@ -165,49 +157,28 @@ def nowhere() -> Post:
 
 def which(groups: Sequence[Sig], asked: str) -> Post:
     """Ask which group somebody means who wrote to the bot."""
-    text = "You are in several groups. Which one do you mean?"
-    named = groups[:_MOST_BUTTONS]
-    elements = [
-        ButtonElement(
-            text=plain(sig.name, _NAME),
-            action_id=f"{IN_GROUP}_{at}",
-            value=json.dumps({"g": sig.id, "a": cut(asked, _ASKED)}),
-        )
-        for at, sig in enumerate(named)
-    ]
-    return Post(text=text, blocks=[section(text), ActionsBlock(elements=elements)])
+    ways = []
+    for at, sig in enumerate(groups[:_MOST_BUTTONS]):
+        value = json.dumps({"g": sig.id, "a": cut(asked, _ASKED)})
+        ways.append(button(plain(sig.name, _NAME), f"{IN_GROUP}_{at}", value))
+    return paragraph("You are in several groups. Which one do you mean?", *ways)
 
 
 def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
     """Ask which group a shortcut is for; the shortcut travels along."""
-    options = [
-        Option(value=str(sig.id), label=plain(sig.name, _NAME))
-        for sig in groups[:_MOST]
-    ]
-    menu = StaticSelectElement(action_id=_VALUE, options=options)
-    asks = InputBlock(block_id=_FIELD, label="Which group is it for?", element=menu)
-    return View(
-        type="modal",
-        callback_id=WHICH,
-        title="Which group?",
-        submit="Go on",
-        close="Cancel",
-        private_metadata=json.dumps({"s": callback_id}),
-        blocks=[asks],
+    return asking_group(WHICH, {"s": callback_id}, groups[:_MOST])
+
+
+def asking_group(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:
+    """Return a form that asks for one of somebody's groups, and remembers ``meta``."""
+    names = {str(sig.id): sig.name for sig in groups}
+    asks = forms.menu(
+        "group", "Which group is it for?", names, None, placeholder=None, required=True
     )
+    return forms.dialog(form, meta, [asks], title="Which group?", submit="Go on")
 
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:
     """Read the group that was chosen, and the shortcut it is for."""
-    meta = json.loads(view.get("private_metadata") or "{}")
-    values: Mapping[str, Any] = view.get("state", {}).get("values", {})
-    chosen = values.get(_FIELD, {}).get(_VALUE, {}).get("selected_option") or {}
-    return int(chosen.get("value") or 0), str(meta.get("s") or "")
-
-
-def _commands() -> list[str]:
-    lines = ["*All commands*, with examples when you add `help`:"]
-    for command in helps.COMMANDS:
-        words = ", ".join(helps.subcommands(command))
-        lines.append(f"• `{command}`: {cut(words, _ASKED)}")
-    return lines
+    chosen = int(forms.read_typed(view).get("group") or 0)
+    return chosen, str(forms.unpacked(view).get("s") or "")

@@ -1,14 +1,12 @@
 """Buttons and menus of Home and of answers to whoever speaks to the bot."""
 
 import json
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Mapping
 
-from slack_sdk.models.blocks import ButtonElement, Option, StaticSelectElement
+from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.home import Home, Page, Part
-from bot.domain.sigs import Sig
-from templates.text import plain
+from bot.domain.home import Part
+from templates import messages
 
 GROUP = "home_group"
 BEFORE = "home_before"
@@ -28,20 +26,18 @@ RSVPS = "home_rsvps"
 STATUS = "home_status"
 # Does what somebody asked for in their own words, once they said yes.
 WISHES = ("home_wish", "home_other_wish")
-COMMANDS: Mapping[str, tuple[str, str]] = {
-    NEW_ACTION: ("/action", ""),
-    PROPOSE: ("/practice", "new"),
-    MEETING: ("/meeting", "next"),
-    ACTIONS: ("/action", "mine"),
-    PRACTICES: ("/practice", "mine"),
-    ALL_ACTIONS: ("/action", "list open"),
-    MINUTES: ("/meeting", "minutes"),
-    RSVPS: ("/meeting", "rsvp"),
-    STATUS: ("/sig", "status"),
-    **dict.fromkeys(WISHES, ("", "")),
+COMMANDS: Mapping[str, str] = {
+    NEW_ACTION: "/action",
+    PROPOSE: "/practice new",
+    MEETING: "/meeting next",
+    ACTIONS: "/action mine",
+    PRACTICES: "/practice mine",
+    ALL_ACTIONS: "/action list open",
+    MINUTES: "/meeting minutes",
+    RSVPS: "/meeting rsvp",
+    STATUS: "/sig status",
+    **dict.fromkeys(WISHES, ""),
 }
-_OPTION_TEXT = 75
-_MOST = 100
 
 
 def button(
@@ -60,35 +56,21 @@ def button(
     return ButtonElement(text=text, action_id=action_id, value=carried, style=style)
 
 
+def start(sig_id: int, about: str = "") -> ButtonElement:
+    """Return the button by which somebody comes in."""
+    return button("Start", START, sig_id, about=about, style="primary")
+
+
 def read(value: str) -> tuple[int, str]:
     """Read the group that a button carries, and what it is about.
 
     Raises:
         ValueError: it is not what a button of ours says.
     """
-    said = json.loads(value)
-    if not isinstance(said, dict) or not isinstance(said.get("g"), int):
+    said = messages.read_value(value)
+    if not isinstance(said.get("g"), int):
         raise ValueError("no group")  # noqa: TRY004 - wrong content, not a wrong type
     return said["g"], str(said.get("a") or "")
-
-
-def pager(page: Page[Any]) -> list[ButtonElement]:
-    """Return the buttons to the other pages of a list on Home."""
-    left = page.total - page.offset - len(page.items)
-    ways = ((BEFORE, "Back", page.before), (AFTER, f"More ({left})", page.after))
-    return [
-        ButtonElement(text=text, action_id=action_id, value=f"{page.part}:{offset}")
-        for action_id, text, offset in ways
-        if offset is not None
-    ]
-
-
-def fold(home: Home) -> ButtonElement:
-    """Return the button that shows the rest of Home, or hides it again."""
-    text, action_id, at = (
-        ("Less", BEFORE, 0) if home.is_unfolded else ("More", AFTER, 1)
-    )
-    return ButtonElement(text=text, action_id=action_id, value=f"{Part.REST}:{at}")
 
 
 def read_page(value: str) -> tuple[Part, int]:
@@ -101,22 +83,8 @@ def read_page(value: str) -> tuple[Part, int]:
     return Part(part), int(offset)
 
 
-def groups(known: Sequence[Sig], chosen: Sig) -> StaticSelectElement:
-    """Return the menu of somebody's groups."""
-    options = {each.id: _option(each) for each in known[:_MOST]}
-    return StaticSelectElement(
-        action_id=GROUP,
-        options=list(options.values()),
-        initial_option=options.get(chosen.id),
-    )
-
-
 def first_steps(*, asks_cluster: bool) -> str:
     """Say what happens after *Start*."""
     if asks_cluster:
         return "Press *Start*: I ask which cluster you speak for, and you are in."
     return "Press *Start*, and you are in."
-
-
-def _option(sig: Sig) -> Option:
-    return Option(value=str(sig.id), label=plain(sig.name, _OPTION_TEXT))

@@ -4,34 +4,38 @@ At most a hundred blocks: each list has its size (``bot.domain.home.SIZES``), an
 text is cut, so that the whole stays far below Slack's 250 kB.
 """
 
-import json
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     DividerBlock,
     HeaderBlock,
-    InteractiveElement,
     MarkdownTextObject,
     SectionBlock,
+    StaticSelectElement,
 )
 from slack_sdk.models.views import View
 
-from bot.domain.home import Home, Page, Screen
+from bot.domain.home import Home, OwnSection, Page, Part, Screen
 from bot.domain.sigs import Sig
-from templates import privacy
+from bot.domain.whitepaper import SectionState
+from templates import forms, options, privacy, rsvps, status
+from templates.actions.words import DONE, SHOW, SNOOZE
+from templates.documents.words import long_date
 from templates.forms import note
-from templates.home import buttons, holes, parts, short
+from templates.home import buttons, short
 from templates.home.buttons import first_steps
-from templates.messages import button, section
+from templates.meetings import cards
+from templates.messages import button, row, section
 from templates.text import cut, mrkdwn, plain
 
 CALLBACK = "home"
 NOTICE = "home_notice"
 _NAME = 150
 _SAID = 600
+_TITLE = 200
+_SUMMARY = 1500
 _NOWHERE = (
     "*Welcome! You are in none of my groups yet.*\n"
     "A group works in a channel of this workspace. Go to the channel of yours and type "
@@ -42,108 +46,141 @@ _NOWHERE = (
     "`/sig setup` in its channel."
 )
 _NEWCOMER = "*Welcome!*\n{} Then your meetings, actions and practices are on this page."
+_STATES = {
+    SectionState.EMPTY: "not begun",
+    SectionState.DRAFT: "a draft",
+    SectionState.IN_REVIEW: "being read",
+    SectionState.AGREED: "agreed",
+}
 
 
 def view(screen: Screen, *, notice: str = "") -> View:
     """Return Home; ``notice`` is what the last press came to, escaped mrkdwn."""
-    return View(
-        type="home",
-        callback_id=CALLBACK,
-        private_metadata=_meta(screen.sig),
-        blocks=[*_notice(notice), *_blocks(screen)],
-    )
+    sig = screen.sig
+    blocks = [*_blocks(screen, sig)] if sig else [section(_NOWHERE)]
+    if notice:
+        text = MarkdownTextObject(text=cut(notice, _SAID), verbatim=True)
+        blocks = [SectionBlock(block_id=NOTICE, text=text), DividerBlock(), *blocks]
+    # It tells a button on Home which group it is about.
+    meta = forms.packed({"g": sig.id, "c": sig.channel_id} if sig else {})
+    return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
 
 
-def _meta(sig: Sig | None) -> str:
-    """Return what tells a button on Home which group it is about."""
-    meta = {"g": sig.id, "c": sig.channel_id} if sig else {}
-    return json.dumps(meta, separators=(",", ":"))
-
-
-def _notice(said: str) -> list[Block]:
-    if not said:
-        return []
-    text = MarkdownTextObject(text=cut(said, _SAID), verbatim=True)
-    return [SectionBlock(block_id=NOTICE, text=text), DividerBlock()]
-
-
-def _blocks(screen: Screen) -> list[Block]:
-    if screen.sig is None:
-        return [section(_NOWHERE)]
-    head: list[Block] = [HeaderBlock(text=plain(screen.sig.name, _NAME))]
-    choice = _choice(screen, screen.sig)
+def _blocks(screen: Screen, sig: Sig) -> Iterator[Block]:
+    yield HeaderBlock(text=plain(sig.name, _NAME))
+    if len(screen.groups) > 1:
+        yield _choice(screen.groups[: options.MOST], sig)
     if screen.refused:
-        return [*head, *choice, section(mrkdwn(screen.refused))]
-    if screen.home is None:
-        start = buttons.button("Start", buttons.START, screen.sig.id, style="primary")
-        steps = first_steps(asks_cluster=screen.asks_cluster)
-        said = section(_NEWCOMER.format(steps))
-        return [*head, *choice, said, ActionsBlock(elements=[start])]
-    short_screen = short.lines(screen.home, buttons.fold(screen.home))
-    rest = _rest(screen.home) if screen.home.is_unfolded else []
-    return [*head, *choice, *short_screen, *rest]
+        yield section(mrkdwn(screen.refused))
+    elif screen.home is None:
+        yield section(_NEWCOMER.format(first_steps(asks_cluster=screen.asks_cluster)))
+        yield from row(buttons.start(sig.id))
+    elif screen.home.is_unfolded:
+        less = button("Less", buttons.BEFORE, f"{Part.REST}:0")
+        yield from (*short.lines(screen.home, less), *_rest(screen.home))
+    else:
+        more = button("More", buttons.AFTER, f"{Part.REST}:1")
+        yield from short.lines(screen.home, more)
 
 
-def _choice(screen: Screen, chosen: Sig) -> list[Block]:
-    if len(screen.groups) < 2:  # noqa: PLR2004 - nothing to choose from
-        return []
+def _choice(groups: Sequence[Sig], chosen: Sig) -> Block:
+    offered = {each.id: options.option(str(each.id), each.name) for each in groups}
+    menu = StaticSelectElement(
+        action_id=buttons.GROUP,
+        options=list(offered.values()),
+        initial_option=offered.get(chosen.id),
+    )
     text = MarkdownTextObject(text="You are in several groups. Show me:", verbatim=True)
-    menu = buttons.groups(screen.groups, chosen)
-    return [SectionBlock(block_id="home_groups", text=text, accessory=menu)]
+    return SectionBlock(block_id="home_groups", text=text, accessory=menu)
 
 
-def _quick(home: Home) -> ActionsBlock:
-    sig_id = home.sig.id
-    found: list[InteractiveElement] = []
-    if home.may_record:
-        found.append(buttons.button("New action", buttons.NEW_ACTION, sig_id))
-    found.append(buttons.button("Next meeting", buttons.MEETING, sig_id))
-    found.append(buttons.button("Help", buttons.HELP, sig_id))
-    found.append(button("My data", privacy.MINE, str(sig_id)))
-    return ActionsBlock(block_id="home_quick", elements=found)
-
-
-def _rest(home: Home) -> list[Block]:
-    blocks = [DividerBlock(), *parts.meeting(home), _quick(home)]
-    blocks += _list("Your actions", home.actions, parts.actions(home))
+def _rest(home: Home) -> Iterator[Block]:
+    yield from (DividerBlock(), *_meeting(home), *_quick(home))
+    yield from _list("Your actions", home.actions, _actions(home))
     if not home.actions.total:
-        praise = " Well done!" if home.has_finished else ""
-        blocks.append(note(f"None is open.{praise}"))
-    blocks += _list("Your practices", home.practices, parts.practices(home))
+        yield note("None is open." + (" Well done!" if home.has_finished else ""))
+    practices = map(short.practice, home.practices.items)
+    yield from _list("Your practices", home.practices, practices)
     if not home.practices.total and home.may_submit:
-        blocks.append(
-            note("None yet. Share what works in your place: three answers do.")
-        )
+        yield note("None yet. Share what works in your place: three answers do.")
     if home.reviews.total:
-        blocks += _list("Waiting for your review", home.reviews, parts.reviews(home))
+        reviews = map(short.review, home.reviews.items)
+        yield from _list("Waiting for your review", home.reviews, reviews)
     if home.polls.total:
-        blocks += _list("Waiting for your answer", home.polls, parts.polls(home))
+        polls = (short.poll(each, home.sig.id) for each in home.polls.items)
+        yield from _list("Waiting for your answer", home.polls, polls)
     if home.unanswered:
-        blocks += [DividerBlock(), *parts.calls(home)]
+        yield from (DividerBlock(), *short.calls(home))
     if home.rounds.total:
-        title = "Waiting for the word of your cluster"
-        blocks += _list(title, home.rounds, parts.rounds(home))
-    blocks += [DividerBlock(), section(parts.paper(home))]
-    if home.sections.total:
-        blocks += parts.sections(home)
-        blocks += _pager(home.sections)
+        rounds = map(short.recommendation, home.rounds.items)
+        yield from _list("Waiting for the word of your cluster", home.rounds, rounds)
+    yield from (DividerBlock(), *_paper(home))
     if home.holes is not None:
-        blocks += [DividerBlock(), *holes.blocks(home, home.holes)]
-    return blocks
+        yield from (DividerBlock(), section("*For you who lead the group*"))
+        holes = [*short.holes(home, home.holes)]
+        yield from holes or [section("Nothing needs you just now.")]
 
 
-def _list(title: str, page: Page[Any], rows: Sequence[Block]) -> list[Block]:
-    where = ""
+def _meeting(home: Home) -> Iterator[Block]:
+    """Show more of the next meeting: where it is, and who comes."""
+    if home.next is not None:
+        summary = cards.summary(home.next.meeting)
+        yield section(cut(f"*Next meeting*\n{summary}", _SUMMARY))
+        if home.next.forecast.seats:
+            yield note(cut(rsvps.counts(home.next.forecast), _SUMMARY))
+
+
+def _quick(home: Home) -> list[Block]:
+    named = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
+    named |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
+    ways = (buttons.button(text, each, home.sig.id) for each, text in named.items())
+    data = button("My data", privacy.MINE, str(home.sig.id))
+    return row(*ways, data, block_id="home_quick")
+
+
+def _actions(home: Home) -> Iterator[Block]:
+    """Show what somebody has to do, each with its buttons."""
+    named = {DONE: "Done", SNOOZE: "Snooze", SHOW: "Show"}
+    for to_do in home.actions.items:
+        value = f"{home.sig.id}:{to_do.number}"
+        ways = (button(text, each, value) for each, text in named.items())
+        yield section(short.action(home, to_do))
+        yield from row(*ways, block_id=f"home_action_{to_do.number}")
+
+
+def _paper(home: Home) -> Iterator[Block]:
+    """Say how far the paper is, and which sections somebody writes."""
+    yield section(f"*White paper:* {status.drafted(home.edition)}.")
+    if home.sections.total:
+        lines = (_section(home, each) for each in home.sections.items)
+        yield section("\n".join(("You write:", *lines)))
+        yield from _pager(home.sections)
+
+
+def _section(home: Home, own: OwnSection) -> str:
+    facts = [_STATES[own.state]]
+    if own.due_on is not None:
+        is_late = own.due_on < home.today and own.state is SectionState.EMPTY
+        was = ":warning: was due" if is_late else "due"
+        facts.append(f"{was} on {long_date(own.due_on)}")
+    return f"• {mrkdwn(cut(own.title, _TITLE))}: {', '.join(facts)}"
+
+
+def _list(title: str, page: Page[Any], rows: Iterable[Block]) -> list[Block]:
+    where = f" ({page.total})" if page.total else ""
     if page.total > page.size:
         last = page.offset + len(page.items)
         where = f", {page.offset + 1} to {last} of {page.total}"
-    elif page.total:
-        where = f" ({page.total})"
     return [DividerBlock(), section(f"*{title}*{where}"), *rows, *_pager(page)]
 
 
 def _pager(page: Page[Any]) -> list[Block]:
-    found = buttons.pager(page)
-    if not found:
-        return []
-    return [ActionsBlock(block_id=f"home_pages_{page.part}", elements=found)]
+    """Return the buttons to the other pages of a list."""
+    more = f"More ({page.total - page.offset - len(page.items)})"
+    ways = (buttons.BEFORE, "Back", page.before), (buttons.AFTER, more, page.after)
+    found = (
+        button(text, action_id, f"{page.part}:{offset}")
+        for action_id, text, offset in ways
+        if offset is not None
+    )
+    return row(*found, block_id=f"home_pages_{page.part}")

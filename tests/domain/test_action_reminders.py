@@ -55,7 +55,7 @@ def an_owner(zone="Europe/Brussels", **person):
 def days(task, member=None, sig=None):
     """Return the local days and hours on which somebody is reminded."""
     member, sig = member or an_owner(), sig or Sig()
-    zone = ZoneInfo(reminders.zone(member, sig))
+    zone = sig.clock_of(member.person.zone)
     return [
         each.due_at.astimezone(zone).replace(tzinfo=None)
         for each in reminders.reminders(task, member, sig)
@@ -166,8 +166,11 @@ def test_whoever_cannot_be_reached_is_not_reminded():
 
 def test_an_unknown_zone_is_read_as_that_of_the_group():
     member = an_owner("Nowhere/Atall")
+    sig = Sig(zone="Asia/Kolkata")
 
-    assert reminders.zone(member, Sig(zone="Asia/Kolkata")) == "Asia/Kolkata"
+    first = next(reminders.reminders(a_task(), member, sig))
+
+    assert first.due_at.astimezone(ZoneInfo("Asia/Kolkata")).time() == time(9)
 
 
 @given(MOMENTS, st.sampled_from(ZONES), HOURS, HOURS)

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from meeting_group import a_meeting
 
-from bot.domain.home import SIZES, Holes, Next, Page, start_of
+from bot.domain.home import SIZES, Next, Page, start_of
 from bot.domain.quorum import Forecast
 
 from factories import NOW
@@ -51,9 +51,3 @@ def test_when_a_quorum_is_in_danger(forecast, days, is_in_danger):
     coming = Next(meeting=a_meeting(NOW + timedelta(days=days)), forecast=forecast)
 
     assert coming.is_in_danger(NOW) is is_in_danger
-
-
-def test_holes_are_empty_when_nothing_is_wrong():
-    assert Holes().is_empty
-    assert not Holes(failed=1).is_empty
-    assert not Holes(proposals=("A cluster",)).is_empty

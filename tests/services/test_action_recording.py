@@ -11,6 +11,8 @@ from bot.domain.dates import Ambiguous, Understood
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.sigs import PersonState
 from bot.services import actions
+from bot.services.actions import understanding
+from bot.services.actions.recording import to_record
 from storage import actions as rows
 from storage import meetings, members, outbox
 
@@ -25,7 +27,7 @@ def hall(database):
 
 
 def understand(hall, typed, name="member"):
-    return hall.do(actions.understand, name, typed=typed)
+    return hall.do(understanding.understand, name, typed=typed)
 
 
 def record(hall, name="member", *, source="1", **changes):
@@ -235,11 +237,11 @@ def test_observers_and_externals_record_nothing(hall):
 
 
 def test_the_form_offers_the_meetings_and_presets_the_one_that_runs(hall):
-    assert hall.do(actions.to_record, "member", draft=Draft()).draft.meeting is None
+    assert hall.do(to_record, "member", draft=Draft()).draft.meeting is None
     hall.start()
 
-    offered = hall.do(actions.to_record, "member", draft=Draft())
-    linked = hall.do(actions.to_record, "member", draft=Draft(decision=1))
+    offered = hall.do(to_record, "member", draft=Draft())
+    linked = hall.do(to_record, "member", draft=Draft(decision=1))
 
     assert offered.draft.meeting == hall.number
     assert [each.number for each in offered.meetings] == [hall.number]

@@ -10,6 +10,7 @@ from action_group import Office, days
 from exchange_files import CORPUS
 
 from bot.domain.actions import ActionStatus
+from bot.domain.actions.listing import Filter, read_filter
 from bot.domain.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -95,7 +96,7 @@ def test_an_external_sees_and_does_their_own_only(office):
         office.do(working.done, "guest", number=1)
     with pytest.raises(NotAllowedError):
         office.do(showing.show, "guest", named="A-1")
-    found = office.do(showing.typed, "guest", text="all")
+    found = office.do(showing.listed, "guest", chosen=read_filter("all"))
     office.do(working.done, "guest", number=2)
 
     assert [each.action.ref for each in found.found] == ["A-2"]
@@ -178,9 +179,9 @@ def test_lists_put_what_waits_longest_first_and_count_what_is_missing(office):
     office.add("Of others", owner="other", due_on=days(1))
     office.add("Over", status=ActionStatus.DONE, done_on=days(-1))
 
-    every = office.do(showing.typed, "member", text="")
-    late = office.do(showing.typed, "member", text="overdue")
-    own = office.do(showing.mine, "member")
+    every = office.do(showing.listed, "member", chosen=read_filter(""))
+    late = office.do(showing.listed, "member", chosen=read_filter("overdue"))
+    own = office.do(showing.listed, "member", chosen=Filter(is_mine=True))
 
     assert [each.action.title for each in every.found] == [
         "Late",
@@ -188,7 +189,8 @@ def test_lists_put_what_waits_longest_first_and_count_what_is_missing(office):
         "Soon",
         "Some day",
     ]
-    assert (every.overdue, every.without_owner, every.without_date) == (1, 1, 1)
+    work = every.work
+    assert (work.overdue, work.without_owner, work.without_date) == (1, 1, 1)
     assert [each.action.title for each in late.found] == ["Late"]
     assert [each.action.title for each in own.found] == ["Late", "Soon"]
     assert own.chosen.is_mine
@@ -196,14 +198,17 @@ def test_lists_put_what_waits_longest_first_and_count_what_is_missing(office):
 
 def test_a_word_that_says_nothing_in_a_list_is_told(office):
     with pytest.raises(InvalidInputError, match="“lately”"):
-        office.do(showing.typed, "member", text="open lately")
+        office.do(showing.listed, "member", chosen=read_filter("open lately"))
 
 
 def test_a_list_of_a_meeting_that_is_not_there_says_so(office):
-    assert office.do(showing.typed, "chair", text="meeting M-1").found == ()
+    assert (
+        office.do(showing.listed, "chair", chosen=read_filter("meeting M-1")).found
+        == ()
+    )
 
     with pytest.raises(NotFoundError, match="M-99"):
-        office.do(showing.typed, "chair", text="meeting M-99")
+        office.do(showing.listed, "chair", chosen=read_filter("meeting M-99"))
 
 
 def test_links_are_set_and_taken_away(office):
@@ -267,8 +272,12 @@ def test_the_sample_group_is_overdue_and_late_as_expected(database):
     sig = the_sample_group(database)
     caller = a_caller(database, sig, Role.CHAIR)
 
-    found = showing.typed(database, lambda: day, caller=caller, text="all").found
-    late = showing.typed(database, lambda: day, caller=caller, text="overdue").found
+    found = showing.listed(
+        database, lambda: day, caller=caller, chosen=read_filter("all")
+    ).found
+    late = showing.listed(
+        database, lambda: day, caller=caller, chosen=read_filter("overdue")
+    ).found
 
     def keys(chosen, shown=found):
         return sorted(each.action.key for each in shown if chosen(each))

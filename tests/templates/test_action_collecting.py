@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bot.domain.actions.drafts import Draft
-from bot.domain.actions.messages import (
+from bot.domain.actions.lines import (
     Collected,
     Said,
     dated,

@@ -9,7 +9,8 @@ from factories_meetings import a_meeting
 from hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
-from bot.domain.actions.reminders import Digest, Nudge, OpenWork, Setting
+from bot.domain.actions.listing import OpenWork
+from bot.domain.actions.reminders import Digest, Nudge, Setting
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Section, SectionMode
 from templates.actions import reminders as views
@@ -118,7 +119,7 @@ def test_the_summary_can_be_paused_where_it_stands():
     *_, pause, stop = elements(post)
     assert (pause["action_id"], pause["value"]) == ("digest_pause", "7")
     assert (stop["action_id"], stop["value"]) == ("digest_stop", "7")
-    assert views.read_group(stop["value"]) == 7
+    assert int(stop["value"]) == 7
 
 
 @pytest.mark.parametrize(

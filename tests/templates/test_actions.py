@@ -10,10 +10,11 @@ from hypothesis import strategies as st
 from meeting_group import a_meeting
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
-from bot.domain.actions.carrying import Raised, ToAssign
+from bot.domain.actions.carrying import Raised
 from bot.domain.actions.listing import Filter, Listing, Which, read_filter
-from bot.domain.actions.telling import Notice, Story, Verb, Worked
-from templates.actions import answers, cards, carried, files, forms, lists
+from bot.domain.actions.states import Verb
+from bot.domain.actions.telling import Notice, Story, Worked
+from templates.actions import answers, cards, carried, files, forms
 from templates.messages import Post
 from templates.text import size
 
@@ -41,21 +42,21 @@ def shown(number=13, **changes):
 
 def everything(each):
     """Yield all that is ever shown of an action item."""
-    worked = Worked(shown=each, before=ActionStatus.OPEN, today=TODAY)
+    worked = Worked(shown=each, today=TODAY)
     yield cards.story(Story(shown=each, today=TODAY, may_work=True, section=HOSTILE))
     yield cards.story(Story(shown=each, today=TODAY, may_work=False))
     for answer in (
-        *(answers.done, answers.cancelled, answers.changed, answers.assigned),
+        *(answers.changed, answers.assigned),
         *(answers.taken, answers.moved, answers.snoozed, answers.evidenced),
         answers.linked,
     ):
         yield answer(worked)
     for verb in Verb:
         yield answers.notice(Notice(shown=each, verb=verb, today=TODAY))
-    yield carried.to_assign(ToAssign(actions=[each] * 20, sig_id=1, today=TODAY))
-    raised = Raised(meeting=a_meeting(), actions=[each] * 20, today=TODAY)
+    yield carried.to_assign(Raised(actions=[each] * 20, today=TODAY))
+    raised = Raised(meeting=a_meeting().ref, actions=[each] * 20, today=TODAY)
     yield carried.carried(raised)
-    yield lists.listing(a_list([each] * 11))
+    yield cards.listing(a_list([each] * 11))
 
 
 def a_list(found, **chosen):
@@ -98,8 +99,8 @@ def test_the_longest_texts_fit_into_cards_and_forms():
 def test_a_list_says_what_is_missing_and_pages_with_its_filter():
     found = [shown(n, owner=None, due_on=None) for n in range(1, 26)]
 
-    post = lists.listing(a_list(found, which=Which.ALL, meeting=4), offset=10)
-    later = lists.read_place(post.blocks[-1].elements[-1].value)
+    post = cards.listing(a_list(found, which=Which.ALL, meeting=4), offset=10)
+    later = cards.read_place(post.blocks[-1].elements[-1].value)
 
     assert "11 to 20" in post.text
     assert "25 need an owner, 25 need a date" in str(post.blocks[0].to_dict())
@@ -111,10 +112,10 @@ def test_a_list_says_what_is_missing_and_pages_with_its_filter():
 def test_a_list_turns_its_pages_however_long_its_filter_is(sign):
     found = [shown(n) for n in range(1, 26)]
 
-    later = lists.listing(a_list(found, cluster=sign * 1500)).blocks[-1].elements[-1]
+    later = cards.listing(a_list(found, cluster=sign * 1500)).blocks[-1].elements[-1]
 
     assert size(later.to_dict()["value"]) <= 2000
-    assert lists.read_place(later.value).chosen.cluster.startswith(sign * 300)
+    assert cards.read_place(later.value).chosen.cluster.startswith(sign * 300)
 
 
 @given(

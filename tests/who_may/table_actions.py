@@ -2,11 +2,11 @@
 
 from datetime import timedelta
 
-from who_may.asking import Case, Helper, Table, Theirs, asks
+from who_may.asking import Case, Table, Theirs, asks
 from who_may.scene import TODAY
 
+from bot.domain.actions.lines import Said
 from bot.domain.actions.listing import Filter
-from bot.domain.actions.messages import Said
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind
 from bot.domain.returned import Change
@@ -16,7 +16,6 @@ from factories import NOW
 
 READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
 MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
-LOOKS = "looks at an action item that was read"
 
 
 def numbered(name="action_open", **more):
@@ -73,8 +72,6 @@ ACTIONS: Table = {
     "actions.linking.link": nobodys(to="M-1"),
     "actions.linking.unlink": nobodys(to="M-1"),
     "actions.linking.relink": nobodys(typed={"meeting": "M-1"}),
-    "actions.showing.mine": (asks(READ),),
-    "actions.showing.typed": (asks(READ, arguments=lambda _s, _w: {"text": "all"}),),
     "actions.showing.listed": (
         asks(READ, arguments=lambda _s, _w: {"chosen": Filter()}),
     ),
@@ -95,9 +92,5 @@ ACTIONS: Table = {
     "actions.returning.parties": (asks(READ),),
     "actions.returning.check": (asks(MANAGE, arguments=returned),),
     "actions.returning.take": (asks(MANAGE, arguments=returned),),
-    "actions.understanding.next_day": (
-        Case(Helper(words="tells the day of the caller's next meeting")),
-    ),
     "actions.understanding.collect": (asks(RECORD, arguments=a_message),),
-    "actions.common.is_theirs": (Case(Helper(words=LOOKS)),),
 }

@@ -13,7 +13,6 @@ def a_draft(_scene, _who):
 
 
 ACTIONS_RECORDING: Table = {
-    "actions.recording.require_recordable": (asks(ACT),),
     "actions.recording.to_record": (asks(ACT, arguments=a_draft),),
     "actions.recording.record": (
         asks(ACT, arguments=lambda s, w: a_draft(s, w) | {"source": "new"}),

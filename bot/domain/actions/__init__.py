@@ -1,3 +1,148 @@
-"""Action items: who does what until when."""
+"""Action items: who does what until when, and what is derived from that."""
 
-from bot.domain.actions.items import FINISHED, ActionItem, ActionStatus, Shown
+from dataclasses import dataclass
+from datetime import date
+from enum import StrEnum
+from typing import Annotated
+
+from bot.domain.records import (
+    KEY,
+    PARTIES,
+    PARTY,
+    PERSON,
+    SLUG,
+    Asks,
+    Choice,
+    Column,
+    Day,
+    Line,
+    Named,
+    Numbered,
+    Refers,
+    Words,
+)
+from bot.domain.references import Kind, label
+
+
+class ActionStatus(StrEnum):
+    """Where an action stands; overdue is derived, not a state."""
+
+    OPEN = "open"
+    IN_PROGRESS = "in_progress"
+    BLOCKED = "blocked"
+    DONE = "done"
+    CANCELLED = "cancelled"
+
+
+FINISHED = frozenset({ActionStatus.DONE, ActionStatus.CANCELLED})
+# The fields that say by a number what an action item belongs to.
+NUMBERED = {
+    "meeting": Kind.MEETING,
+    "decision": Kind.DECISION,
+    "practice": Kind.PRACTICE,
+}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ActionItem:
+    """One thing to do. ``owner`` and ``co_owners`` are keys of persons or clusters.
+
+    ``due_on``, ``done_on`` and ``snoozed_until`` are dates in the group's home zone.
+    ``meeting``, ``decision`` and ``practice`` are the numbers of what it comes from or
+    belongs to, ``section`` the key of a section of the paper, ``agenda_item`` the id of
+    a point of an agenda; ``permalink`` leads to the message it was made of, with
+    ``said_by`` (a key of a person). ``reason`` is why it is blocked or was cancelled.
+    ``carried`` counts the meetings that left it open; ``recorded_by`` and ``done_by``
+    are ids of persons.
+    """
+
+    id: int = 0
+    number: Annotated[int, Numbered(Kind.ACTION)]
+    key: Annotated[str | None, KEY, Named("id")] = None
+    title: Annotated[str, Line(200), Asks(first=True)]
+    owner: Annotated[str | None, PARTY, Asks(first=True), Asks("cluster")] = None
+    co_owners: Annotated[tuple[str, ...], PARTIES, Asks()] = ()
+    meeting: Annotated[int | None, Refers(Kind.MEETING), Asks(says="{}")] = None
+    due_on: Annotated[date | None, Day(), Named("due"), Asks(first=True)] = None
+    status: Annotated[ActionStatus, Choice(ActionStatus)] = ActionStatus.OPEN
+    done_on: Annotated[date | None, Day()] = None
+    priority: Annotated[str, SLUG] = "normal"
+    note: Annotated[str | None, Words(1000)] = None
+    evidence: Annotated[str | None, Words(300)] = None
+    detail: Annotated[str, Words(3000), Asks()] = ""
+    reason: Annotated[str, Words(300)] = ""
+    snoozed_until: Annotated[date | None, Day()] = None
+    decision: Annotated[int | None, Refers(Kind.DECISION)] = None
+    practice: Annotated[int | None, Refers(Kind.PRACTICE)] = None
+    section: Annotated[str | None, Refers("section")] = None
+    agenda_item: Annotated[int | None, Column("agenda_item_id")] = None
+    permalink: Annotated[str, Line(1000)] = ""
+    said_by: Annotated[str | None, PERSON] = None
+    recorded_by: Annotated[int | None, Column("recorded_by_id")] = None
+    done_by: Annotated[int | None, Column("done_by_id")] = None
+    carried: int = 0
+    version: int = 1
+
+    @property
+    def ref(self) -> str:
+        """The name people say, for example ``A-13``."""
+        return label(Kind.ACTION, self.number)
+
+    @property
+    def links(self) -> dict[str, str]:
+        """The names of what it belongs to, by their fields."""
+        found = {
+            name: label(kind, number)
+            for name, kind in NUMBERED.items()
+            if (number := getattr(self, name)) is not None
+        }
+        return found | {"section": self.section} if self.section else found
+
+    @property
+    def place(self) -> tuple[bool, date, int]:
+        """Where it stands in a list: by due date, then without one, then the rest."""
+        return not self.is_open, self.due_on or date.max, self.number
+
+    def is_overdue(self, today: date) -> bool:
+        """Whether it should have been done before ``today``."""
+        return self.is_open and self.due_on is not None and self.due_on < today
+
+    @property
+    def is_open(self) -> bool:
+        """Whether it is still to be done: neither done nor cancelled."""
+        return self.status not in FINISHED
+
+    @property
+    def needs_owner(self) -> bool:
+        """Whether nobody has it, though it is still to be done."""
+        return self.is_open and self.owner is None
+
+    @property
+    def is_done_late(self) -> bool:
+        """Whether it was done after its due date."""
+        return bool(
+            self.status is ActionStatus.DONE
+            and self.done_on
+            and self.due_on
+            and self.done_on > self.due_on
+        )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Shown:
+    """An action as it is shown; ``owner`` is a title or a name, or nothing yet.
+
+    ``helpers`` are the names of those who help, ``helper_user_ids`` their accounts in
+    the same order; ``people`` are the ids of the persons who own it or help,
+    ``clusters`` those of the clusters, the owner first.
+    """
+
+    action: ActionItem
+    action_id: int
+    sig_id: int = 0
+    owner: str = ""
+    owner_user_id: str | None = None
+    helpers: tuple[str, ...] = ()
+    helper_user_ids: tuple[str | None, ...] = ()
+    people: tuple[int, ...] = ()
+    clusters: tuple[int, ...] = ()

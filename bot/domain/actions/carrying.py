@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from bot.domain.actions.items import ActionItem, ActionStatus, Shown
+from bot.domain.actions import ActionItem, ActionStatus, Shown
 from bot.domain.meetings import Meeting
 
 # So often an open action is carried over before the chair hears of it.
@@ -48,38 +48,21 @@ def to_read_out(
     meeting that was held: what was done before it is an old story, also where a file
     brought it in.
     """
-    done = [
+    news = [
         each
         for each in actions
-        if each.status is ActionStatus.DONE and each.done_on is not None
+        if each.status is ActionStatus.DONE
+        and each.done_on is not None
+        and (last is None or each.done_on >= last)
+        and (each.id not in heard or each.done_on > heard[each.id])
     ]
-    news = [each for each in done if _is_news(each, heard=heard, last=last)]
     return tuple(sorted(news, key=lambda each: (each.done_on, each.number)))
-
-
-def _is_news(
-    action: ActionItem, *, heard: Mapping[int, date], last: date | None
-) -> bool:
-    day = action.done_on
-    if day is None or (last is not None and day < last):
-        return False
-    before = heard.get(action.id)
-    return before is None or day > before
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Raised:
-    """What was carried over from meeting to meeting for the second time."""
-
-    meeting: Meeting
-    actions: Sequence[Shown]
-    today: date
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class ToAssign:
-    """Open action items whose owner is not there any more, or never was."""
+    """What the chair is to look at; ``meeting`` is the name of one that left it."""
 
     actions: Sequence[Shown]
-    sig_id: int
     today: date
+    meeting: str = ""

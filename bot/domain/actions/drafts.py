@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
-from bot.domain.actions.items import Shown
+from bot.domain.actions import Shown
 from bot.domain.clusters import Cluster
 from bot.domain.dates import Reading
 from bot.domain.meetings import Meeting
@@ -13,10 +13,6 @@ from bot.domain.meetings import Meeting
 MAX_TITLE = 200
 MAX_DETAIL = 3000
 MAX_CO_OWNERS = 20
-NO_TEXT = (
-    "Write what is to be done, for example: /action @somebody send the list by 3 "
-    "December."
-)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,13 +1,18 @@
 """Which action items a list shows, and in which order."""
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 
-from bot.domain.actions.items import FINISHED, ActionItem, Shown
+from bot.domain.actions import ActionItem, Shown
 from bot.domain.errors import InvalidInputError
 from bot.domain.references import Kind, is_reference, label, parse
+
+_UNKNOWN = (
+    "I do not understand “{}” here. /action list takes open, overdue or all, and then "
+    "meeting M-4 or cluster and a name, for example: /action list all meeting M-4"
+)
 
 
 class Which(StrEnum):
@@ -47,34 +52,21 @@ def read_filter(typed: str, *, is_mine: bool = False) -> Filter:
     Raises:
         InvalidInputError: a word says nothing here; nothing is left out silently.
     """
-    which, meeting, words = Which.OPEN, None, typed.split()
+    chosen, words = Filter(is_mine=is_mine), typed.split()
     while words:
         word = words.pop(0)
         lowered = word.lower()
-        if lowered in {each.value for each in Which}:
-            which = Which(lowered)
+        if lowered in {*Which}:
+            chosen = replace(chosen, which=Which(lowered))
         elif is_reference(word, Kind.MEETING):
-            meeting = parse(word, Kind.MEETING)
+            chosen = replace(chosen, meeting=parse(word, Kind.MEETING))
         elif lowered == "meeting" and words:
-            meeting = parse(words.pop(0), Kind.MEETING)
+            chosen = replace(chosen, meeting=parse(words.pop(0), Kind.MEETING))
         elif lowered in {"cluster", "of"} and words:
-            return Filter(
-                which=which,
-                meeting=meeting,
-                cluster=" ".join(words),
-                is_mine=is_mine,
-            )
+            return replace(chosen, cluster=" ".join(words))
         else:
-            raise InvalidInputError({"filter": _unknown(word)})
-    return Filter(which=which, meeting=meeting, is_mine=is_mine)
-
-
-def _unknown(word: str) -> str:
-    return (
-        f"I do not understand “{word}” here. /action list takes open, overdue or all, "
-        "and then meeting M-4 or cluster and a name, for example: /action list all "
-        "meeting M-4"
-    )
+            raise InvalidInputError({"filter": _UNKNOWN.format(word)})
+    return chosen
 
 
 def stands_in(action: ActionItem, chosen: Filter, *, today: date) -> bool:
@@ -83,23 +75,30 @@ def stands_in(action: ActionItem, chosen: Filter, *, today: date) -> bool:
         return False
     if chosen.which is Which.OVERDUE:
         return action.is_overdue(today)
-    return chosen.which is Which.ALL or action.status not in FINISHED
+    return chosen.which is Which.ALL or action.is_open
 
 
-def ordered(found: Iterable[Shown], *, today: date) -> tuple[Shown, ...]:
-    """Return what waits first: overdue, by due date, without one, then the rest."""
-    return tuple(sorted(found, key=lambda each: place(each.action, today=today)))
+@dataclass(frozen=True, slots=True, kw_only=True)
+class OpenWork:
+    """What a group has to do, without saying who: ``actions`` are all that are open."""
 
+    actions: tuple[ActionItem, ...]
+    today: date
 
-def place(action: ActionItem, *, today: date) -> tuple[int, date, int]:
-    """Return where an action item stands in a list."""
-    if action.status in FINISHED:
-        group = 2
-    elif action.is_overdue(today):
-        group = 0
-    else:
-        group = 1
-    return group, action.due_on or date.max, action.number
+    @property
+    def overdue(self) -> int:
+        """How many should have been done by now."""
+        return sum(each.is_overdue(self.today) for each in self.actions)
+
+    @property
+    def without_owner(self) -> int:
+        """How many nobody has taken."""
+        return sum(each.owner is None for each in self.actions)
+
+    @property
+    def without_date(self) -> int:
+        """How many have no day by which they are due."""
+        return sum(each.due_on is None for each in self.actions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -113,18 +112,7 @@ class Listing:
     cluster: str = ""
 
     @property
-    def overdue(self) -> int:
-        """How many should have been done before today."""
-        return sum(each.action.is_overdue(self.today) for each in self.found)
-
-    @property
-    def without_owner(self) -> int:
-        """How many wait for an owner."""
-        return sum(not each.owner and each.action.is_open for each in self.found)
-
-    @property
-    def without_date(self) -> int:
-        """How many have no due date."""
-        return sum(
-            each.action.due_on is None and each.action.is_open for each in self.found
-        )
+    def work(self) -> OpenWork:
+        """What of it is still to be done."""
+        actions = tuple(each.action for each in self.found if each.action.is_open)
+        return OpenWork(actions=actions, today=self.today)

@@ -9,8 +9,9 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
+from zoneinfo import ZoneInfo
 
-from bot.domain.actions.items import ActionItem, ActionStatus, Shown
+from bot.domain.actions import ActionStatus, Shown
 from bot.domain.calls import Standing
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import Due
@@ -19,9 +20,8 @@ from bot.domain.permissions import Role
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
-from bot.domain.sigs import Sig, SigState, when_awake
+from bot.domain.sigs import Sig, SigState
 from bot.domain.whitepaper import Section
-from bot.domain.zones import is_known, zone_of
 
 # What waits for somebody who was asked; who is blocked waits for others.
 ACTIVE = frozenset({ActionStatus.OPEN, ActionStatus.IN_PROGRESS})
@@ -73,29 +73,6 @@ class Nudge:
     is_waiting: bool = True
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class OpenWork:
-    """What a group has to do, without saying who: ``actions`` are all that are open."""
-
-    actions: tuple[ActionItem, ...]
-    today: date
-
-    @property
-    def overdue(self) -> int:
-        """How many should have been done by now."""
-        return sum(each.is_overdue(self.today) for each in self.actions)
-
-    @property
-    def without_owner(self) -> int:
-        """How many nobody has taken."""
-        return sum(each.owner is None for each in self.actions)
-
-    @property
-    def without_date(self) -> int:
-        """How many have no day by which they are due."""
-        return sum(each.due_on is None for each in self.actions)
-
-
 def owners(task: Task, members: Iterable[Member]) -> tuple[Member, ...]:
     """Return who is reminded: the owner, or those who speak for the cluster.
 
@@ -126,12 +103,6 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     return sig.state is SigState.ACTIVE and not is_over
 
 
-def zone(member: Member, sig: Sig) -> str:
-    """Return where somebody lives, as far as this machine knows the place."""
-    own = member.person.zone
-    return own if own and is_known(own) else sig.zone
-
-
 def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:
     """Yield the reminders of an action to one who owns it, the earlier first.
 
@@ -140,7 +111,7 @@ def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:
     if task.status not in ACTIVE or not owns(task, member):
         return
     for step, day in steps(task):
-        begin, end = _awake(day, sig, zone(member, sig))
+        begin, end = _awake(day, sig, sig.clock_of(member.person.zone))
         if is_reachable(member, sig, day):
             name = f"action:{task.id}:{step}:{day:%F}:{task.due_on:%F}"
             key = f"{name}:{member.person.id}"
@@ -165,14 +136,12 @@ def digest(member: Member, sig: Sig, now: datetime) -> Due | None:
     There is one a week at most: the key names the week (ISO 8601), wherever on earth
     the person is. After an outage it comes as long as it is of use, never at night.
     """
-    where = zone(member, sig)
-    today = now.astimezone(zone_of(where)).date()
+    here = sig.clock_of(member.person.zone)
+    today = now.astimezone(here).date()
     monday = today - today.weekday() * _DAY
     for week in (monday, monday + _WEEK):
-        windows = (
-            _awake(week + number * _DAY, sig, where) for number in range(_DIGEST_DAYS)
-        )
-        for begin, end in windows:
+        for number in range(_DIGEST_DAYS):
+            begin, end = _awake(week + number * _DAY, sig, here)
             if now < end and is_reachable(member, sig, week):
                 key = digest_key(sig.id, member.person.id, week)
                 return Due(key=key, due_at=begin, not_after=end)
@@ -186,7 +155,7 @@ def is_paused(
     if member.person.id not in paused:
         return False
     until = paused[member.person.id]
-    day = due_at.astimezone(zone_of(zone(member, sig))).date()
+    day = due_at.astimezone(sig.clock_of(member.person.zone)).date()
     return until is None or day < until
 
 
@@ -196,24 +165,18 @@ def digest_key(sig_id: int, person_id: int, day: date) -> str:
     return f"digest:{sig_id}:{year}-W{week:02}:{person_id}"
 
 
-def _awake(day: date, sig: Sig, where: str) -> tuple[datetime, datetime]:
+def _awake(day: date, sig: Sig, here: ZoneInfo) -> tuple[datetime, datetime]:
     """Return when somebody is reminded on a day, and until when it is of use (UTC).
 
     From nine o'clock, or when the quiet hours end; until they begin, or the day ends.
     """
-    here, hours = zone_of(where), (sig.quiet_from, sig.quiet_until)
-    begin = when_awake(
-        datetime.combine(day, _MORNING, here),
-        here.key,
-        quiet_from=hours[0],
-        quiet_until=hours[1],
-    )
+    begin = sig.when_awake(datetime.combine(day, _MORNING, here), here.key)
     if begin.astimezone(here).date() != day:
         # Quiet from the morning on: then before that.
-        begin = datetime.combine(day, hours[1], here).astimezone(UTC)
+        begin = datetime.combine(day, sig.quiet_until, here).astimezone(UTC)
     end = datetime.combine(day + _DAY, time(), here)
-    evening = datetime.combine(day, hours[0], here)
-    if hours[0] != hours[1] and begin < evening:
+    evening = datetime.combine(day, sig.quiet_from, here)
+    if sig.quiet_from != sig.quiet_until and begin < evening:
         end = min(end, evening)
     return begin, end.astimezone(UTC)
 
@@ -261,10 +224,12 @@ def to_do(owned: Iterable[Task], today: date) -> tuple[tuple[Task, ...], int]:
     Those whose day is over come first, then the next, then those without a day.
     What is blocked, or put off until later, is neither shown nor counted.
     """
-    waiting = [each for each in owned if _waits(each, today)]
-    near = [
-        each for each in waiting if each.due_on is None or each.due_on <= today + COMING
+    waiting = [
+        each
+        for each in owned
+        if each.status in ACTIVE and (each.snoozed_until or today) <= today
     ]
+    near = [each for each in waiting if (each.due_on or today) <= today + COMING]
     near.sort(key=lambda each: (each.due_on or date.max, each.number))
     shown = tuple(near[:SHOWN])
     return shown, len(waiting) - len(shown)
@@ -277,13 +242,8 @@ def unwritten(owned: Iterable[Section], today: date) -> tuple[Section, ...]:
         for each in owned
         if each.is_unwritten
         and not (each.locked or each.is_removed)
-        and (each.due_on is None or each.due_on <= today + COMING)
+        and (each.due_on or today) <= today + COMING
     ]
     return tuple(
         sorted(found, key=lambda each: (each.due_on or date.max, each.position))
     )
-
-
-def _waits(task: Task, today: date) -> bool:
-    is_awake = task.snoozed_until is None or task.snoozed_until <= today
-    return task.status in ACTIVE and is_awake

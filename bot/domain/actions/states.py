@@ -22,17 +22,18 @@ Overdue is derived, not a state. Whoever says "done" of something that was block
 that nothing is in its way any more; that which was cancelled by mistake is reopened.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 from enum import StrEnum
+from typing import NamedTuple
 
-from bot.domain.actions.items import FINISHED, ActionItem, ActionStatus
+from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.text import normalise
+from bot.domain.registers.typed import Typed
 
-MAX_REASON = 300
-MAX_EVIDENCE = 300
+# Of a reason, and of what shows that it is done.
+MAX_WORDS = 300
 LONGEST_SNOOZE = timedelta(days=366)
 
 
@@ -47,25 +48,47 @@ class Event(StrEnum):
     CANCEL = "cancel"
 
 
+class Verb(StrEnum):
+    """What somebody did; the words of the log and of the keys of messages."""
+
+    STARTED = "started"
+    DONE = "done"
+    REOPENED = "reopened"
+    BLOCKED = "blocked"
+    UNBLOCKED = "unblocked"
+    CANCELLED = "cancelled"
+    SNOOZED = "snoozed"
+    MOVED = "moved"
+    ASSIGNED = "assigned"
+    TAKEN_AWAY = "taken_away"
+    SPONSORED = "sponsored"
+    EVIDENCED = "evidenced"
+    LINKED = "linked"
+    UNLINKED = "unlinked"
+    EDITED = "edited"
+
+
+class Step(NamedTuple):
+    """Where an event leads and from where; ``words`` complete "It cannot be …"."""
+
+    to: ActionStatus
+    sources: Collection[ActionStatus]
+    verb: Verb
+    words: str
+
+
 _OPEN, _DOING = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
 _BLOCKED, _DONE = ActionStatus.BLOCKED, ActionStatus.DONE
 _CANCELLED = ActionStatus.CANCELLED
-TRANSITIONS: Mapping[Event, Mapping[ActionStatus, ActionStatus]] = {
-    Event.START: {_OPEN: _DOING},
-    Event.DONE: dict.fromkeys((_OPEN, _DOING, _BLOCKED), _DONE),
-    Event.REOPEN: dict.fromkeys((_DONE, _CANCELLED), _OPEN),
-    Event.BLOCK: dict.fromkeys((_OPEN, _DOING), _BLOCKED),
-    Event.UNBLOCK: {_BLOCKED: _OPEN},
-    Event.CANCEL: dict.fromkeys((_OPEN, _DOING, _BLOCKED, _DONE), _CANCELLED),
-}
-# Where each event leads; being there already is no mistake, only nothing new.
-_LEADS = {
-    Event.START: _DOING,
-    Event.DONE: _DONE,
-    Event.REOPEN: _OPEN,
-    Event.BLOCK: _BLOCKED,
-    Event.UNBLOCK: _OPEN,
-    Event.CANCEL: _CANCELLED,
+STEPS: Mapping[Event, Step] = {
+    Event.START: Step(_DOING, {_OPEN}, Verb.STARTED, "started"),
+    Event.DONE: Step(_DONE, {_OPEN, _DOING, _BLOCKED}, Verb.DONE, "done"),
+    Event.REOPEN: Step(_OPEN, FINISHED, Verb.REOPENED, "opened again"),
+    Event.BLOCK: Step(_BLOCKED, {_OPEN, _DOING}, Verb.BLOCKED, "blocked"),
+    Event.UNBLOCK: Step(_OPEN, {_BLOCKED}, Verb.UNBLOCKED, "unblocked"),
+    Event.CANCEL: Step(
+        _CANCELLED, {_OPEN, _DOING, _BLOCKED, _DONE}, Verb.CANCELLED, "cancelled"
+    ),
 }
 _INSTEAD = {
     _OPEN: "It is open.",
@@ -76,14 +99,9 @@ _INSTEAD = {
 }
 
 
-def is_there(action: ActionItem, event: Event) -> bool:
-    """Whether an event was said before, so that nothing is to be done."""
-    return action.status is _LEADS[event]
-
-
 def possible(action: ActionItem) -> tuple[Event, ...]:
     """Return what can be said of an action item now."""
-    return tuple(each for each in Event if action.status in TRANSITIONS[each])
+    return tuple(each for each in Event if action.status in STEPS[each].sources)
 
 
 def after(
@@ -103,61 +121,36 @@ def after(
         InvalidInputError: a reason is missing, or the words are too long.
         InvalidTransitionError: that cannot be said of it now.
     """
-    if is_there(action, event):
+    step = STEPS[event]
+    if action.status is step.to:
         return action
-    to = TRANSITIONS[event].get(action.status)
-    if to is None:
-        said = _INSTEAD[action.status].format(ref=action.ref)
-        raise InvalidTransitionError(f"{action.ref} cannot {_WORDS[event]}. {said}")
-    is_done, is_over = to is _DONE, to in FINISHED
+    _require(action, step.words, is_possible=action.status in step.sources)
+    is_done, is_over = step.to is _DONE, step.to in FINISHED
+    reason = None
+    if step.to in {_BLOCKED, _CANCELLED}:
+        reason = checked("reason", words, missing="Say why, in a few words.")
+    evidence = checked("evidence", words) if is_done else None
     return replace(
         action,
-        status=to,
+        status=step.to,
         done_on=today if is_done else None,
         done_by=by if is_done else None,
-        reason=reason(words) if event in _WITH_REASON else "",
-        evidence=evidence(words) or action.evidence if is_done else action.evidence,
+        reason=reason or "",
+        evidence=evidence or action.evidence,
         snoozed_until=None if is_over else action.snoozed_until,
     )
 
 
-_WITH_REASON = {Event.BLOCK, Event.CANCEL}
-_WORDS = {
-    Event.START: "be started",
-    Event.DONE: "be done",
-    Event.REOPEN: "be opened again",
-    Event.BLOCK: "be blocked",
-    Event.UNBLOCK: "be unblocked",
-    Event.CANCEL: "be cancelled",
-}
-
-
-def reason(words: str) -> str:
-    """Return a reason as it is stored.
+def checked(name: str, words: str, *, missing: str = "") -> str | None:
+    """Return a reason, or what shows that it is done, as it is stored.
 
     Raises:
-        InvalidInputError: it is missing or too long.
+        InvalidInputError: it is too long, or ``missing`` where there is that sentence.
     """
-    text = normalise(words).strip()
-    if not text:
-        raise InvalidInputError({"reason": "Say why, in a few words."})
-    if len(text) > MAX_REASON:
-        said = f"That is {len(text)} characters; {MAX_REASON} fit here."
-        raise InvalidInputError({"reason": said})
+    typed = Typed({name: words})
+    text = typed.text(name, MAX_WORDS, missing=missing)
+    typed.require()
     return text
-
-
-def evidence(words: str) -> str | None:
-    """Return what shows that it is done, as it is stored.
-
-    Raises:
-        InvalidInputError: it is too long.
-    """
-    text = normalise(words).strip()
-    if len(text) > MAX_EVIDENCE:
-        said = f"That is {len(text)} characters; {MAX_EVIDENCE} fit here."
-        raise InvalidInputError({"evidence": said})
-    return text or None
 
 
 def snoozed(
@@ -171,27 +164,25 @@ def snoozed(
         InvalidInputError: the day is not to come, too far away, or after it is due.
         InvalidTransitionError: it is finished, so there is nothing to put off.
     """
-    _require_open(action, "snoozed")
+    _require(action, "snoozed", is_possible=action.is_open)
     if until is None:
         return replace(action, snoozed_until=None)
     if until <= today:
         raise InvalidInputError({"until": "Choose a day after today."})
     if until > today + LONGEST_SNOOZE:
         raise InvalidInputError({"until": "Choose a day within a year."})
-    is_past_due = action.due_on is not None and until > action.due_on
-    if is_past_due and not moves_due:
+    if action.due_on is None or until <= action.due_on:
+        return replace(action, snoozed_until=until)
+    if not moves_due:
+        was = "was" if action.due_on < today else "is"
         said = (
-            f"{action.ref} {_was_due(action, today)}, so it cannot wait until "
-            f"{until:%-d %B %Y} as it is. Choose an earlier day, or move its due date "
-            "as well: tick that in the form, or type "
+            f"{action.ref} {was} due on {action.due_on:%-d %B %Y}, so it cannot wait "
+            f"until {until:%-d %B %Y} as it is. Choose an earlier day, or move its due "
+            "date as well: tick that in the form, or type "
             f"/action due {action.ref} {until}."
         )
         raise InvalidInputError({"until": said})
-    return replace(
-        action,
-        snoozed_until=until,
-        due_on=until if is_past_due else action.due_on,
-    )
+    return replace(action, snoozed_until=until, due_on=until)
 
 
 def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
@@ -201,7 +192,7 @@ def due(action: ActionItem, on: date | None, *, today: date) -> ActionItem:
         InvalidInputError: the day is over.
         InvalidTransitionError: it is finished.
     """
-    _require_open(action, "given another date")
+    _require(action, "given another date", is_possible=action.is_open)
     if on is not None and on < today and on != action.due_on:
         raise InvalidInputError({"due_on": "That day is over. Choose one to come."})
     until = action.snoozed_until
@@ -218,18 +209,13 @@ def assigned(
     Raises:
         InvalidTransitionError: it is finished.
     """
-    _require_open(action, "given to somebody else")
+    _require(action, "given to somebody else", is_possible=action.is_open)
     helpers = action.co_owners if co_owners is None else co_owners
     kept = tuple(dict.fromkeys(each for each in helpers if each != owner))
     return replace(action, owner=owner, co_owners=kept)
 
 
-def _require_open(action: ActionItem, words: str) -> None:
-    if action.status in FINISHED:
+def _require(action: ActionItem, words: str, *, is_possible: bool) -> None:
+    if not is_possible:
         said = _INSTEAD[action.status].format(ref=action.ref)
         raise InvalidTransitionError(f"{action.ref} cannot be {words}. {said}")
-
-
-def _was_due(action: ActionItem, today: date) -> str:
-    day = action.due_on or today
-    return f"{'was' if day < today else 'is'} due on {day:%-d %B %Y}"

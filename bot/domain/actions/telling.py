@@ -3,57 +3,19 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from enum import StrEnum
 from typing import Any
 
-from bot.domain.actions import states
-from bot.domain.actions.items import FINISHED, ActionItem, ActionStatus, Shown
-from bot.domain.actions.states import TRANSITIONS, Event
+from bot.domain.actions import FINISHED, ActionItem, ActionStatus, Shown, states
+from bot.domain.actions.states import STEPS, Event, Verb
 from bot.domain.decisions import Recorded
 from bot.domain.meetings import AgendaItem, Meeting
 from bot.domain.practices import Practice
 
 
-class Verb(StrEnum):
-    """What somebody did; the words of the log and of the keys of messages."""
-
-    STARTED = "started"
-    DONE = "done"
-    REOPENED = "reopened"
-    BLOCKED = "blocked"
-    UNBLOCKED = "unblocked"
-    CANCELLED = "cancelled"
-    SNOOZED = "snoozed"
-    MOVED = "moved"
-    ASSIGNED = "assigned"
-    TAKEN_AWAY = "taken_away"
-    SPONSORED = "sponsored"
-    EVIDENCED = "evidenced"
-    LINKED = "linked"
-    UNLINKED = "unlinked"
-    EDITED = "edited"
-
-
-# A message about one of these is of no use once the state is another one.
-_STATE: Mapping[Verb, ActionStatus] = {
-    Verb.DONE: ActionStatus.DONE,
-    Verb.BLOCKED: ActionStatus.BLOCKED,
-    Verb.CANCELLED: ActionStatus.CANCELLED,
-}
-
-_VERBS = {
-    ActionStatus.OPEN: Verb.REOPENED,
-    ActionStatus.IN_PROGRESS: Verb.STARTED,
-    ActionStatus.BLOCKED: Verb.BLOCKED,
-    ActionStatus.DONE: Verb.DONE,
-    ActionStatus.CANCELLED: Verb.CANCELLED,
-}
-
-
 def is_true(action: ActionItem, verb: Verb) -> bool:
     """Whether what happened still holds, so that it is worth telling."""
-    if verb in _STATE:
-        return action.status is _STATE[verb]
+    if verb in {Verb.DONE, Verb.BLOCKED, Verb.CANCELLED}:
+        return action.status is ActionStatus(verb)
     if verb in {Verb.REOPENED, Verb.UNBLOCKED, Verb.MOVED, Verb.ASSIGNED}:
         return action.is_open
     return True
@@ -77,7 +39,6 @@ class Worked:
     """
 
     shown: Shown
-    before: ActionStatus
     today: date
     is_new: bool = True
     by: str = ""
@@ -118,7 +79,8 @@ class Around:
 
 def verb_of(values: Mapping[str, Any]) -> Verb:
     """Return what the log and the messages say of a change."""
-    return _VERBS[values["status"]] if "status" in values else Verb.EDITED
+    steps = (each for each in STEPS.values() if each.to == values.get("status"))
+    return next((each.verb for each in steps), Verb.EDITED)
 
 
 def changed(
@@ -151,7 +113,7 @@ def _moved(action: ActionItem, to: ActionStatus, **said: Any) -> ActionItem:
     if action.status is to:
         return action
     for event in states.possible(action):
-        if TRANSITIONS[event][action.status] is to:
+        if STEPS[event].to is to:
             return states.after(action, event, **said)
     back = Event.REOPEN if action.status in FINISHED else Event.UNBLOCK
     return _moved(states.after(action, back, **said), to, **said)

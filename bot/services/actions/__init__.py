@@ -1,9 +1,4 @@
-"""Action items: recording one in a meeting."""
+"""Action items: recorded, worked on, shown, and reminded of."""
 
-from bot.services.actions.recording import (
-    for_message,
-    record,
-    require_recordable,
-    to_record,
-)
-from bot.services.actions.understanding import understand
+from bot.services.actions.common import for_message
+from bot.services.actions.recording import record

@@ -1,30 +1,38 @@
 """What all steps of an action item share: who may, what is stored, who hears of it."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable
 from datetime import date, timedelta
 
 from sqlmodel import Session
 
 from bot.domain.actions import ActionItem, Shown
-from bot.domain.actions.telling import Verb
+from bot.domain.actions.states import Verb
 from bot.domain.dates import today_in
 from bot.domain.errors import NotAllowedError, StaleVersionError
-from bot.domain.outbox import MessageKind
+from bot.domain.members import Member
+from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import CLUSTER_VOICES, Permission, Role
-from bot.domain.references import Kind, label, parse
+from bot.domain.references import Kind, parse
+from bot.domain.registers.clusters import is_former
+from bot.domain.registers.edited import find
+from bot.domain.text import decode_slack
 from bot.services.actions import reminding
-from bot.services.members import Caller
-from bot.services.told import earlier
-from bot.services.work import Asked
+from bot.services.told import earlier, tells
+from bot.services.work import Asked, Work
 from storage import actions as rows
+from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import outbox
 from storage.directory import Directory, directory
 
 _USEFUL = timedelta(days=7)
+_NOBODYS = (
+    "{ref} has no owner yet. If you do it, press “I do it” on its card (/action show "
+    "{ref}); else the chair, the secretariat and editors can change it."
+)
 
 
-def asked(work: Asked, named: str | int) -> ActionItem:
+def asked(work: Asked, named: str | int) -> Shown:
     """Return the action item that somebody names; externals see their own only.
 
     Raises:
@@ -33,21 +41,38 @@ def asked(work: Asked, named: str | int) -> ActionItem:
         NotFoundError: the group has none with this number.
     """
     number = named if isinstance(named, int) else parse(named, Kind.ACTION)
-    action = rows.find(work.session, work.sig.id, number)
-    is_external = work.caller.actor.role is Role.EXTERNAL
-    found = one(work.session, work.sig.id, action)
-    if is_external and not is_theirs(found, work.caller):
-        name = label(Kind.ACTION, number)
+    found = one(work, rows.find(work.session, work.sig.id, number))
+    if not is_seen(work, found):
         raise NotAllowedError(
-            f"There is no action {name} of yours. /action mine shows yours."
+            f"There is no action {found.action.ref} of yours. /action mine shows yours."
         )
-    return action
+    return found
 
 
-def locked(work: Asked, number: int) -> Shown:
-    """Return an action item that nobody else changes until the commit."""
-    rows.lock(work.session, work.sig.id, number)
-    return one(work.session, work.sig.id, asked(work, number))
+def workable(work: Asked, number: int, *, version: int | None = None) -> Shown:
+    """Return the same if the caller may say how it goes on.
+
+    ``version`` is the one that a form was opened with.
+
+    Raises:
+        NotAllowedError: it belongs to others; the message says who can.
+        StaleVersionError: somebody changed it since.
+    """
+    found = asked(work, number)
+    ref, helpers = found.action.ref, ", those who help" if found.helpers else ""
+    if not may_work(work, found):
+        raise NotAllowedError(
+            f"{ref} belongs to {owner_in_words(found)}. They{helpers}, the chair, the "
+            "secretariat and editors can change it."
+            if found.owner
+            else _NOBODYS.format(ref=ref)
+        )
+    if version not in {None, found.action.version}:
+        raise StaleVersionError(
+            f"{ref} was changed by somebody else in the meantime. Close this "
+            "form and open it again to see how it stands."
+        )
+    return found
 
 
 def day_of(work: Asked) -> date:
@@ -55,11 +80,25 @@ def day_of(work: Asked) -> date:
     return today_in(work.now, work.caller.person.zone or work.sig.zone)
 
 
-def one(
-    session: Session, sig_id: int, action: ActionItem, *, who: Directory | None = None
-) -> Shown:
+def one(work: Work, action: ActionItem) -> Shown:
     """Return an action item as it is shown."""
-    return shown(session, sig_id, [action], who=who)[0]
+    return shown(work.session, work.sig.id, [action])[0]
+
+
+def of_message(work: Work, message: Message) -> Shown | None:
+    """Return the action item that a message is about."""
+    found = rows.by_id(work.session, work.sig.id, message.object_id)
+    return one(work, found) if found else None
+
+
+for_message = tells(of_message)
+
+
+def those(work: Work, which: Callable[[ActionItem], bool]) -> tuple[Shown, ...]:
+    """Return some of the group's action items as they are shown, by number."""
+    who = directory(work.session, work.sig.id)
+    known = rows.all_actions(work.session, work.sig.id, who=who)
+    return shown(work.session, work.sig.id, filter(which, known), who=who)
 
 
 def shown(
@@ -70,42 +109,27 @@ def shown(
     who: Directory | None = None,
 ) -> tuple[Shown, ...]:
     """Return action items as they are shown; few queries, however many they are."""
-    who = who or directory(session, sig_id)
-    known = accounts(session, sig_id)
+    who, known = who or directory(session, sig_id), accounts(session, sig_id)
     people = {key: each for each, key in who.people.items()}
     clusters = {key: each for each, key in who.clusters.items()}
-    return tuple(
-        _shown(each, sig_id, who=who, ids=(people, clusters), known=known)
-        for each in actions
-    )
+    users = {key: known.get(each) for key, each in people.items()}
 
+    def show(action: ActionItem) -> Shown:
+        owner = action.owner or ""
+        keys = (owner, *action.co_owners)
+        return Shown(
+            action=action,
+            action_id=action.id,
+            sig_id=sig_id,
+            owner=who.names.get(owner, ""),
+            owner_user_id=users.get(owner),
+            helpers=tuple(who.names.get(key, key) for key in action.co_owners),
+            helper_user_ids=tuple(map(users.get, action.co_owners)),
+            people=tuple(people[key] for key in keys if key in people),
+            clusters=tuple(clusters[key] for key in keys if key in clusters),
+        )
 
-def _shown(
-    action: ActionItem,
-    sig_id: int,
-    *,
-    who: Directory,
-    ids: tuple[dict[str, int], dict[str, int]],
-    known: Mapping[int, str],
-) -> Shown:
-    people, clusters = ids
-    owner = action.owner or ""
-    keys = tuple(filter(None, (action.owner, *action.co_owners)))
-    person_id = people.get(owner)
-    return Shown(
-        action=action,
-        action_id=action.id,
-        sig_id=sig_id,
-        owner=who.names.get(owner, ""),
-        owner_user_id=known.get(person_id) if person_id else None,
-        helpers=tuple(who.names.get(key, key) for key in action.co_owners),
-        helper_user_ids=tuple(
-            known.get(people[key]) if key in people else None
-            for key in action.co_owners
-        ),
-        people=tuple(people[key] for key in keys if key in people),
-        clusters=tuple(clusters[key] for key in keys if key in clusters),
-    )
+    return tuple(map(show, actions))
 
 
 def accounts(session: Session, sig_id: int) -> dict[int, str]:
@@ -117,59 +141,28 @@ def accounts(session: Session, sig_id: int) -> dict[int, str]:
     }
 
 
-def is_theirs(found: Shown, caller: Caller) -> bool:
+def is_theirs(work: Asked, found: Shown) -> bool:
     """Whether the caller owns it, helps, or speaks for a cluster that does."""
-    if caller.person.id in found.people:
-        return True
-    speaks = caller.actor.role in CLUSTER_VOICES
-    return speaks and caller.actor.cluster_id in found.clusters
+    actor = work.caller.actor
+    speaks = actor.role in CLUSTER_VOICES and actor.cluster_id in found.clusters
+    return speaks or work.caller.person.id in found.people
+
+
+def is_seen(work: Asked, found: Shown) -> bool:
+    """Whether the caller sees it: externals see only what is theirs."""
+    return work.caller.actor.role is not Role.EXTERNAL or is_theirs(work, found)
 
 
 def may_work(work: Asked, found: Shown) -> bool:
     """Whether the caller may say how an action item goes on."""
     if work.may(Permission.MANAGE_ACTIONS):
         return True
-    return work.may(Permission.WORK_ACTION) and is_theirs(found, work.caller)
-
-
-def require_work(work: Asked, found: Shown) -> None:
-    """Let pass whoever may say how an action item goes on.
-
-    Raises:
-        NotAllowedError: it belongs to others; the message says who can.
-    """
-    if may_work(work, found):
-        return
-    ref = found.action.ref
-    if not found.owner:
-        raise NotAllowedError(
-            f"{ref} has no owner yet. If you do it, press “I do it” on its card "
-            f"(/action show {ref}); else the chair, the secretariat and editors can "
-            "change it."
-        )
-    helpers = ", those who help" if found.helpers else ""
-    raise NotAllowedError(
-        f"{ref} belongs to {owner_in_words(found)}. They{helpers}, the chair, the "
-        "secretariat and editors can change it."
-    )
+    return work.may(Permission.WORK_ACTION) and is_theirs(work, found)
 
 
 def owner_in_words(found: Shown) -> str:
     """Return who owns it for a sentence without accounts; titles alone say little."""
     return "somebody else" if found.owner_user_id else found.owner
-
-
-def require_version(action: ActionItem, version: int | None) -> None:
-    """Let pass a form that was opened with the version that holds.
-
-    Raises:
-        StaleVersionError: somebody changed it since.
-    """
-    if version not in {None, action.version}:
-        raise StaleVersionError(
-            f"{action.ref} was changed by somebody else in the meantime. Close this "
-            "form and open it again to see how it stands."
-        )
 
 
 def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
@@ -193,7 +186,7 @@ def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
             key=f"action:{saved.id}:refresh:v{saved.version}",
             until=work.now + _USEFUL,
         )
-    return one(session, sig_id, saved)
+    return one(work, saved)
 
 
 def recorded_key(action_id: int) -> str:
@@ -220,3 +213,40 @@ def tell(work: Asked, found: Shown, verb: Verb, to: Iterable[int | None]) -> Non
             key=f"action:{action.id}:{verb}:v{action.version}:{user_id}",
             until=work.now + _USEFUL,
         )
+
+
+def voices(clusters: tuple[int, ...], members: tuple[Member, ...]) -> tuple[int, ...]:
+    """Return the ids of the people who speak for clusters."""
+    return tuple(
+        each.person.id
+        for each in members
+        if each.place.cluster_id in clusters
+        and each.is_active
+        and each.place.role in CLUSTER_VOICES
+    )
+
+
+def sponsors_of(shown: Shown, members: tuple[Member, ...]) -> set[int]:
+    """Return the ids of the people who answer for the external that owns it."""
+    return {
+        person_id
+        for member in members
+        if member.person.id in shown.people[:1] and member.place.role is Role.EXTERNAL
+        for person_id in voices((member.place.sponsor_cluster_id or 0,), members)
+    }
+
+
+def cluster_named(work: Work, typed: str) -> str:
+    """Return the key of the cluster that somebody means.
+
+    Raises:
+        NotFoundError: none is meant, or several; the message names the nearest.
+    """
+    words = [
+        (word, each.name, each.key)
+        for each in cluster_rows.clusters(work.session, work.sig.id)
+        if not is_former(each)
+        for word in (each.key, each.name, each.name_original, each.acronym)
+        if word
+    ]
+    return find("cluster", decode_slack(typed).strip(), words)

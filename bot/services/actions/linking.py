@@ -2,27 +2,23 @@
 
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
-from bot.domain.actions import ActionItem
-from bot.domain.actions.telling import Verb, Worked
+from bot.domain.actions import NUMBERED, ActionItem
+from bot.domain.actions.states import Verb
+from bot.domain.actions.telling import Worked
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, is_reference, label, parse
-from bot.services.actions import common, working
+from bot.services.actions import working
 from bot.services.practices.reading import may_read
 from bot.services.work import Asked, saves
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
 from storage import practices as practice_rows
-from storage.actions.loading import section_keys
+from storage.actions import section_ids
 
-_FIELDS = {
-    Kind.MEETING: "meeting",
-    Kind.DECISION: "decision",
-    Kind.PRACTICE: "practice",
-}
-_LETTERS = {field: kind for kind, field in _FIELDS.items()}
 _WHAT = (
     "Say what it belongs to: a meeting (M-4), a decision (D-5), a practice (P-7) or "
     "the name of a section of the paper, for example: /action link A-13 D-5"
@@ -33,9 +29,8 @@ _WHAT = (
 def link(work: Asked, *, number: int, to: str) -> Worked:
     """Let an action item belong to what somebody names; both ends show it."""
     field, wanted = _meant(work, to)
-    return working.changed(
-        work, number, lambda action: _with(action, {field: wanted}), Verb.LINKED
-    )
+    change = partial(_with, wanted={field: wanted})
+    return working.changed(work, number, change, Verb.LINKED)
 
 
 @saves(Permission.WORK_ACTION)
@@ -60,7 +55,7 @@ def relink(
     """
     point = _point(work, typed)
     wanted, problems = dict[str, int | str | None](), dict[str, str]()
-    for name in (*_FIELDS.values(), "section"):
+    for name in (*NUMBERED, "section"):
         try:
             wanted[name] = _field(work, name, typed.get(name, "").strip())
         except (InvalidInputError, NotFoundError) as error:
@@ -69,12 +64,11 @@ def relink(
         raise InvalidInputError(problems)
 
     def change(action: ActionItem) -> ActionItem:
-        common.require_version(action, version)
         if "point" in typed and action.meeting == wanted["meeting"]:
             action = replace(action, agenda_item=point)
         return _with(action, wanted)
 
-    return working.changed(work, number, change, Verb.LINKED)
+    return working.changed(work, number, change, Verb.LINKED, version=version)
 
 
 def _with(action: ActionItem, wanted: Mapping[str, int | str | None]) -> ActionItem:
@@ -106,8 +100,8 @@ def _field(work: Asked, name: str, text: str) -> int | str | None:
     """
     if not text:
         return None
-    if text.isdecimal() and name in _LETTERS:
-        text = label(_LETTERS[name], int(text))
+    if text.isdecimal() and name in NUMBERED:
+        text = label(NUMBERED[name], int(text))
     field, value = _meant(work, text)
     if field != name:
         raise InvalidInputError({name: f"This is no {name}."})
@@ -121,18 +115,13 @@ def _named(text: str) -> tuple[str, int | str]:
         InvalidInputError: it says nothing.
     """
     name = text.strip()
-    for kind, field in _FIELDS.items():
+    for field, kind in NUMBERED.items():
         if is_reference(name, kind):
             return field, parse(name, kind)
-    for kind in (Kind.ACTION, Kind.RECOMMENDATION):
-        if is_reference(name, kind):
-            raise InvalidInputError({"to": _WHAT})
-    words = name.split(maxsplit=1)
-    if len(words) > 1 and words[0].lower() == "section":
-        name = words[1]
-    if not name:
+    if not name or any(is_reference(name, kind) for kind in Kind):
         raise InvalidInputError({"to": _WHAT})
-    return "section", name
+    first, *rest = name.split(maxsplit=1)
+    return "section", rest[0] if rest and first.lower() == "section" else name
 
 
 def _meant(work: Asked, text: str) -> tuple[str, int | str]:
@@ -145,7 +134,7 @@ def _meant(work: Asked, text: str) -> tuple[str, int | str]:
     field, named = _named(text)
     session, sig_id = work.session, work.sig.id
     if isinstance(named, str):
-        known = set(section_keys(session, sig_id).values())
+        known = section_ids(session, sig_id)
         found = next((each for each in known if each.lower() == named.lower()), None)
         if found is None:
             raise NotFoundError(f"There is no section “{named}” in the paper. {_WHAT}")

@@ -1,11 +1,10 @@
 """What reminders of action items say, read when they are sent."""
 
-from datetime import date
-
 from sqlmodel import Session
 
 from bot.domain.actions import reminders as rules
-from bot.domain.actions.reminders import Nudge, OpenWork
+from bot.domain.actions.listing import OpenWork
+from bot.domain.actions.reminders import Nudge
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
 from bot.services.actions import common
@@ -25,15 +24,13 @@ def for_message(work: Work, message: Message) -> Nudge | None:
     somebody else's. A reminder that was read already says what became of it.
     """
     key = message.key.partition(AGAIN)[0]
-    action = action_rows.by_id(work.session, work.sig.id, message.object_id)
-    reader = reader_of(work.session, message)
-    if action is None or reader is None:
+    shown, reader = common.of_message(work, message), reader_of(work.session, message)
+    if shown is None or reader is None:
         return None
-    (task,) = rows.tasks(work.session, work.sig.id, numbers=[action.number])
+    (task,) = rows.tasks(work.session, work.sig.id, numbers=[shown.action.number])
     is_waiting = key in {each.key for each in rules.reminders(task, reader, work.sig)}
     if not is_waiting and message.kind is MessageKind.ACTION_REMINDER:
         return None
-    (shown,) = common.shown(work.session, work.sig.id, [action])
     return Nudge(sig=work.sig, shown=shown, today=work.today, is_waiting=is_waiting)
 
 
@@ -45,10 +42,7 @@ earlier_of = earlier(lambda message: message.key.partition(AGAIN)[0])
 def open_work(work: Work, _: Message) -> OpenWork:
     """Return what a group has to do, for the reminder of its next meeting."""
     found = action_rows.all_actions(work.session, work.sig.id)
-    actions = sorted(
-        (each for each in found if each.is_open),
-        key=lambda each: (each.due_on or date.max, each.number),
-    )
+    actions = sorted((e for e in found if e.is_open), key=lambda each: each.place)
     return OpenWork(actions=tuple(actions), today=work.today)
 
 

@@ -8,39 +8,38 @@ from bot.domain.actions.drafts import (
     MAX_CO_OWNERS,
     MAX_DETAIL,
     MAX_TITLE,
-    NO_TEXT,
     Draft,
     Form,
     Recorded,
 )
-from bot.domain.actions.telling import Verb
-from bot.domain.clock import Clock
+from bot.domain.actions.states import Verb
 from bot.domain.errors import InvalidInputError
 from bot.domain.externals import is_over
 from bot.domain.meetings import MeetingStatus
 from bot.domain.members import Member
-from bot.domain.outbox import Message, MessageKind
+from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.clusters import ordered
-from bot.domain.text import normalise, normalise_line
+from bot.domain.registers.typed import Typed
 from bot.services.actions import common, reminding
-from bot.services.actions.assigning import sponsors_of
 from bot.services.actions.common import day_of
 from bot.services.holding import head_key, open_meeting
 from bot.services.meetings.common import invited
-from bot.services.members import Caller, require_permission
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, reads, saves
 from storage import actions as rows
 from storage import clusters as cluster_rows
 from storage import inbound, outbox
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage.directory import directory
+from storage.mapping import record_of
 
 _USEFUL = timedelta(days=3)
 _MOST_MEETINGS = 50
-_TOO_LONG = "That is {} characters; {} fit here."
+_NO_TEXT = (
+    "Write what is to be done, for example: /action @somebody send the list by 3 "
+    "December."
+)
 _WHO = {"owner": "Whoever is to do it", "co_owners": "Somebody who is to help"}
 _NOT_HERE = (
     "{} is not in the group. Ask them to type /sig members in its channel once, or "
@@ -50,15 +49,6 @@ _GONE = "{} has a deactivated account, or their access is over. Choose somebody 
 _ONE_OWNER = "Choose either a person or a cluster: an action has one owner."
 _NO_CLUSTER = "This cluster is not in the group any more. Choose another owner."
 _OVER = "That day is over. Choose today or a later one."
-
-
-def require_recordable(clock: Clock, caller: Caller) -> None:
-    """Let pass whoever may record an action.
-
-    Raises:
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.RECORD_ACTION)
 
 
 @reads(Permission.RECORD_ACTION)
@@ -85,25 +75,18 @@ def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
     is_new = inbound.first_time(session, f"action:{sig_id}:{source}", work.now)
     known = rows.by_source(session, sig_id, source)
     if known is not None:
-        return Recorded(shown=common.one(session, sig_id, known), is_new=False)
+        return Recorded(shown=common.one(work, known), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That is recorded already."})
     new = rows.add(session, sig_id, _item(work, checked), source=source)
-    stored = common.one(session, sig_id, new)
+    stored = common.one(work, new)
     _announce(work, stored)
     members = member_rows.roster(session, sig_id)
-    sponsors = sponsors_of(stored, members) if stored.owner_user_id else set()
+    sponsors = common.sponsors_of(stored, members) if stored.owner_user_id else set()
     sponsors -= {work.caller.person.id}
     common.tell(work, stored, Verb.SPONSORED, sponsors)
     reminding.replan(work, [new.number])
     return Recorded(shown=stored, told=len(sponsors))
-
-
-@tells
-def for_message(work: Work, message: Message) -> Shown | None:
-    """Return the action that a message shows."""
-    found = rows.by_id(work.session, work.sig.id, message.object_id)
-    return common.one(work.session, work.sig.id, found) if found else None
 
 
 def is_there(member: Member, day: date) -> bool:
@@ -125,23 +108,17 @@ def _checked(draft: Draft, today: date) -> Draft:
     Raises:
         InvalidInputError: with a sentence for each field that is wrong.
     """
-    title, detail = normalise_line(draft.title), normalise(draft.detail)
-    problems = {}
-    if not title:
-        problems["title"] = NO_TEXT
-    if len(title) > MAX_TITLE:
-        problems["title"] = _TOO_LONG.format(len(title), MAX_TITLE)
-    if len(detail) > MAX_DETAIL:
-        problems["detail"] = _TOO_LONG.format(len(detail), MAX_DETAIL)
+    form = Typed({"title": draft.title, "detail": draft.detail})
+    title = form.line("title", MAX_TITLE, missing=_NO_TEXT) or ""
+    detail = form.text("detail", MAX_DETAIL) or ""
     if draft.owner and draft.cluster:
-        problems["cluster"] = _ONE_OWNER
+        form.complain("cluster", _ONE_OWNER)
     if draft.due_on and draft.due_on < today:
-        problems["due_on"] = _OVER
+        form.complain("due_on", _OVER)
     helpers = tuple(dict.fromkeys(draft.co_owners))
     if len(helpers) > MAX_CO_OWNERS:
-        problems["co_owners"] = f"At most {MAX_CO_OWNERS} people can help."
-    if problems:
-        raise InvalidInputError(problems)
+        form.complain("co_owners", f"At most {MAX_CO_OWNERS} people can help.")
+    form.require()
     others = tuple(each for each in helpers if each != draft.owner)
     return replace(draft, title=title, detail=detail, co_owners=others)
 
@@ -165,21 +142,12 @@ def _item(work: Asked, draft: Draft) -> ActionItem:
             raise InvalidInputError({field: said})
         return who.people[found.person.id]
 
-    owner = key("owner", draft.owner) if draft.owner else draft.cluster
-    return ActionItem(
+    return record_of(
+        ActionItem,
+        draft,
         number=0,
-        title=draft.title,
-        detail=draft.detail,
-        owner=owner or None,
+        owner=key("owner", draft.owner) if draft.owner else draft.cluster or None,
         co_owners=tuple(key("co_owners", each) for each in draft.co_owners),
-        due_on=draft.due_on,
-        meeting=draft.meeting,
-        decision=draft.decision,
-        practice=draft.practice,
-        section=draft.section,
-        agenda_item=draft.agenda_item,
-        permalink=draft.permalink,
-        said_by=draft.said_by,
         recorded_by=work.caller.person.id,
     )
 

@@ -26,11 +26,7 @@ AGAIN = "|"
 # What people read longer ago is not brought up to date any more.
 _READ = timedelta(days=14)
 _DAY = timedelta(days=1)
-_KINDS = (MessageKind.ACTION_REMINDER, MessageKind.ACTION_DIGEST)
-_REFRESHED_BY = {
-    MessageKind.ACTION_REMINDER: MessageKind.ACTION_REMINDER_REFRESH,
-    MessageKind.ACTION_DIGEST: MessageKind.ACTION_DIGEST_REFRESH,
-}
+_REMINDER, _DIGEST = MessageKind.ACTION_REMINDER, MessageKind.ACTION_DIGEST
 
 
 def replan(work: Work, numbers: Collection[int] | None = None) -> None:
@@ -75,7 +71,7 @@ def _plans(work: Work) -> tuple[Plan, Plan]:
     members = member_rows.roster(work.session, work.sig.id)
     # A day more: it may be tomorrow already where somebody lives, or still yesterday.
     last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + _DAY
-    tasks = rows.tasks(work.session, work.sig.id, due=(work.today - _DAY, last))
+    tasks = rows.due_between(work.session, work.sig.id, work.today - _DAY, last)
     return _reminders(work, tasks, members), _digests(work, members)
 
 
@@ -85,7 +81,7 @@ def _reminders(
     members: Collection[Member],
     about: Collection[int] | None = None,
 ) -> Plan:
-    kind, now = MessageKind.ACTION_REMINDER, work.now
+    kind, now = _REMINDER, work.now
     wanted = [
         due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks
@@ -99,7 +95,7 @@ def _reminders(
 def _digests(work: Work, members: Collection[Member]) -> Plan:
     """Plan a summary for each person; what it says is seen when it is sent."""
     sig, now = work.sig, work.now
-    paused, kind = rows.pauses(work.session, sig.id), MessageKind.ACTION_DIGEST
+    paused, kind = rows.pauses(work.session, sig.id), _DIGEST
     wanted = [
         due.message(kind, sig, member.person.id, member.person.user_id)
         for member in members
@@ -115,14 +111,13 @@ def _refresh(work: Work, tasks: Collection[Task], members: Collection[Member]) -
     Each change has a row of its own: one that waits already may be rendered before
     this change is saved.
     """
-    since = work.now - _READ
+    since, group = work.now - _READ, (work.session, work.sig.id)
     for task in tasks:
         owners = [each.person.id for each in rules.owners(task, members)]
-        for kind, about in zip(_KINDS, ([task.id], owners), strict=True):
-            for each in rows.told(
-                work.session, work.sig.id, kind, about=about, since=since
-            ):
+        for kind, about, refresh in (
+            (_REMINDER, [task.id], MessageKind.ACTION_REMINDER_REFRESH),
+            (_DIGEST, owners, MessageKind.ACTION_DIGEST_REFRESH),
+        ):
+            for each in rows.told(*group, kind, about=about, since=since):
                 key = f"{each.key}{AGAIN}{task.id}:{task.version}"
-                work.send(
-                    _REFRESHED_BY[kind], each.object_id, to=each.recipient, key=key
-                )
+                work.send(refresh, each.object_id, to=each.recipient, key=key)

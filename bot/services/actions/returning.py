@@ -1,6 +1,7 @@
 """Action items that come back in a table: looked at, then changed as one says it."""
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 
 from bot.domain.actions import ActionItem
@@ -10,7 +11,8 @@ from bot.domain.clock import Clock
 from bot.domain.permissions import Permission
 from bot.domain.returned import Change
 from bot.services.actions import common, working
-from bot.services.actions.recording import record, require_recordable
+from bot.services.actions.recording import record
+from bot.services.callers import require_permission
 from bot.services.members import Caller
 from bot.services.work import Asked, reads, saves
 from storage.database import Database
@@ -28,7 +30,7 @@ def parties(work: Asked) -> Mapping[str, str]:
 def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None:
     """Let pass what may be saved as it is."""
     if change.record is None:
-        require_recordable(clock, caller)
+        require_permission(clock, caller, Permission.RECORD_ACTION)
     else:
         number, values = change.record.number, change.values
         _check(db, clock, caller, number=number, values=values)
@@ -36,9 +38,7 @@ def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None
 
 @reads(Permission.WORK_ACTION)
 def _check(work: Asked, *, number: int, values: Mapping[str, Any]) -> None:
-    action = common.asked(work, number)
-    common.require_work(work, common.one(work.session, work.sig.id, action))
-    changed(action, values, today=work.today)
+    changed(common.workable(work, number).action, values, today=work.today)
 
 
 def take(db: Database, clock: Clock, caller: Caller, *, change: Change) -> str:
@@ -57,11 +57,6 @@ def take(db: Database, clock: Clock, caller: Caller, *, change: Change) -> str:
 
 @saves(Permission.WORK_ACTION)
 def _take(work: Asked, *, item: ActionItem, values: Mapping[str, Any]) -> None:
-    day, by, verb = work.today, work.caller.person.id, verb_of(values)
-
-    def then(action: ActionItem) -> ActionItem:
-        common.require_version(action, item.version)
-        return changed(action, values, today=day, by=by)
-
-    to = working.hearers(work, verb)
-    working.changed(work, item.number, then, verb, to=to)
+    then = partial(changed, values=values, today=work.today, by=work.caller.person.id)
+    verb = verb_of(values)
+    working.changed(work, item.number, then, verb, version=item.version, is_told=True)

@@ -14,25 +14,21 @@ from bot.domain.actions.drafts import (
     Draft,
     Proposal,
 )
-from bot.domain.actions.lines import Line
-from bot.domain.actions.messages import Collected, Dated, Said, dated
+from bot.domain.actions.lines import Collected, Dated, Line, Said, dated
 from bot.domain.dates import Now, Understood, today_in
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.members import Member
 from bot.domain.permissions import Permission, Role
 from bot.domain.text import normalise_line
-from bot.services.actions import showing
+from bot.services.actions import common, showing
 from bot.services.actions.common import day_of
 from bot.services.actions.recording import is_there, with_meeting
-from bot.services.members import Caller
 from bot.services.work import Asked, reads
 from storage import actions as rows
 from storage import clusters as cluster_rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
-from storage.directory import Directory, directory
-
-_MORE = "…"
+from storage.directory import directory
 
 
 @reads(Permission.RECORD_ACTION)
@@ -51,9 +47,10 @@ def understand(work: Asked, *, typed: str) -> Proposal:
     clusters = cluster_rows.active(session, sig_id)
     line = lines.read(typed, clusters=clusters, names=_names(work, people))
     meetings = meeting_rows.all_meetings(session, sig_id)
-    meeting = next_day(meetings, work.caller, work.now, now=work.now)
-    found = dates.find(line.title, Now(day=day, next_meeting=meeting))
+    found = dates.find(line.title, _seen_from(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, found))
+    named = filter(None, (draft.owner, *draft.co_owners))
+    concerns = {each: _concern(people.get(each), day) for each in named}
     return Proposal(
         draft=draft,
         whole=found.whole,
@@ -61,7 +58,7 @@ def understand(work: Asked, *, typed: str) -> Proposal:
         when=found.reading,
         cluster=line.cluster.name if line.cluster else "",
         meeting=next((m for m in meetings if m.number == draft.meeting), None),
-        concerns=_concerns((draft.owner, *draft.co_owners), people, day),
+        concerns={account: each for account, each in concerns.items() if each},
         unknown=line.unknown,
         is_sure=found.is_sure,
     )
@@ -88,13 +85,6 @@ def _names(work: Asked, people: Mapping[str, Member]) -> dict[str, str]:
     }
 
 
-def _concerns(
-    accounts: Iterable[str], people: Mapping[str, Member], today: date
-) -> dict[str, Concern]:
-    found = {each: _concern(people.get(each), today) for each in accounts if each}
-    return {account: each for account, each in found.items() if each}
-
-
 def _concern(member: Member | None, today: date) -> Concern | None:
     if member is None:
         return Concern.NOT_HERE
@@ -103,23 +93,24 @@ def _concern(member: Member | None, today: date) -> Concern | None:
     return Concern.EXTERNAL if member.place.role is Role.EXTERNAL else None
 
 
-def next_day(
-    meetings: Iterable[Meeting], caller: Caller, moment: datetime, *, now: datetime
-) -> date | None:
-    """Return the day of the meeting that comes next, where it takes place.
+def _seen_from(work: Asked, meetings: Iterable[Meeting], moment: datetime) -> Now:
+    """Return the caller's day, and that of their next meeting where it takes place.
 
     Seen from an earlier moment than now it may have begun since.
     """
-    begun = {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD} if moment < now else set()
+    states = {MeetingStatus.SCHEDULED}
+    if moment < work.now:
+        states |= {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
     ahead = [
         each
         for each in meetings
-        if (each.status is MeetingStatus.SCHEDULED or each.status in begun)
+        if each.status in states
         and each.starts_at > moment
-        and caller.actor.may_attend(each.number)
+        and work.caller.actor.may_attend(each.number)
     ]
     first = min(ahead, key=lambda each: each.starts_at, default=None)
-    return first.starts_local.date() if first else None
+    day = today_in(moment, work.caller.person.zone or work.sig.zone)
+    return Now(day=day, next_meeting=first.starts_local.date() if first else None)
 
 
 @reads(Permission.RECORD_ACTION)
@@ -132,34 +123,20 @@ def collect(work: Asked, *, said: Said, source: str) -> Collected:
     """
     session, sig_id, day = work.session, work.sig.id, day_of(work)
     found = rows.by_source(session, sig_id, source)
-    known = showing.story(work, found) if found else None
+    known = showing.story(work, common.one(work, found)) if found else None
     roster = member_rows.roster(session, sig_id)
     people = {str(m.person.user_id) for m in roster if is_there(m, day)}
     clusters = cluster_rows.active(session, sig_id)
     line = lines.read(said.line, clusters=clusters, names={})
-    until = _until(work, line.title, said)
-    said_by = _author(roster, said, directory(session, sig_id))
+    meetings = meeting_rows.all_meetings(session, sig_id)
+    written = _seen_from(work, meetings, min(said.written_at, work.now))
+    today = _seen_from(work, meetings, work.now)
+    until = dated(line.title, written=written, today=today)
+    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
+    author = accounts.get(said.author, 0) if said.author else 0
+    said_by = directory(session, sig_id).people.get(author)
     draft = _drafted(_given_to(line, said, people), until, said)
     return Collected(draft=replace(draft, said_by=said_by), until=until, known=known)
-
-
-def _until(work: Asked, title: str, said: Said) -> Dated:
-    """Read the due date as of the day of the message, else as of today."""
-    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    zone = work.caller.person.zone or work.sig.zone
-
-    def asked(moment: datetime) -> Now:
-        coming = next_day(meetings, work.caller, moment, now=work.now)
-        return Now(day=today_in(moment, zone), next_meeting=coming)
-
-    written = asked(min(said.written_at, work.now))
-    return dated(title, written=written, today=asked(work.now))
-
-
-def _author(roster: Iterable[Member], said: Said, who: Directory) -> str | None:
-    """Return the key of whoever wrote it, if that person is in the group."""
-    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
-    return who.people.get(accounts.get(said.author, 0)) if said.author else None
 
 
 def _given_to(line: Line, said: Said, people: Collection[str]) -> Line:
@@ -181,21 +158,17 @@ def _drafted(line: Line, until: Dated, said: Said) -> Draft:
 
     The words of a date leave the title only where they are surely one.
     """
-    found, when = until.found, until.found.reading
-    sure = when if isinstance(when, Understood) else None
-    title = found.title if sure and found.is_sure else found.whole
+    found, is_dated = until.found, isinstance(until.found.reading, Understood)
+    title = found.title if is_dated and found.is_sure else found.whole
     is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
-    only_names = not title and sure is None
-    return Draft(
+    only_names = not title and not is_dated
+    return replace(
+        _draft(line, found),
         title=_cut(title, MAX_TITLE),
         detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
-        owner=line.owner,
-        co_owners=line.co_owners,
-        cluster=line.cluster.key if line.cluster else None,
-        due_on=sure.day if sure else None,
         permalink=said.permalink,
     )
 
 
 def _cut(text: str, limit: int) -> str:
-    return text if len(text) <= limit else text[: limit - 1].rstrip() + _MORE
+    return text if len(text) <= limit else text[: limit - 1].rstrip() + "…"

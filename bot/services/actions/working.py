@@ -1,16 +1,16 @@
 """What people say of an action item: done, blocked, for somebody else, later."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 from datetime import date
+from functools import partial
 
 from bot.domain.actions import ActionItem, Shown, states
 from bot.domain.actions.lines import day_meant
-from bot.domain.actions.states import Event
-from bot.domain.actions.telling import Notice, Verb, Worked, is_true
+from bot.domain.actions.states import Event, Verb
+from bot.domain.actions.telling import Notice, Worked, is_true
 from bot.domain.outbox import Message
 from bot.domain.permissions import TABLE, Permission
-from bot.domain.sigs import Person
 from bot.services.actions import common
 from bot.services.told import tells
 from bot.services.work import Asked, Work, saves
@@ -18,14 +18,6 @@ from storage import actions as rows
 from storage import members as member_rows
 from storage.directory import directory
 
-_VERBS = {
-    Event.START: Verb.STARTED,
-    Event.DONE: Verb.DONE,
-    Event.REOPEN: Verb.REOPENED,
-    Event.BLOCK: Verb.BLOCKED,
-    Event.UNBLOCK: Verb.UNBLOCKED,
-    Event.CANCEL: Verb.CANCELLED,
-}
 _LEADERS = TABLE[Permission.SCHEDULE_MEETINGS]
 
 
@@ -70,7 +62,7 @@ def add_evidence(work: Asked, *, number: int, evidence: str) -> Worked:
     """Note what shows that it is done."""
 
     def change(action: ActionItem) -> ActionItem:
-        return replace(action, evidence=states.evidence(evidence))
+        return replace(action, evidence=states.checked("evidence", evidence))
 
     return changed(work, number, change, Verb.EVIDENCED)
 
@@ -91,10 +83,7 @@ def snooze(
     """
     if words:
         until = day_meant(words, today=common.day_of(work), name="until")
-
-    def change(action: ActionItem) -> ActionItem:
-        return states.snoozed(action, until, today=work.today, moves_due=moves_due)
-
+    change = partial(states.snoozed, until=until, today=work.today, moves_due=moves_due)
     return changed(work, number, change, Verb.SNOOZED)
 
 
@@ -114,28 +103,19 @@ def move(
     """
     if words:
         due_on = day_meant(words, today=common.day_of(work), name="due_on")
-
-    def change(action: ActionItem) -> ActionItem:
-        common.require_version(action, version)
-        return states.due(action, due_on, today=work.today)
-
-    return changed(work, number, change, Verb.MOVED, to=lambda found: found.people)
+    change = partial(states.due, on=due_on, today=work.today)
+    return changed(work, number, change, Verb.MOVED, version=version, is_told=True)
 
 
 @tells
 def for_notice(work: Work, message: Message) -> Notice | None:
     """Return what a message to one person tells; None: it is not so any more."""
-    action = rows.by_id(work.session, work.sig.id, message.object_id)
-    verb = Verb(message.key.split(":")[2])
-    if action is None or not is_true(action, verb):
+    found, verb = common.of_message(work, message), Verb(message.key.split(":")[2])
+    if found is None or not is_true(found.action, verb):
         return None
-    by = rows.latest_actor(work.session, work.sig.id, action.id, verb=verb)
-    return Notice(
-        shown=common.one(work.session, work.sig.id, action),
-        verb=verb,
-        today=work.today,
-        by_user_id=common.accounts(work.session, work.sig.id).get(by or 0),
-    )
+    by = rows.latest_actor(work.session, work.sig.id, found.action.id, verb=verb)
+    account = common.accounts(work.session, work.sig.id).get(by or 0)
+    return Notice(shown=found, verb=verb, today=work.today, by_user_id=account)
 
 
 def changed(
@@ -144,42 +124,35 @@ def changed(
     change: Callable[[ActionItem], ActionItem],
     verb: Verb,
     *,
-    to: Callable[[Shown], Collection[int | None]] = lambda _: (),
+    version: int | None = None,
+    is_told: bool = False,
 ) -> Worked:
-    """Change an action item, once; those whom it concerns are told.
-
-    Raises:
-        NotAllowedError: it belongs to others; the message says who can.
-        NotFoundError: there is none with this number.
-    """
-    found = common.locked(work, number)
-    common.require_work(work, found)
-    changed = change(found.action)
-    if changed == found.action:
+    """Change an action item, once; ``is_told``: those whom it concerns hear of it."""
+    rows.lock(work.session, work.sig.id, number)
+    found = common.workable(work, number, version=version)
+    new = change(found.action)
+    if new == found.action:
         return _said_before(work, found, verb)
-    stored = common.store(work, changed, verb)
-    common.tell(work, stored, verb, to(stored))
-    return Worked(shown=stored, before=found.action.status, today=work.today)
+    stored = common.store(work, new, verb)
+    if is_told:
+        common.tell(work, stored, verb, _hearers(work, stored, verb))
+    return Worked(shown=stored, today=work.today)
 
 
-def hearers(work: Work, verb: Verb) -> Callable[[Shown], Collection[int | None]]:
-    """Return what finds who is told: who has it and wrote it down, and who can help."""
-    leaders: tuple[Person, ...] = ()
+def _hearers(work: Work, found: Shown, verb: Verb) -> Iterator[int | None]:
+    """Yield who has it, who wrote it down, and who can help."""
+    yield from found.people
+    if verb is not Verb.MOVED:
+        yield found.action.recorded_by
     if verb in {Verb.BLOCKED, Verb.UNBLOCKED}:
         leaders = member_rows.members_with(work.session, work.sig.id, _LEADERS)
-    helping = [each.id for each in leaders]
-    return lambda found: (*found.people, found.action.recorded_by, *helping)
+        yield from (each.id for each in leaders)
 
 
 def _say(work: Asked, number: int, event: Event, *, words: str = "") -> Worked:
-    by, day, verb = work.caller.person.id, work.today, _VERBS[event]
-
-    def change(action: ActionItem) -> ActionItem:
-        return states.after(action, event, today=day, by=by, words=words)
-
-    if event is Event.START:
-        return changed(work, number, change, verb)
-    return changed(work, number, change, verb, to=hearers(work, verb))
+    by, verb = work.caller.person.id, states.STEPS[event].verb
+    change = partial(states.after, event=event, today=work.today, by=by, words=words)
+    return changed(work, number, change, verb, is_told=event is not Event.START)
 
 
 def _said_before(work: Asked, found: Shown, verb: Verb) -> Worked:
@@ -191,7 +164,6 @@ def _said_before(work: Asked, found: Shown, verb: Verb) -> Worked:
     title = who.names.get(who.people.get(by or 0, ""), "")
     return Worked(
         shown=found,
-        before=action.status,
         today=work.today,
         is_new=False,
         by="you" if by == work.caller.person.id else title,

@@ -126,13 +126,11 @@ def due(db: Database, clock: Clock) -> tuple[Origin, ...]:
     with db.read() as session:
         if not (known := rows.tabs(session, now - OPENED_WITHIN)):
             return ()
-        last = rows.last_event(session)
-        least = min((each.tab.seen_event for each in known), default=last)
-        events = rows.last_events(session, least)
+        events = rows.last_events(session, min(tab.seen_event for tab, _, _ in known))
     return tuple(
-        Origin(team_id=str(each.team_id), user_id=each.user_id)
-        for each in known
-        if _is_due(each.tab, _last_of(each.tab, events, last), now)
+        Origin(team_id=team_id, user_id=user_id)
+        for tab, team_id, user_id in known
+        if _is_due(tab, events, now)
     )
 
 
@@ -152,13 +150,10 @@ def is_first(db: Database, clock: Clock, *, key: str) -> bool:
         return inbound.first_time(session, f"said:{key}", clock())
 
 
-def _last_of(tab: Tab, events: Mapping[int, int], last: int) -> int:
-    """Return the last event that can matter; anywhere for somebody in no group."""
-    return last if tab.sig_id is None else events.get(tab.sig_id, 0)
-
-
-def _is_due(tab: Tab, last: int, now: datetime) -> bool:
+def _is_due(tab: Tab, events: Mapping[int, int], now: datetime) -> bool:
     if tab.read_at is None:
         return True
-    age = now - tab.read_at
-    return age >= AT_LEAST_EVERY or (last > tab.seen_event and age >= AT_MOST_EVERY)
+    # For somebody in no group an event anywhere can matter.
+    theirs = events.values() if tab.sig_id is None else [events.get(tab.sig_id, 0)]
+    is_stale = any(last > tab.seen_event for last in theirs)
+    return now - tab.read_at >= (AT_MOST_EVERY if is_stale else AT_LEAST_EVERY)

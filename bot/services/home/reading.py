@@ -1,9 +1,6 @@
 """Reads what is on somebody's Home, in as many queries for many things as for few."""
 
 from dataclasses import replace
-from datetime import datetime
-
-from sqlmodel import Session
 
 from bot.domain import privacy
 from bot.domain.clock import Clock
@@ -20,15 +17,13 @@ from bot.domain.home import (
     start_of,
 )
 from bot.domain.members import is_asked_for_cluster
-from bot.domain.permissions import Permission, may
+from bot.domain.permissions import Permission
 from bot.domain.recommendations.rounds import Proposed
-from bot.domain.sigs import Person, Sig
-from bot.domain.status import DELIVERY_WINDOW
 from bot.services import calls, rsvps
 from bot.services.callers import groups_of
-from bot.services.members import Caller, Origin, require_access, today
+from bot.services.members import Caller, Origin, require_access
 from bot.services.recommendations import rounds
-from bot.services.work import Work
+from bot.services.work import Asked, reads
 from storage import actions as action_rows
 from storage import home as rows
 from storage import meetings as meeting_rows
@@ -37,6 +32,7 @@ from storage import rsvps as rsvp_rows
 from storage import status as status_rows
 from storage.database import Database
 from storage.home import Whose
+from storage.mapping import record_of
 
 
 def screen(db: Database, clock: Clock, *, origin: Origin) -> Screen:
@@ -45,123 +41,93 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> Screen:
     Everything is from one moment; what happens later is an event after its last one.
     """
     with db.read() as session:
-        event = rows.last_event(session)
-        groups = groups_of(session, origin)
+        event, groups = rows.last_event(session), groups_of(session, origin)
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         tab = rows.find(session, person.id) if person else None
-        found = Screen(groups=groups, tab=tab, event=event)
         if person is None or not groups:
+            return Screen(groups=groups, tab=tab, event=event)
+        sig = next((e for e in groups if tab and e.id == tab.sig_id), groups[0])
+        found = Screen(groups=groups, sig=sig, tab=tab, event=event)
+        actor = member_rows.actor(session, sig.id, person.id)
+        if not privacy.has_seen(person.notice_version):
+            place = member_rows.place(session, sig.id, person.id)
+            return replace(found, asks_cluster=is_asked_for_cluster(place))
+        if actor is None:
             return found
-        chosen = tab.sig_id if tab else None
-        sig = next((each for each in groups if each.id == chosen), groups[0])
-        return _of_group(session, clock, replace(found, sig=sig), sig, person)
+        caller = Caller(sig=sig, person=person, actor=actor)
+        try:
+            require_access(clock, caller)
+        except NotAllowedError as error:
+            return replace(found, refused=str(error))
+        work = Asked.by(caller, session, clock())
+        return replace(found, home=_read(work, tab.places if tab else {}))
 
 
-def read(db: Database, clock: Clock, *, caller: Caller, places: Places) -> Home:
-    """Return the caller's own things of their group, a page of each list.
-
-    Raises:
-        NotAllowedError: an external's last day is over.
-    """
-    with db.read() as session:
-        return _read(session, clock, caller=caller, places=places)
+@reads(None)
+def read(work: Asked, *, places: Places) -> Home:
+    """Return the caller's own things of their group, a page of each list."""
+    return _read(work, places)
 
 
-def _of_group(
-    session: Session, clock: Clock, found: Screen, sig: Sig, person: Person
-) -> Screen:
-    actor = member_rows.actor(session, sig.id, person.id)
-    has_seen = privacy.has_seen(person.notice_version)
-    if actor is None or not has_seen:
-        place = member_rows.place(session, sig.id, person.id)
-        asks_cluster = not has_seen and is_asked_for_cluster(place)
-        return replace(found, asks_cluster=asks_cluster)
-    caller = Caller(sig=sig, person=person, actor=actor)
-    places = found.tab.places if found.tab else {}
-    try:
-        home = _read(session, clock, caller=caller, places=places)
-    except NotAllowedError as error:
-        return replace(found, refused=str(error))
-    return replace(found, home=home)
-
-
-def _read(session: Session, clock: Clock, *, caller: Caller, places: Places) -> Home:
-    require_access(clock, caller)
-    now, day = clock(), today(clock, caller.sig)
-    whose = Whose(
-        sig_id=caller.sig.id,
-        person_id=caller.person.id,
-        cluster_id=caller.actor.cluster_id,
-        places=places,
-    )
-    leads = may(caller.actor, Permission.MANAGE_MEMBERS, today=day)
-    votes = may(caller.actor, Permission.ANSWER_POLL, today=day)
-    polls = rows.polls(session, whose, now)
-    if not votes or caller.actor.cluster_id is None:
-        polls = replace(polls, items=(), total=0, offset=0)
+def _read(work: Asked, places: Places) -> Home:
+    session, sig_id, actor = work.session, work.sig.id, work.caller.actor
+    whose = record_of(Whose, actor, places=places)
+    votes = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
     return Home(
-        sig=caller.sig,
-        as_of=now,
-        today=day,
-        next=_next(session, caller, now),
-        actions=rows.actions(session, whose, day),
+        sig=work.sig,
+        as_of=work.now,
+        today=work.today,
+        next=_next(work),
+        actions=rows.actions(session, whose, work.today),
         practices=rows.practices(session, whose),
         reviews=rows.reviews(session, whose),
-        polls=polls,
-        rounds=_rounds(session, caller, now, places),
+        polls=rows.polls(session, whose, work.now) if votes else Page(part=Part.POLLS),
+        rounds=_rounds(work, places),
         sections=rows.sections(session, whose),
-        edition=status_rows.last_edition(session, caller.sig.id),
-        calls=calls.running(
-            Work(session=session, sig=caller.sig, now=now), caller.actor
-        ),
-        holes=_holes(session, caller.sig.id, now) if leads else None,
-        has_finished=action_rows.has_finished(
-            session, caller.sig.id, person_id=caller.person.id
-        ),
-        may_submit=may(caller.actor, Permission.SUBMIT_PRACTICE, today=day),
-        may_record=may(caller.actor, Permission.RECORD_ACTION, today=day),
+        edition=status_rows.last_edition(session, sig_id),
+        calls=calls.running(work, actor),
+        holes=_holes(work) if work.may(Permission.MANAGE_MEMBERS) else None,
+        has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
+        may_submit=work.may(Permission.SUBMIT_PRACTICE),
+        may_record=work.may(Permission.RECORD_ACTION),
         is_unfolded=bool(places.get(Part.REST)),
     )
 
 
-def _rounds(
-    session: Session, caller: Caller, now: datetime, places: Places
-) -> Page[Proposed]:
+def _rounds(work: Asked, places: Places) -> Page[Proposed]:
     """Return what the caller's cluster is asked and has not answered."""
-    part, cluster_id = Part.ROUNDS, caller.actor.cluster_id
-    votes = may(caller.actor, Permission.VOTE, today=today(lambda: now, caller.sig))
-    if not votes or cluster_id is None:
+    part, cluster_id = Part.ROUNDS, work.caller.actor.cluster_id
+    if not work.may(Permission.VOTE) or cluster_id is None:
         return Page(part=part)
-    found = rounds.for_cluster(session, caller.sig, cluster_id, now=now)
+    found = rounds.for_cluster(work.session, work.sig, cluster_id, now=work.now)
     start = start_of(part, places.get(part, 0), len(found))
     items = found[start : start + SIZES[part]]
     return Page(part=part, total=len(found), offset=start, items=items)
 
 
-def _next(session: Session, caller: Caller, now: datetime) -> Next | None:
-    numbers = rows.coming(session, caller.sig.id, now)
-    invited = [each for each in numbers if caller.actor.may_attend(each)]
-    if not invited:
-        return None
-    meeting = meeting_rows.find(session, caller.sig.id, invited[0])
+def _next(work: Asked) -> Next | None:
+    session, sig_id = work.session, work.sig.id
+    numbers = rows.coming(session, sig_id, work.now)
+    invited = [each for each in numbers if work.caller.actor.may_attend(each)]
+    meeting = meeting_rows.find(session, sig_id, invited[0]) if invited else None
     if meeting is None:
         return None
-    own = rsvp_rows.of_person(session, meeting.id, caller.person.id)
+    own = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
     return Next(
         meeting=meeting,
-        forecast=rsvps.forecast_of(session, caller.sig, meeting),
+        forecast=rsvps.forecast_of(session, work.sig, meeting),
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
     )
 
 
-def _holes(session: Session, sig_id: int, now: datetime) -> Holes:
-    since = now - DELIVERY_WINDOW
-    delivery = status_rows.delivery(session, sig_id, since=since, now=now)
+def _holes(work: Asked) -> Holes:
+    group = work.session, work.sig.id
+    delivery = status_rows.delivery(*group, work.now)
     return Holes(
-        without_owner=rows.without_owner(session, sig_id),
-        without_minutes=rows.without_minutes(session, sig_id, now),
+        without_owner=tuple(sorted(action_rows.unowned(*group))),
+        without_minutes=rows.without_minutes(*group, work.now),
         failed=delivery.failed,
         missed=delivery.missed,
-        proposals=status_rows.open_proposals(session, sig_id),
+        proposals=status_rows.open_proposals(*group),
     )

@@ -1,0 +1,327 @@
+"""`/action`: who does what until when, and what became of it."""
+
+import uuid
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
+from typing import Any, NamedTuple
+
+from slack_bolt import Args
+from slack_sdk.models.views import View
+
+from bot.domain.actions import lines
+from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, Draft
+from bot.domain.actions.listing import Filter, read_filter
+from bot.domain.actions.telling import Story, Worked
+from bot.domain.permissions import Permission
+from bot.domain.references import Kind, parse
+from bot.scopes import SAVE_ACTION_SHORTCUT
+from bot.services.actions import (
+    assigning,
+    digests,
+    linking,
+    recording,
+    showing,
+    understanding,
+    working,
+)
+from handlers import message_shortcuts as chosen
+from handlers.asking import Ask, Asking
+from handlers.errors import is_on_home
+from handlers.listeners import Answer
+from templates.actions import (
+    answers,
+    cards,
+    collecting,
+    files,
+    forms,
+    newforms,
+    previews,
+    reminders,
+    words,
+)
+from templates.holding import cards as thread
+from templates.messages import Post
+
+COMMAND = "/action"
+
+
+class _Step(NamedTuple):
+    """Something that is said of an action item, and the answer to it.
+
+    The use case knows ``more`` words behind the command by that name; where there are
+    none, a ``form`` asks for them.
+    """
+
+    say: Callable[..., Worked]
+    answer: Callable[[Worked], Post] = answers.changed
+    more: str = ""
+    form: Callable[[Story], View] | None = None
+
+
+_SNOOZE = _Step(working.snooze, answers.snoozed, "words", forms.snooze)
+_DUE = _Step(working.move, answers.moved, "words", forms.due)
+_BLOCK = _Step(working.block, more="reason", form=forms.block)
+_CANCEL = _Step(working.cancel, more="reason", form=forms.cancel)
+_EVIDENCE = _Step(working.add_evidence, answers.evidenced, form=forms.evidence)
+_ASSIGN = _Step(assigning.assign, answers.assigned, "typed")
+# By their buttons; the word of the command is the end of that name.
+_STEPS: Mapping[str, _Step] = {
+    words.DONE: _Step(working.done, more="evidence"),
+    words.START: _Step(working.start),
+    words.REOPEN: _Step(working.reopen),
+    words.UNBLOCK: _Step(working.unblock),
+    words.TAKE: _Step(assigning.take, answers.taken),
+    words.BLOCK: _BLOCK,
+    words.CANCEL: _CANCEL,
+    words.SNOOZE: _SNOOZE,
+    words.DUE: _DUE,
+    words.ASSIGN: _ASSIGN,
+    words.LINK: _Step(linking.link, answers.linked, "to", forms.link),
+}
+_UNLINK = _Step(linking.unlink, answers.linked, "to", forms.link)
+_FORMS: Mapping[str, tuple[_Step, Callable[[Mapping[str, Any]], dict[str, Any]]]] = {
+    forms.SNOOZE: (_SNOOZE, forms.read_snooze),
+    forms.BLOCK: (_BLOCK, forms.read_text),
+    forms.CANCEL: (_CANCEL, forms.read_text),
+    forms.DUE: (_DUE, forms.read_due),
+    forms.EVIDENCE: (_EVIDENCE, forms.read_text),
+    forms.LINK: (_Step(linking.relink, answers.linked), forms.read_links),
+    forms.ASSIGN: (_ASSIGN, forms.read_owner),
+}
+
+
+def register(on: Asking) -> None:
+    """Bind the listeners of this feature."""
+    on.word(COMMAND, "", then=lambda ask, _: _open(ask))
+    on.action(thread.ACTION, then=_open)
+    on.action(*previews.SAVES, previews.CHANGE, previews.DISCARD, then=_judge)
+    on.form(newforms.FORM, take=_record, whole=_whole)
+    on.listeners.shortcut(
+        SAVE_ACTION_SHORTCUT, then=lambda args: _save_message(Ask(args, on.deps))
+    )
+    # Who asks is known only once the group is.
+    on.listeners.view(collecting.WHICH, take=lambda args: _go_on(Ask(args, on.deps)))
+    on.word(COMMAND, "mine", then=lambda ask, _: _list(ask, Filter(is_mine=True)))
+    on.word(COMMAND, "list", then=lambda ask, text: _list(ask, read_filter(text)))
+    on.action(cards.BEFORE, cards.AFTER, then=_turn)
+    on.word(COMMAND, "show", then=_show)
+    on.action(words.SHOW, then=lambda ask: _show(*_pressed(ask)))
+    on.word(COMMAND, "export", then=_export)
+    on.word(COMMAND, "reminders", then=_setting)
+    on.action(reminders.PAUSE, reminders.STOP, reminders.RESUME, then=_set)
+    for action_id, step in _STEPS.items():
+        word = action_id.removeprefix("action_")
+        on.word(COMMAND, word, then=partial(_typed, word, step))
+        on.action(action_id, then=partial(_press, step))
+    on.word(COMMAND, "unlink", then=partial(_typed, "unlink", _UNLINK))
+    on.action(words.EVIDENCE, then=partial(_press, _EVIDENCE))
+    on.form(*_FORMS, take=_take)
+    _let_verbs_lead(on)
+
+
+def _let_verbs_lead(on: Asking) -> None:
+    """Let words that are verbs begin a line, too: call it when all are bound.
+
+    What follows tells them apart: `/action start A-13`, `/action start the survey`.
+    The name of an action alone shows it.
+    """
+    known = on.listeners.commands[COMMAND]
+    show = known.words["show"]
+
+    def typed(args: Args, line: str) -> None:
+        if lines.is_name(line):
+            show(args, line)
+        else:
+            _propose(Ask(args, on.deps))
+
+    def begun(word: str, then: Answer, args: Args, rest: str) -> None:
+        if lines.is_sentence(word, rest):
+            _propose(Ask(args, on.deps))
+        else:
+            then(args, rest)
+
+    known.otherwise = typed
+    for word in lines.VERBS + lines.LISTING_VERBS:
+        known.words[word] = partial(begun, word, known.words[word])
+
+
+def _form(ask: Ask, draft: Draft, source: str, **on_top: str) -> View:
+    """Return the form of a new action item, with what is known of it filled in.
+
+    ``source`` is what the action is made of: the same source is the same action.
+    """
+    offered = ask.read(recording.to_record, draft=draft)
+    return newforms.form(offered, source=source, group=ask.who.sig.id, **on_top)
+
+
+def _open(ask: Ask) -> None:
+    ask.open(_form(ask, Draft(), f"form:{uuid.uuid4().hex}"))
+
+
+def _whole(ask: Ask) -> View:
+    kept = newforms.read(ask.view)
+    return _form(ask, kept.draft, kept.source)
+
+
+def _record(ask: Ask, kept: newforms.Kept | None = None) -> Post:
+    kept = kept or newforms.read(ask.view)
+    recorded = ask.save(recording.record, draft=kept.draft, source=kept.source)
+    return newforms.thanks(recorded)
+
+
+def _propose(ask: Ask) -> None:
+    """Show what a line says; what fits in no title is shown in the form."""
+    body = ask.args.body
+    # As Slack sent it: a mention is an account only before it is decoded.
+    found = ask.read(understanding.understand, typed=str(body.get("text") or ""))
+    source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
+    helpers = len(found.draft.co_owners)
+    if 0 < len(found.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
+        ask.tell(previews.preview(found, source=source, group=ask.who.sig.id))
+    elif len(found.whole) > MAX_DETAIL:
+        ask.tell(newforms.too_long(found.whole))
+    else:
+        draft = replace(found.draft, co_owners=found.draft.co_owners[:MAX_CO_OWNERS])
+        if len(found.whole) > MAX_TITLE:
+            draft = replace(draft, title=found.whole, detail=found.whole)
+        problem = newforms.problem_of(found.whole, helpers=helpers)
+        ask.open(_form(ask, draft, source, problem=problem))
+
+
+def _judge(ask: Ask) -> None:
+    """Change, discard or save what a preview shows, as the button says."""
+    kept = previews.read(ask.value)
+    ask = ask.of(kept.group)
+    if ask.pressed == previews.CHANGE:
+        ask.open(_form(ask, kept.draft, kept.source, problem=previews.question(kept)))
+    elif ask.pressed == previews.DISCARD:
+        ask.require(Permission.RECORD_ACTION)
+        ask.tell(previews.discarded(kept.draft), instead=True)
+    else:
+        ask.tell(_record(ask, kept), instead=True)
+
+
+def _save_message(ask: Ask) -> None:
+    """Show the form of a message, or the question which group it is for."""
+    groups = chosen.groups_of(ask)
+    if len(groups) == 1:
+        # Asked before a modal waits: who is new needs the trigger for the welcome.
+        ask = ask.of(groups[0].id)
+        ask.require(Permission.RECORD_ACTION)
+
+    def work() -> None:
+        said = chosen.read(ask, lines.said_in, lines.mentioned)
+        # The same message is the same action item, whoever saves it.
+        ts = ask.args.body["message"]["ts"]
+        source = f"message:{ask.origin.team_id}:{ask.channel}:{ts}"
+        if len(groups) > 1:
+            ask.open(collecting.which_group(groups, said, source=source))
+        else:
+            ask.open(_collected(ask, said, source))
+
+    chosen.in_waiting_view(ask, collecting.saving(), work, failed=collecting.not_saved)
+
+
+def _go_on(ask: Ask) -> None:
+    kept = collecting.read_group(ask.view)
+    view = _collected(chosen.in_group(ask, kept.sig_id), kept.said, kept.source)
+    ask.args.ack(response_action="update", view=view)
+
+
+def _collected(ask: Ask, said: lines.Said, source: str) -> View:
+    """Return the form of a message, or the action item that it is already."""
+    found = ask.read(understanding.collect, said=said, source=source)
+    if found.known is not None:
+        return collecting.known(found.known)
+    problem, remark = collecting.problem_of(found), collecting.remark_of(found)
+    return _form(ask, found.draft, source, problem=problem, remark=remark)
+
+
+def _list(ask: Ask, which: Filter) -> None:
+    ask.tell(cards.listing(ask.read(showing.listed, chosen=which)))
+
+
+def _turn(ask: Ask) -> None:
+    place = cards.read_place(ask.value)
+    found = ask.of(place.sig_id).read(showing.listed, chosen=place.chosen)
+    ask.tell(cards.listing(found, offset=place.offset), instead=True)
+
+
+def _show(ask: Ask, named: str | int) -> None:
+    if named == "":
+        ask.tell(cards.which("show"))
+    else:
+        ask.tell(cards.story(ask.read(showing.show, named=named)))
+
+
+def _export(ask: Ask, filters: str) -> None:
+    found = ask.read(showing.export, text=filters)
+    ask.tell(files.coming(found))
+    ask.send_files(
+        partial(files.files_of, found, group=ask.who.sig.name),
+        making=files.making(found),
+        delivered=partial(files.delivered, found),
+        not_made=files.not_made,
+        nowhere=files.no_direct_message(),
+    )
+
+
+def _setting(ask: Ask, _: str) -> None:
+    ask.tell(reminders.setting(ask.read(digests.setting)))
+
+
+def _set(ask: Ask) -> None:
+    """Pause the weekly summary, stop it, or send it again, as the button says."""
+    ask = ask.of(int(ask.value))
+    if ask.pressed == reminders.RESUME:
+        found = ask.save(digests.resume)
+    else:
+        found = ask.save(digests.pause, for_good=ask.pressed == reminders.STOP)
+    # Below the summary, or in the place of such an answer.
+    ask.tell(reminders.setting(found), instead=_is_answer(ask))
+
+
+def _typed(word: str, step: _Step, ask: Ask, rest: str) -> None:
+    name, _, more = rest.strip().partition(" ")
+    if not name:
+        ask.tell(cards.which(word))
+        return
+    if step is _ASSIGN and more:
+        # As Slack sent it: a mention is an account only before it is decoded.
+        more = str(ask.args.body.get("text") or "").split(maxsplit=2)[2]
+    _say(step, ask, parse(name, Kind.ACTION), more.strip())
+
+
+def _press(step: _Step, ask: Ask) -> None:
+    _say(step, *_pressed(ask))
+
+
+def _say(step: _Step, ask: Ask, number: int, more: str = "") -> None:
+    """Do it, or open the form that asks for more."""
+    if step is _ASSIGN and not more:
+        ask.open(forms.assign(*ask.read(assigning.assign_form, number=number)))
+    elif step.form and not more:
+        ask.open(step.form(ask.read(showing.to_change, number=number)))
+    else:
+        said = {step.more: more} if step.more else {}
+        post = step.answer(ask.save(step.say, number=number, **said))
+        # In the place of an answer; never of a message that stays.
+        ask.tell(post, instead=_is_answer(ask) or is_on_home(ask.args.body))
+
+
+def _take(ask: Ask) -> Post:
+    step, read = _FORMS[ask.form]
+    number = forms.read_number(ask.view)
+    return step.answer(ask.save(step.say, number=number, **read(ask.view)))
+
+
+def _pressed(ask: Ask) -> tuple[Ask, int]:
+    """Return the request of the action's group, and its number."""
+    sig_id, number = ask.numbers
+    return ask.of(sig_id), number
+
+
+def _is_answer(ask: Ask) -> bool:
+    """Whether what was pressed is in a message that is shown only once."""
+    return bool((ask.args.body.get("container") or {}).get("is_ephemeral"))
