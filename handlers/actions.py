@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from slack_bolt import Args
 from slack_sdk.models.views import View
 
-from bot.domain.actions import lines
+from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, Draft
 from bot.domain.actions.listing import Filter, read_filter
 from bot.domain.actions.telling import Story, Worked
@@ -32,7 +32,6 @@ from handlers.listeners import Answer
 from templates.actions import (
     answers,
     cards,
-    collecting,
     files,
     forms,
     newforms,
@@ -101,7 +100,7 @@ def register(on: Asking) -> None:
         SAVE_ACTION_SHORTCUT, then=lambda args: _save_message(Ask(args, on.deps))
     )
     # Who asks is known only once the group is.
-    on.listeners.view(collecting.WHICH, take=lambda args: _go_on(Ask(args, on.deps)))
+    on.listeners.view(previews.WHICH, take=lambda args: _go_on(Ask(args, on.deps)))
     on.word(COMMAND, "mine", then=lambda ask, _: _list(ask, Filter(is_mine=True)))
     on.word(COMMAND, "list", then=lambda ask, text: _list(ask, read_filter(text)))
     on.action(cards.BEFORE, cards.AFTER, then=_turn)
@@ -130,19 +129,19 @@ def _let_verbs_lead(on: Asking) -> None:
     show = known.words["show"]
 
     def typed(args: Args, line: str) -> None:
-        if lines.is_name(line):
+        if drafts.is_name(line):
             show(args, line)
         else:
             _propose(Ask(args, on.deps))
 
     def begun(word: str, then: Answer, args: Args, rest: str) -> None:
-        if lines.is_sentence(word, rest):
+        if drafts.is_sentence(word, rest):
             _propose(Ask(args, on.deps))
         else:
             then(args, rest)
 
     known.otherwise = typed
-    for word in lines.VERBS + lines.LISTING_VERBS:
+    for word in drafts.VERBS + drafts.LISTING_VERBS:
         known.words[word] = partial(begun, word, known.words[word])
 
 
@@ -211,30 +210,30 @@ def _save_message(ask: Ask) -> None:
         ask.require(Permission.RECORD_ACTION)
 
     def work() -> None:
-        said = chosen.read(ask, lines.said_in, lines.mentioned)
+        said = chosen.read(ask, drafts.said_in, drafts.mentioned)
         # The same message is the same action item, whoever saves it.
         ts = ask.args.body["message"]["ts"]
         source = f"message:{ask.origin.team_id}:{ask.channel}:{ts}"
         if len(groups) > 1:
-            ask.open(collecting.which_group(groups, said, source=source))
+            ask.open(previews.which_group(groups, said, source=source))
         else:
             ask.open(_collected(ask, said, source))
 
-    chosen.in_waiting_view(ask, collecting.saving(), work, failed=collecting.not_saved)
+    chosen.in_waiting_view(ask, previews.saving(), work, failed=previews.not_saved)
 
 
 def _go_on(ask: Ask) -> None:
-    kept = collecting.read_group(ask.view)
+    kept = previews.read_group(ask.view)
     view = _collected(chosen.in_group(ask, kept.sig_id), kept.said, kept.source)
     ask.args.ack(response_action="update", view=view)
 
 
-def _collected(ask: Ask, said: lines.Said, source: str) -> View:
+def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
     """Return the form of a message, or the action item that it is already."""
     found = ask.read(understanding.collect, said=said, source=source)
     if found.known is not None:
-        return collecting.known(found.known)
-    problem, remark = collecting.problem_of(found), collecting.remark_of(found)
+        return previews.known(found.known)
+    problem, remark = previews.problem_of(found), previews.remark_of(found)
     return _form(ask, found.draft, source, problem=problem, remark=remark)
 
 

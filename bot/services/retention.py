@@ -9,7 +9,7 @@ from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Role
 from bot.domain.privacy import Keeping, Period
 from bot.domain.sigs import Sig
-from bot.services import privacy
+from bot.services.privacy import forget
 from bot.services.work import Work
 from storage import inbound, members, sigs
 from storage.database import Database
@@ -69,7 +69,7 @@ def _delete(work: Work, limits: Mapping[Period, datetime]) -> None:
         inbound.forget_before(work.session, limits[Period.LOG])
     if Period.FORMER in limits:
         for each in erasing.gone(work.session, work.sig.id, limits[Period.FORMER]):
-            privacy.forget(work, members.person(work.session, each))
+            forget(work, members.person(work.session, each))
 
 
 def _tell(work: Work, total: int) -> None:

@@ -1,7 +1,7 @@
 """Action items with their owners, what they belong to, and where they were carried."""
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
@@ -66,10 +66,29 @@ _Ids = Mapping[str, Mapping[Any, int]]
 
 
 def all_actions(
-    session: Session, sig_id: int, *, who: Directory | None = None
+    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
 ) -> tuple[ActionItem, ...]:
-    """Return the group's action items, by number."""
-    return _load(session, sig_id, who=who)
+    """Return the group's action items by number, or those that meet the conditions."""
+    rows = _ACTIONS.rows(session, sig_id=sig_id, **where)
+    if not rows:
+        return ()
+    who = who or directory(session, sig_id)
+    theirs: dict[str, Any] = (
+        {"action_id": [e.id for e in rows]} if where else {"sig_id": sig_id}
+    )
+    helpers = _HELPERS.by(session, "action_id", **theirs)
+    carried = _CARRIED.by(session, "action_id", read_out=False, **theirs)
+    return tuple(
+        record_of(
+            ActionItem,
+            row,
+            owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
+            co_owners=tuple(filter(None, (who.key_of(*e) for e in helpers[row.id]))),
+            said_by=who.key_of(row.said_by_id, None),
+            carried=len(carried[row.id]),
+        )
+        for row in rows
+    )
 
 
 def find(
@@ -81,7 +100,7 @@ def find(
         NotFoundError: the group has none with this number.
     """
     missing = f"There is no action {label(Kind.ACTION, number)}. See /action list all."
-    return only(_load(session, sig_id, who=who, number=number), missing)
+    return only(all_actions(session, sig_id, who=who, number=number), missing)
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
@@ -91,13 +110,13 @@ def lock(session: Session, sig_id: int, number: int) -> None:
 
 def by_id(session: Session, sig_id: int, action_id: int) -> ActionItem | None:
     """Return an action item of the group, for messages that know only its id."""
-    return next(iter(_load(session, sig_id, id=action_id)), None)
+    return next(iter(all_actions(session, sig_id, id=action_id)), None)
 
 
 def by_source(session: Session, sig_id: int, source: str) -> ActionItem | None:
     """Return the action item that was made of this before."""
     stored = _source_in(sig_id, source)
-    return next(iter(_load(session, sig_id, source=stored)), None)
+    return next(iter(all_actions(session, sig_id, source=stored)), None)
 
 
 def _source_in(sig_id: int, source: str) -> str:
@@ -129,33 +148,8 @@ def of_meeting(
     session: Session, sig_id: int, number: int
 ) -> tuple[tuple[int, ActionItem], ...]:
     """Return what is to be done since a meeting, each with its id."""
-    found = _load(session, sig_id, meeting=number)
+    found = all_actions(session, sig_id, meeting=number)
     return tuple((each.id, each) for each in found)
-
-
-def _load(
-    session: Session, sig_id: int, *, who: Directory | None = None, **where: Any
-) -> tuple[ActionItem, ...]:
-    rows = _ACTIONS.rows(session, sig_id=sig_id, **where)
-    if not rows:
-        return ()
-    who = who or directory(session, sig_id)
-    theirs: dict[str, Any] = (
-        {"action_id": [e.id for e in rows]} if where else {"sig_id": sig_id}
-    )
-    helpers = _HELPERS.by(session, "action_id", **theirs)
-    carried = _CARRIED.by(session, "action_id", read_out=False, **theirs)
-    return tuple(
-        record_of(
-            ActionItem,
-            row,
-            owner=who.key_of(row.owner_person_id, row.owner_cluster_id),
-            co_owners=tuple(filter(None, (who.key_of(*e) for e in helpers[row.id]))),
-            said_by=who.key_of(row.said_by_id, None),
-            carried=len(carried[row.id]),
-        )
-        for row in rows
-    )
 
 
 def section_ids(session: Session, sig_id: int) -> dict[str, int]:

@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.domain import dates, returned
 from bot.domain.actions import ActionItem, Shown
-from bot.domain.actions.lines import day_meant
+from bot.domain.actions.drafts import day_meant
 from bot.domain.actions.listing import Listing
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.exchange.decoding import decode

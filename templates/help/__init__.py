@@ -3,22 +3,20 @@
 from collections.abc import Collection, Mapping, Sequence
 from difflib import get_close_matches
 
-from slack_sdk.models.blocks import ActionsBlock, ButtonElement
-
 from bot.domain.permissions import TABLE, Permission, Role
-from templates.help import action, decision, meeting, practice, sig, whitepaper
-from templates.help.lines import Line
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
+from templates.help.lines import ACTION, DECISION, MEETING, SIG, Line
+from templates.help.paper import PRACTICE, WHITEPAPER
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, section
 from templates.text import mrkdwn
 
 # The pages under docs/ show the same lines.
 COMMANDS: Mapping[str, Sequence[Line]] = {
-    "/practice": practice.LINES,
-    "/sig": sig.LINES,
-    "/meeting": meeting.LINES,
-    "/decision": decision.LINES,
-    "/action": action.LINES,
-    "/whitepaper": whitepaper.LINES,
+    "/practice": PRACTICE,
+    "/sig": SIG,
+    "/meeting": MEETING,
+    "/decision": DECISION,
+    "/action": ACTION,
+    "/whitepaper": WHITEPAPER,
 }
 ALL = "help_all"
 _FIRST = 5

@@ -7,11 +7,7 @@ as the first lines of App Home.
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
 from bot.domain.actions import ActionStatus
 from bot.domain.home import Holes, Home, Share, Task, ToDo
@@ -204,17 +200,15 @@ def practice(one: Practice) -> SectionBlock:
 def review(task: Task) -> SectionBlock:
     """Show what somebody was asked to review."""
     text = f"{_named(task.practice)}\nAsked {reader_time(task.asked_at)}"
-    return _row(
-        text, practice_buttons.button("Review", practice_buttons.REVIEW, task.practice)
-    )
+    way = practice_buttons.button("Review", practice_buttons.REVIEW, task.practice)
+    return _row(text, way)
 
 
 def poll(asked: Poll, sig_id: int) -> SectionBlock:
     """Show a poll that somebody has not answered."""
     text = f"{poll_words.named(asked)}\nUntil {reader_time(asked.deadline_at)}"
-    return _row(
-        text, button("Answer", poll_words.ANSWER, poll_words.value(asked, sig_id))
-    )
+    way = button("Answer", poll_words.ANSWER, poll_words.value(asked, sig_id))
+    return _row(text, way)
 
 
 def recommendation(asked: Proposed) -> SectionBlock:

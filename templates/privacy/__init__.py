@@ -16,7 +16,7 @@ from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.privacy import words
 from templates.privacy.words import Parts
 from templates.reports import File, Upload
-from templates.text import cut, mrkdwn
+from templates.text import mrkdwn
 
 READ, MINE = "privacy_read", "privacy_mine"
 SHOW, SEND, CHOOSE = "privacy_show", "privacy_send", "privacy_choose"

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.actions import lines
+from bot.domain.actions import drafts
 from bot.domain.clusters import Cluster
 from bot.domain.text import normalise_line
 
@@ -14,7 +14,7 @@ NAMES = {"U2": "cluster manager"}
 
 
 def read(typed):
-    return lines.read(typed, clusters=(HEALTH, PORTO), names=NAMES)
+    return drafts.read(typed, clusters=(HEALTH, PORTO), names=NAMES)
 
 
 @pytest.mark.parametrize(
@@ -103,24 +103,24 @@ def test_a_name_that_nobody_has_is_told_behind_an_owner_too():
     ],
 )
 def test_a_verb_may_be_a_command_or_begin_a_line(word, rest, is_sentence):
-    assert lines.is_sentence(word, rest) is is_sentence
+    assert drafts.is_sentence(word, rest) is is_sentence
 
 
 @pytest.mark.parametrize(
     ("line", "is_name"), [("A-13", True), (" a-7 ", True), ("A4", False), ("", False)]
 )
 def test_the_name_of_an_action_alone_is_no_title(line, is_name):
-    assert lines.is_name(line) is is_name
+    assert drafts.is_name(line) is is_name
 
 
 def test_every_account_of_a_line_is_named_once():
-    assert lines.accounts("<@U1> and <@U2|b> ask <@U1>") == ("U1", "U2")
+    assert drafts.accounts("<@U1> and <@U2|b> ask <@U1>") == ("U1", "U2")
 
 
 @given(st.text(st.characters(blacklist_characters="<>&:@", codec="utf-8"), max_size=80))
 def test_any_title_survives(title):
     """Slack encodes what has a meaning; the rest arrives as it was typed."""
     wanted = normalise_line(title)
-    line = lines.read(f"<@U1> do {title}", clusters=(HEALTH,), names=NAMES)
+    line = drafts.read(f"<@U1> do {title}", clusters=(HEALTH,), names=NAMES)
 
     assert line.title == normalise_line(f"do {wanted}")

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.actions.lines import dated, said_in
+from bot.domain.actions.drafts import dated, said_in
 from bot.domain.dates import Ambiguous, Now, Past, Understood
 from bot.domain.errors import InvalidInputError
 

@@ -6,7 +6,7 @@ from datetime import date, timedelta
 import pytest
 from action_group import TODAY, an_office
 
-from bot.domain.actions.lines import Said
+from bot.domain.actions.drafts import Said
 from bot.services.actions import understanding
 
 from factories import NOW

@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.actions.drafts import Draft
-from bot.domain.actions.lines import (
+from bot.domain.actions.drafts import (
     Collected,
+    Draft,
     Said,
     dated,
     said_in,
@@ -17,7 +17,7 @@ from bot.domain.dates import Now
 from bot.domain.sigs import Sig
 from bot.domain.text import normalise
 from bot.playground import checks
-from templates.actions import collecting
+from templates.actions import previews
 
 GROUPS = (Sig(id=1, name="First"), Sig(id=2, name="Second"))
 WRITTEN = date(2026, 11, 19)  # a Thursday
@@ -70,8 +70,8 @@ ASKED = {
 def test_the_form_says_what_was_read_and_asks_what_is_open(line, later):
     found = a_reading(line, later=later)
 
-    assert collecting.remark_of(found) == READ.get((line, later), "")
-    assert collecting.problem_of(found) == ASKED.get((line, later), "")
+    assert previews.remark_of(found) == READ.get((line, later), "")
+    assert previews.problem_of(found) == ASKED.get((line, later), "")
 
 
 @settings(max_examples=60)
@@ -87,10 +87,10 @@ def test_a_message_that_waits_for_its_group_fits_whatever_it_says(text, name):
         permalink="https://slack.example.org/archives/C1/p1795046400000100",
     )
 
-    view = collecting.which_group(GROUPS, said, source="message:T1:C1:1.1").to_dict()
+    view = previews.which_group(GROUPS, said, source="message:T1:C1:1.1").to_dict()
 
     checks.check_view(view, kind="modal")
-    kept = collecting.read_group(view).said
+    kept = previews.read_group(view).said
     assert kept.written_at == said.written_at
     assert (kept.author, kept.permalink) == (said.author, said.permalink)
     assert kept.whole[:300] == said.whole[:300]
@@ -106,6 +106,6 @@ def test_a_short_message_comes_back_as_it_was():
         permalink="https://slack.example.org/p1",
     )
 
-    view = collecting.which_group(GROUPS, said, source="message:1").to_dict()
+    view = previews.which_group(GROUPS, said, source="message:1").to_dict()
 
-    assert collecting.read_group(view).said == said
+    assert previews.read_group(view).said == said

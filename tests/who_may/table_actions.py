@@ -5,7 +5,7 @@ from datetime import timedelta
 from who_may.asking import Case, Table, Theirs, asks
 from who_may.scene import TODAY
 
-from bot.domain.actions.lines import Said
+from bot.domain.actions.drafts import Said
 from bot.domain.actions.listing import Filter
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind

@@ -5,8 +5,17 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
-from bot.domain.actions import FINISHED, ActionItem, ActionStatus, Shown, states
-from bot.domain.actions.states import STEPS, Event, Verb
+from bot.domain.actions import FINISHED, ActionItem, ActionStatus, Shown
+from bot.domain.actions.states import (
+    STEPS,
+    Event,
+    Verb,
+    after,
+    assigned,
+    due,
+    possible,
+    snoozed,
+)
 from bot.domain.decisions import Recorded
 from bot.domain.meetings import AgendaItem, Meeting
 from bot.domain.practices import Practice
@@ -98,12 +107,12 @@ def changed(
     if status not in FINISHED:
         action = _moved(action, status, today=today, by=by, words=words)
     if "due_on" in left:
-        action = states.due(action, left.pop("due_on"), today=today)
+        action = due(action, left.pop("due_on"), today=today)
     if "snoozed_until" in left:
-        action = states.snoozed(action, left.pop("snoozed_until"), today=today)
+        action = snoozed(action, left.pop("snoozed_until"), today=today)
     if {"owner", "co_owners"} & {*left}:
         owner = left.pop("owner", action.owner)
-        action = states.assigned(action, owner, left.pop("co_owners", None))
+        action = assigned(action, owner, left.pop("co_owners", None))
     action = _moved(action, status, today=today, by=by, words=words)
     return replace(action, **left)
 
@@ -112,8 +121,8 @@ def _moved(action: ActionItem, to: ActionStatus, **said: Any) -> ActionItem:
     """Bring it to another state, where there is no other way by the open one."""
     if action.status is to:
         return action
-    for event in states.possible(action):
+    for event in possible(action):
         if STEPS[event].to is to:
-            return states.after(action, event, **said)
+            return after(action, event, **said)
     back = Event.REOPEN if action.status in FINISHED else Event.UNBLOCK
-    return _moved(states.after(action, back, **said), to, **said)
+    return _moved(after(action, back, **said), to, **said)

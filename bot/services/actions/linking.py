@@ -11,7 +11,7 @@ from bot.domain.actions.telling import Worked
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, is_reference, label, parse
-from bot.services.actions import working
+from bot.services.actions.working import changed
 from bot.services.practices.reading import may_read
 from bot.services.work import Asked, saves
 from storage import decisions as decision_rows
@@ -30,7 +30,7 @@ def link(work: Asked, *, number: int, to: str) -> Worked:
     """Let an action item belong to what somebody names; both ends show it."""
     field, wanted = _meant(work, to)
     change = partial(_with, wanted={field: wanted})
-    return working.changed(work, number, change, Verb.LINKED)
+    return changed(work, number, change, Verb.LINKED)
 
 
 @saves(Permission.WORK_ACTION)
@@ -42,7 +42,7 @@ def unlink(work: Asked, *, number: int, to: str) -> Worked:
         is_held = getattr(action, field) == named
         return _with(action, {field: None}) if is_held else action
 
-    return working.changed(work, number, change, Verb.UNLINKED)
+    return changed(work, number, change, Verb.UNLINKED)
 
 
 @saves(Permission.WORK_ACTION)
@@ -68,7 +68,7 @@ def relink(
             action = replace(action, agenda_item=point)
         return _with(action, wanted)
 
-    return working.changed(work, number, change, Verb.LINKED, version=version)
+    return changed(work, number, change, Verb.LINKED, version=version)
 
 
 def _with(action: ActionItem, wanted: Mapping[str, int | str | None]) -> ActionItem:

@@ -3,13 +3,7 @@
 from collections.abc import Callable, Sequence
 
 from bot.domain.actions import NUMBERED, ActionItem, Shown
-from bot.domain.actions.listing import (
-    Filter,
-    Listing,
-    Which,
-    read_filter,
-    stands_in,
-)
+from bot.domain.actions.listing import Filter, Listing, Which, read_filter, stands_in
 from bot.domain.actions.telling import Around, Story
 from bot.domain.decisions import Recorded
 from bot.domain.errors import NotFoundError

@@ -5,16 +5,20 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from bot.domain import dates
-from bot.domain.actions import lines
+from bot.domain.actions import drafts
 from bot.domain.actions.drafts import (
     MAX_CO_OWNERS,
     MAX_DETAIL,
     MAX_TITLE,
+    Collected,
     Concern,
+    Dated,
     Draft,
+    Line,
     Proposal,
+    Said,
+    dated,
 )
-from bot.domain.actions.lines import Collected, Dated, Line, Said, dated
 from bot.domain.dates import Now, Understood, today_in
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.members import Member
@@ -38,14 +42,14 @@ def understand(work: Asked, *, typed: str) -> Proposal:
     ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
     """
     session, sig_id, day = work.session, work.sig.id, day_of(work)
-    wanted = set(lines.accounts(typed))
+    wanted = set(drafts.accounts(typed))
     people = {
         each.person.user_id: each
         for each in member_rows.roster(session, sig_id)
         if each.person.user_id in wanted
     }
     clusters = cluster_rows.active(session, sig_id)
-    line = lines.read(typed, clusters=clusters, names=_names(work, people))
+    line = drafts.read(typed, clusters=clusters, names=_names(work, people))
     meetings = meeting_rows.all_meetings(session, sig_id)
     found = dates.find(line.title, _seen_from(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, found))
@@ -127,7 +131,7 @@ def collect(work: Asked, *, said: Said, source: str) -> Collected:
     roster = member_rows.roster(session, sig_id)
     people = {str(m.person.user_id) for m in roster if is_there(m, day)}
     clusters = cluster_rows.active(session, sig_id)
-    line = lines.read(said.line, clusters=clusters, names={})
+    line = drafts.read(said.line, clusters=clusters, names={})
     meetings = meeting_rows.all_meetings(session, sig_id)
     written = _seen_from(work, meetings, min(said.written_at, work.now))
     today = _seen_from(work, meetings, work.now)

@@ -6,7 +6,7 @@ from datetime import date
 from functools import partial
 
 from bot.domain.actions import ActionItem, Shown, states
-from bot.domain.actions.lines import day_meant
+from bot.domain.actions.drafts import day_meant
 from bot.domain.actions.states import Event, Verb
 from bot.domain.actions.telling import Notice, Worked, is_true
 from bot.domain.outbox import Message
