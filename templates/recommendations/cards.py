@@ -6,9 +6,10 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Outcome, Proposed, Stance, Standing, mark
-from templates import forms, pages
+from templates import pages
 from templates.documents import words
 from templates.documents.words import count
+from templates.forms import packed
 from templates.messages import Post, Sure, button, paragraph, read_value, row, section
 from templates.recommendations.forms import LINE, TEXT, changed, gist, heading
 from templates.text import cut, mrkdwn
@@ -232,5 +233,4 @@ def _steps(found: Standing) -> Iterator[ButtonElement]:
 
 
 def _value(proposed: Proposed, **more: str) -> str:
-    about = {"r": proposed.recommendation.number, "g": proposed.sig_id}
-    return forms.packed({**about, **more})
+    return packed({"r": proposed.recommendation.number, "g": proposed.sig_id, **more})
