@@ -12,8 +12,7 @@ from storage.database import Database
 from templates import documents
 from templates.documents.custom import NONE, Custom
 from templates.documents.pages import read_facts
-from templates.documents.word_reading import is_packed, read_word, snapshot_of
-from templates.documents.word_return import returned
+from templates.documents.word_reading import is_packed, snapshot_of
 
 _NO_MARK = (
     "This file does not say which draft it was made from. Export the newest one and "
@@ -32,11 +31,13 @@ def received(
     if not is_packed(data):
         recall(db, sig_id, data, custom)
         return data, ()
+    from templates.documents import word_changes, word_return  # noqa: PLC0415 - late
+
     snapshot = snapshot_of(data)
     if not snapshot:
-        read_word(data)  # says more, if it cannot be opened at all
+        word_changes.read_word(data)  # says more, if it cannot be opened at all
         raise rejected(_NO_MARK)
-    found = returned(data, bases.went_out(db, sig_id, snapshot))
+    found = word_return.returned(data, bases.went_out(db, sig_id, snapshot))
     pictures.keep_for(db, sig_id, found.pictures)
     return found.markdown.encode(), found.notes
 

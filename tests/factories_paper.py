@@ -32,7 +32,8 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.whitepaper import Paper, Section, SectionMode, Snapshot, default_paper
+from bot.domain.whitepaper import Paper, Section, SectionMode, Snapshot
+from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 
 CORPUS = Path(__file__).parent.parent / "bot" / "cli" / "sample_group.json"
 DATA = Path(__file__).parent / "data"
@@ -130,6 +131,15 @@ THEMES = (
     Theme(slug="one", label="Theme one", position=1),
     Theme(slug="two", label="Theme two", position=2),
 )
+
+
+def default_paper(sig_name, year):
+    return Paper(
+        key=f"WP-{year}",
+        title=f"{sig_name}: white paper {year}",
+        subtitle="Practices and recommendations",
+        sections=DEFAULT_SECTIONS,
+    )
 
 
 def a_snapshot(**changes):

@@ -14,9 +14,8 @@ from storage.database import Database
 @reads(None)
 def present(work: Asked, *, number: int) -> Picture | None:
     """Return the picture that there is, to whoever may change it."""
-    return next(
-        iter(rows.named(work.session, work.sig.id, [_name(work, number)])), None
-    )
+    found = rows.named(work.session, work.sig.id, [_name(work, number)])
+    return found[0] if found else None
 
 
 @saves(None)

@@ -1,19 +1,10 @@
 """`/whitepaper`: the group's paper, assembled, written and published."""
 
-from bot.deps import Deps
 from handlers.asking import Asking
-from handlers.listeners import Listeners
-from handlers.whitepaper import (
-    commenting,
-    drafting,
-    editions,
-    importing,
-    outlining,
-    writing,
-)
+from handlers.whitepaper import drafting, importing, writing
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    for part in (drafting, editions, importing, outlining, writing, commenting):
+    for part in (drafting, importing, writing):
         part.register(on)

@@ -1,38 +1,55 @@
-"""`/whitepaper draft`, `publish`, `withdraw`: the paper goes into the channel."""
+"""Editions: drafted, published, compared and exported; how far the paper is."""
 
 from collections.abc import Callable, Mapping
 from datetime import date
 
 from slack_bolt import Args
 from slack_sdk.errors import SlackApiError
+from slack_sdk.models.views import View
 
+from bot import slack_canvases
 from bot.delivery import refusals
 from bot.domain.errors import UnavailableError
 from bot.domain.whitepaper import Edition, Snapshot
+from bot.domain.whitepaper.editions import Format, read_request
 from bot.domain.whitepaper.publications import Publication, asked_for
+from bot.services import outlook
 from bot.services import pictures as brought
-from bot.services.whitepaper import drafting, publishing
+from bot.services.whitepaper import crediting, drafting, publishing
+from bot.slack_canvases import Made
 from bot.slack_files import Parcel
 from handlers.asking import Ask, Asking
 from handlers.errors import guarded
-from templates import documents, notices
-from templates.documents import Draft, citation, pictures, publications
-from templates.documents.exporting import to_edit
+from templates import documents, messages, notices, pages
+from templates.documents import Draft, pictures
+from templates.documents.canvas import canvas_text
+from templates.documents.exporting import citation, export, to_edit
 from templates.messages import Post
 from templates.reports import File, Upload
+from templates.whitepaper import coverage, editions
 from templates.whitepaper import drafting as views
-from templates.whitepaper import editions
 
 COMMAND = "/whitepaper"
 
 
 def register(on: Asking) -> None:
-    """Bind what assembles the paper, publishes it and takes it back."""
+    """Bind what assembles the paper, gives it out, and shows how far it is."""
     on.word(COMMAND, "draft", then=_draft)
     on.word(COMMAND, "publish", then=_ask)
     on.action(editions.PUBLISH, then=_publish)
     on.word(COMMAND, "withdraw", then=_open_withdrawal)
     on.form(editions.WITHDRAW, take=_withdraw)
+    on.word(COMMAND, "history", then=lambda ask, _: ask.tell(_history(ask)))
+    on.action(
+        *pages.turns(editions.FEATURE),
+        then=lambda ask: ask.tell(_history(ask, int(ask.value)), instead=True),
+    )
+    on.word(COMMAND, "diff", then=_compare)
+    on.word(COMMAND, "export", then=_export)
+    on.word(COMMAND, "status", then=_status)
+    on.word(COMMAND, "coverage", then=_cover)
+    on.word(COMMAND, "credit", then=_credit)
+    on.form(coverage.CREDIT, take=_take_credit)
 
 
 def _draft(ask: Ask, text: str) -> None:
@@ -41,6 +58,8 @@ def _draft(ask: Ask, text: str) -> None:
     kind, numbers = asked_for(text)
 
     def excerpt(draft: Draft, parcel: Parcel) -> None:
+        from templates.documents import publications  # noqa: PLC0415 - not at the start
+
         printed = (box.number for box in draft.document.register)
         shown = brought.printed(ask.deps.db, ask.who.sig.id, printed)
         forms = publications.formats()
@@ -68,9 +87,8 @@ def _ask(ask: Ask, _: str) -> None:
 
 
 def _publish(ask: Ask) -> None:
-    ask = ask.of(editions.read_group(ask.value))
+    ask = ask.of(int(messages.read_value(ask.value).get("g", 0)))
     snapshot, as_of, _ = ask.read(publishing.to_publish)
-    paper = snapshot.paper
 
     def keep(draft: Draft, parcel: Parcel) -> None:
         printed = {box.number for box in draft.document.register}
@@ -79,16 +97,11 @@ def _publish(ask: Ask) -> None:
         )
         edition = ask.save(publishing.publish, publication=publication)
         parcel.show(editions.published(edition))
-        cited = citation.citation(
-            title=paper.title,
-            group=snapshot.group_name,
-            version=edition.version,
-            released=edition.as_of,
-            licence=paper.licence,
-        )
-        _upload(parcel, edition, draft.files() | {citation.NAME: cited})
+        _upload(parcel, edition, draft.files() | citation(edition, draft.document))
 
-    _assemble(ask, snapshot, as_of, editions.assembling(paper.version), then=keep)
+    _assemble(
+        ask, snapshot, as_of, editions.assembling(snapshot.paper.version), then=keep
+    )
 
 
 def _assemble(
@@ -156,3 +169,100 @@ def _withdraw(ask: Ask) -> Post:
     reason = str(ask.typed.get("reason") or "")
     edition = ask.save(publishing.withdraw, version=ask.about.nonce, reason=reason)
     return editions.is_withdrawn(edition)
+
+
+def _history(ask: Ask, offset: int = 0) -> Post:
+    return editions.history(ask.read(drafting.listed), offset=offset)
+
+
+def _status(ask: Ask, _: str) -> None:
+    ask.tell(editions.status(ask.read(publishing.status)))
+
+
+def _compare(ask: Ask, text: str) -> None:
+    """Compare two editions: in words here, and whole as a page for one person."""
+    changes, newer = ask.read(drafting.compare, text=text)
+
+    def run(args: Args) -> None:
+        has_file = bool(changes.changes)
+        ask.tell(editions.comparison(changes, has_file=has_file))
+        parcel = Parcel(args.client, str(ask.who.person.user_id))
+        if has_file and parcel.open(editions.comparison_coming(changes)):
+            file = editions.comparison_file(changes, f"Edition {newer.version}")
+            parcel.show(editions.comparison_sent(changes, parcel.upload([file])))
+
+    ask.deps.slow.submit(guarded(run), ask.args)
+
+
+def _cover(ask: Ask, _: str) -> None:
+    """Say what the paper covers, in words here and as pictures for one person."""
+    found = ask.read(drafting.covered)
+    ask.tell(coverage.coverage(found))
+    if pictures.descriptions(found):
+        ask.send_files(
+            lambda: coverage.files(pictures.drawn(found)),
+            making=coverage.drawing(),
+            delivered=coverage.sent,
+            not_made=messages.sentence,
+        )
+
+
+def _export(ask: Ask, text: str) -> None:
+    """Send a stored edition as a file or canvas to one person."""
+    wanted, version = read_request(text)
+    edition, drawn = ask.read(drafting.edition, version=version)
+    parcel = Parcel(ask.args.client, str(ask.who.person.user_id))
+
+    def send(form: Format) -> None:
+        written = export(edition, form, pictures=drawn)
+        parcel.show(views.sending(edition, form))
+        upload = parcel.upload([views.file_of(edition, form, written)])
+        parcel.show(views.delivered(edition, form, upload=upload, written=written))
+
+    def make(args: Args) -> None:
+        if wanted is not Format.CANVAS:
+            send(wanted)
+            return
+        made = slack_canvases.make(
+            args.client,
+            user=parcel.to,
+            title=f"White paper, edition {edition.version}",
+            markdown=canvas_text(edition.markdown, pictures=drawn),
+            channel=ask.read(outlook.free_channel),
+        )
+        if made is Made.NOWHERE:
+            parcel.show(views.no_canvas(edition))
+            send(Format.HTML)
+        else:
+            is_shared = made is Made.IN_CHANNEL
+            parcel.show(views.canvas_made(edition, is_shared=is_shared))
+
+    def fail(_: Args, sentence: str) -> None:
+        parcel.show(views.not_made(edition, wanted, sentence))
+
+    def run(args: Args) -> None:
+        if not parcel.open(views.making(edition, wanted)):
+            ask.tell(views.no_direct_message())
+            return
+        if not (ask.channel or "").startswith("D"):
+            ask.tell(views.comes_directly(edition, wanted))
+        guarded(make, failed=fail)(args)
+
+    ask.deps.slow.submit(guarded(run), ask.args)
+
+
+def _credit(ask: Ask, text: str) -> None:
+    found = ask.read(crediting.to_correct, text=text)
+    ask.open(coverage.roles(ask.new(found.person_id), found))
+
+
+def _take_credit(ask: Ask) -> Post | View:
+    found = ask.save(
+        crediting.correct,
+        person_id=ask.about.record_id,
+        version=ask.about.version - 1,  # that of a form begins with 1
+        chosen=ask.typed.get(coverage.ROLES) or (),
+    )
+    if found.refused is None:
+        return coverage.credited(found)
+    return coverage.roles(ask.about, found)

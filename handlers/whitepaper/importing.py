@@ -12,6 +12,7 @@ from bot.services.whitepaper.importing import Looked
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
 from handlers.errors import guarded
+from templates import uploads
 from templates.documents.word_reading import snapshot_of
 from templates.messages import Post
 from templates.whitepaper import imports as views
@@ -46,7 +47,7 @@ def _open(ask: Ask, _: str) -> None:
 
 def _take_file(ask: Ask) -> None:
     ask.require(Permission.IMPORT_WHITEPAPER)
-    added = views.read_added(ask.view)
+    added = uploads.read(ask.view, views.FILE)
     if added is None:
         raise InvalidInputError({views.FILE: "Please add the edited draft."})
 

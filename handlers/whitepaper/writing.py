@@ -1,46 +1,176 @@
-"""`/whitepaper edit` and `section`: the text of a section and its history."""
+"""Writing the paper: its outline, the text of a section, what the group says of it."""
 
+from collections.abc import Callable
 from dataclasses import replace
+from datetime import timedelta
+from functools import partial
 
 from slack_sdk.models.views import View
 
+from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper.outline import Template
 from bot.domain.whitepaper.sections import Kept
-from bot.services.whitepaper import writing
+from bot.services.actions import showing
+from bot.services.callers import today
+from bot.services.whitepaper import commenting, outlining, windows, writing
 from handlers.asking import Ask, Asking
 from templates import messages, pages
+from templates.actions.cards import with_actions
 from templates.messages import Post
-from templates.whitepaper import writing as views
-from templates.whitepaper.outlining import HISTORY, WRITE
+from templates.whitepaper import commenting as comments
+from templates.whitepaper import outlining as outline
+from templates.whitepaper import writing as texts
 
 COMMAND = "/whitepaper"
+_USUAL = timedelta(days=14)
 
 
 def register(on: Asking) -> None:
-    """Bind the text of a section, and what it said before."""
-    on.word(COMMAND, "edit", "write", then=_edit)
-    on.action(WRITE, then=lambda ask: _edit(ask, int(ask.value)))
-    on.form(views.EDIT, take=_take)
-    on.word(COMMAND, "section", then=_show)
-    on.action(HISTORY, then=lambda ask: _show(ask, int(ask.value)))
-    on.action(*pages.turns(views.FEATURE), then=_turn)
-    on.action(views.DIFF, then=_show_difference)
-    on.action(views.RESTORE, then=_restore)
-    on.action(views.FILE, then=_send_file)
-    on.action(views.DISCARD, then=_discard)
+    """Bind the outline, the texts of its sections, and comments on them."""
+    _bind_outline(on)
+    # A section is named in a command, or by its id on a button.
+    for words, action_id, then in (
+        (["edit", "write"], outline.WRITE, _edit),
+        (["section"], outline.HISTORY, _show_text),
+        (["comment"], comments.SAY, _open_comment),
+        (["comments"], outline.COMMENTS, _show_comments),
+        (["position"], comments.POSITION, _open_position),
+    ):
+        on.word(COMMAND, *words, then=then)
+        on.action(action_id, then=partial(_pressed, then))
+    on.form(texts.EDIT, take=_take_text)
+    on.action(*pages.turns(texts.FEATURE), then=_turn_revisions)
+    on.action(texts.DIFF, then=_show_difference)
+    on.action(texts.RESTORE, then=_restore)
+    on.action(texts.FILE, then=_send_file)
+    on.action(texts.DISCARD, then=_discard)
+    on.form(comments.NEW, take=_take_comment)
+    on.action(*pages.turns(comments.FEATURE), then=_turn_comments)
+    on.form(comments.OURS, take=_take_position)
+    on.action(comments.ANSWER, then=_open_answer)
+    on.form(comments.REPLY, take=_take_answer)
+    on.action(comments.OPEN, then=_open_window)
+    on.form(comments.WINDOW, take=_take_window)
+    on.action(comments.END, then=_end_window)
+
+
+def _pressed(then: Callable[[Ask, int], None], ask: Ask) -> None:
+    then(ask, int(ask.value))
+
+
+# --- The outline ---
+
+
+def _bind_outline(on: Asking) -> None:
+    on.word(COMMAND, "outline", then=lambda ask, _: _list(ask))
+    on.action(outline.LIST, then=_list)
+    on.action(*pages.turns(outline.FEATURE), then=_turn)
+    on.action(outline.SHOW, then=lambda ask: ask.tell(_card(ask, int(ask.value))))
+    on.action(outline.REMOVED, then=_show_removed)
+    for template, action_id in outline.START.items():
+        on.action(action_id, then=partial(_start, template))
+    on.action(outline.ADD, then=_open_new)
+    on.form(outline.NEW, take=_take_new)
+    on.action(outline.SETTINGS, then=_open_settings)
+    on.form(outline.CHANGE, take=_take_settings)
+    on.action(outline.UP, outline.DOWN, then=_move)
+    on.action(outline.LOCK, outline.UNLOCK, then=_lock)
+    on.action(outline.REMOVE, then=_remove)
+    on.action(outline.PUT_BACK, then=_put_back)
+    for state, action_id in outline.STEP.items():
+        on.action(action_id, then=partial(_step, state))
+
+
+def _list(ask: Ask) -> None:
+    ask.tell(outline.listing(ask.read(outlining.outline)))
+
+
+def _turn(ask: Ask) -> None:
+    found = ask.read(outlining.outline)
+    ask.tell(outline.listing(found, offset=int(ask.value)), instead=True)
+
+
+def _card(ask: Ask, section_id: int, *, said: str = "") -> Post:
+    found = ask.read(outlining.card, section_id=section_id)
+    whole = ask.read(outlining.outline)
+    waiting = ask.read(commenting.waiting, section_id=section_id)
+    around = ask.read(showing.around_section, key=found.kept.section.key)
+    return with_actions(outline.card(found, whole, said=said, waiting=waiting), around)
+
+
+def _show_removed(ask: Ask) -> None:
+    ask.tell(outline.removed(ask.read(outlining.outline)))
+
+
+def _start(template: Template, ask: Ask) -> None:
+    found = ask.save(outlining.start, template=template)
+    ask.tell(outline.listing(found), instead=True)
+
+
+def _open_new(ask: Ask) -> None:
+    found = ask.read(outlining.additions)
+    ask.open(outline.new(ask.new(), found, ask.deps.custom.names))
+
+
+def _take_new(ask: Ask) -> Post:
+    kept = ask.save(outlining.add, nonce=ask.about.nonce, typed=ask.typed)
+    return _card(ask, kept.id, said="Saved.")
+
+
+def _open_settings(ask: Ask) -> None:
+    found = ask.read(outlining.settings, section_id=int(ask.value))
+    ask.open(outline.settings(ask.new().of(found.kept), found))
+
+
+def _take_settings(ask: Ask) -> Post:
+    section_id, version = ask.about.record_id, ask.about.version
+    ask.save(outlining.change, section_id=section_id, version=version, typed=ask.typed)
+    return _card(ask, section_id, said="Saved.")
+
+
+def _move(ask: Ask) -> None:
+    (section_id, place), step = ask.numbers, -1 if ask.pressed == outline.UP else 1
+    ask.save(outlining.move, section_id=section_id, place=place, step=step)
+    ask.tell(_card(ask, section_id), instead=True)
+
+
+def _lock(ask: Ask) -> None:
+    locked = ask.pressed == outline.LOCK
+    kept = ask.save(outlining.lock, section_id=int(ask.value), locked=locked)
+    ask.tell(_card(ask, kept.id), instead=True)
+
+
+def _remove(ask: Ask) -> None:
+    kept = ask.save(outlining.remove, section_id=int(ask.value))
+    ask.tell(outline.out(kept), instead=True)
+
+
+def _put_back(ask: Ask) -> None:
+    kept = ask.save(outlining.put_back, section_id=int(ask.value))
+    ask.tell(_card(ask, kept.id, said="It is back, with its texts."), instead=True)
+
+
+def _step(state: SectionState, ask: Ask) -> None:
+    section_id, revision = ask.numbers
+    ask.save(outlining.step, section_id=section_id, revision=revision, state=state)
+    ask.tell(_card(ask, section_id), instead=True)
+
+
+# --- The text of a section ---
 
 
 def _edit(ask: Ask, name: str | int) -> None:
     found = ask.read(writing.to_edit, name=name)
     kept, unsaved = found.kept, found.unsaved
-    if views.fits(found):
+    if texts.fits(found):
         about = ask.new(kept.id, kept.section.revision)
-        ask.open(views.form(about, kept, unsaved=unsaved, is_stale=False))
+        ask.open(texts.form(about, kept, unsaved=unsaved, is_stale=False))
     else:
-        ask.tell(views.too_long(kept))
+        ask.tell(texts.too_long(kept))
         _send(ask, kept)
 
 
-def _take(ask: Ask) -> Post | View:
+def _take_text(ask: Ask) -> Post | View:
     about, typed = ask.about, ask.typed
     saved = ask.save(
         writing.save,
@@ -50,38 +180,35 @@ def _take(ask: Ask) -> Post | View:
         reason=str(typed.get("reason") or ""),
     )
     if saved.refused is None:
-        return views.saved(saved)
+        return texts.saved(saved)
     newest = replace(about, version=saved.kept.section.revision)
-    return views.form(newest, saved.kept, unsaved=saved.refused, is_stale=True)
+    return texts.form(newest, saved.kept, unsaved=saved.refused, is_stale=True)
 
 
-def _show(ask: Ask, name: str | int) -> None:
-    ask.tell(views.history(ask.read(writing.history, name=name)))
+def _show_text(ask: Ask, name: str | int) -> None:
+    ask.tell(texts.history(ask.read(writing.history, name=name)))
 
 
-def _turn(ask: Ask) -> None:
+def _turn_revisions(ask: Ask) -> None:
     section_id, offset = pages.read_page(ask.value)
     found = ask.read(writing.history, name=section_id)
-    ask.tell(views.history(found, offset=offset), instead=True)
+    ask.tell(texts.history(found, offset=offset), instead=True)
 
 
 def _show_difference(ask: Ask) -> None:
     section_id, number = ask.numbers
     found = ask.read(writing.difference, section_id=section_id, number=number)
-    ask.tell(views.difference(found))
+    ask.tell(texts.difference(found))
 
 
 def _restore(ask: Ask) -> None:
-    section_id, number, base = ask.numbers
-    saved = ask.save(
-        writing.restore, section_id=section_id, number=number, base_revision=base
-    )
-    ask.tell(views.restored(saved, number))
+    of, number, base = ask.numbers
+    saved = ask.save(writing.restore, section_id=of, number=number, base_revision=base)
+    ask.tell(texts.restored(saved, number))
 
 
 def _discard(ask: Ask) -> None:
-    kept = ask.save(writing.discard, section_id=int(ask.value))
-    ask.tell(views.discarded(kept))
+    ask.tell(texts.discarded(ask.save(writing.discard, section_id=int(ask.value))))
 
 
 def _send_file(ask: Ask) -> None:
@@ -90,9 +217,77 @@ def _send_file(ask: Ask) -> None:
 
 def _send(ask: Ask, kept: Kept) -> None:
     ask.send_files(
-        lambda: [views.file_of(kept)],
-        making=views.coming(kept),
-        delivered=lambda upload: views.delivered(kept, upload),
+        lambda: [texts.file_of(kept)],
+        making=texts.coming(kept),
+        delivered=lambda upload: texts.delivered(kept, upload),
         not_made=messages.sentence,
-        nowhere=views.no_direct_message(),
+        nowhere=texts.no_direct_message(),
     )
+
+
+# --- Comments ---
+
+
+def _show_comments(ask: Ask, name: str | int) -> None:
+    if name == "":
+        ask.tell(comments.overview(ask.read(commenting.overview)))
+    else:
+        ask.tell(comments.board(ask.read(commenting.board, name=name)))
+
+
+def _turn_comments(ask: Ask) -> None:
+    section_id, offset = pages.read_page(ask.value)
+    found = ask.read(commenting.board, name=section_id)
+    ask.tell(comments.board(found, offset=offset), instead=True)
+
+
+def _open_comment(ask: Ask, name: str | int) -> None:
+    found = ask.read(commenting.to_comment, name=name)
+    ask.open(comments.form(ask.new(found.kept.id), found.kept, is_late=found.is_late))
+
+
+def _take_comment(ask: Ask) -> Post:
+    of, nonce = ask.about.record_id, ask.about.nonce
+    said = ask.save(commenting.comment, section_id=of, nonce=nonce, typed=ask.typed)
+    return comments.said(said, ask.read(writing.text, section_id=said.section_id))
+
+
+def _open_position(ask: Ask, name: str | int) -> None:
+    found = ask.read(commenting.position, name=name)
+    ask.open(comments.position(ask.new(found.kept.id, found.comment.version), found))
+
+
+def _take_position(ask: Ask) -> Post | View:
+    of, version = ask.about.record_id, ask.about.version
+    found = ask.save(
+        commenting.save_position, section_id=of, version=version, typed=ask.typed
+    )
+    if found.refused is None:
+        return comments.stated(found)
+    return comments.position(replace(ask.about, version=found.comment.version), found)
+
+
+def _open_answer(ask: Ask) -> None:
+    kept, said = ask.read(commenting.to_answer, comment_id=int(ask.value))
+    ask.open(comments.answer(ask.new().of(said.comment), kept, said))
+
+
+def _take_answer(ask: Ask) -> Post:
+    of, version = ask.about.record_id, ask.about.version
+    said = ask.save(commenting.answer, comment_id=of, version=version, typed=ask.typed)
+    return comments.replied(said)
+
+
+def _open_window(ask: Ask) -> None:
+    sections = ask.read(windows.to_open)
+    until = today(ask.deps.clock, ask.who.sig) + _USUAL
+    ask.open(comments.window(ask.new(), sections, until=until))
+
+
+def _take_window(ask: Ask) -> Post:
+    opened = ask.save(windows.open_window, nonce=ask.about.nonce, typed=ask.typed)
+    return comments.asked(opened)
+
+
+def _end_window(ask: Ask) -> None:
+    ask.tell(comments.ended(ask.save(windows.end_window, window_id=int(ask.value))))

@@ -10,7 +10,7 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import count
 from bot.domain.successions import Lineage
 from bot.domain.whitepaper import Paper, Snapshot
-from bot.domain.whitepaper.history import lineage_of
+from bot.domain.whitepaper.outline import first_paper
 from storage import (
     actions,
     clusters,
@@ -41,12 +41,10 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
     """
     sig = sigs.get(session, sig_id)
     who = directory(session, sig_id)
-    title = f"White paper of the {sig.name}"
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=paper(session, sig_id, who=who)
-        or Paper(title=title, licence=sig.licence, language=sig.language),
+        paper=paper(session, sig_id, who=who) or first_paper(sig),
         themes=themes.themes(session, sig_id),
         clusters=clusters.clusters(session, sig_id),
         externals=clusters.externals(session, sig_id),
@@ -71,26 +69,16 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         successions=successions.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
-    line = lineage_of(snapshot)
-    named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
-    return replace(
-        snapshot,
-        recommendations=_recommendations(session, sig_id, line),
-        pictures=pictures.named(session, sig_id, named),
-    )
-
-
-def _recommendations(
-    session: Session, sig_id: int, line: Lineage
-) -> tuple[Recommendation, ...]:
-    """Return the recommendations with the clusters that said yes to them aloud."""
-    return tuple(
+    # With the clusters that said yes to them aloud.
+    recommendations = tuple(
         replace(
-            each.recommendation,
-            endorsed_by=count(each, (), line).endorsed_by,
+            e.recommendation, endorsed_by=count(e, (), snapshot.lineage).endorsed_by
         )
-        for each in rounds.listed(session, sig_id)
+        for e in rounds.listed(session, sig_id)
     )
+    named = PASTED.findall(" ".join(e.body or "" for e in snapshot.paper.sections))
+    shown = pictures.named(session, sig_id, named)
+    return replace(snapshot, recommendations=recommendations, pictures=shown)
 
 
 def paper(
@@ -121,7 +109,7 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
     session.flush()
     who = directory(session, sig_id)
     for section in new.sections:
-        sections.save(session, row.id, section=section, who=who, known=None)
+        sections.save(session, row.id, section, who, None)
     return paper(session, sig_id, who=who) or new
 
 
@@ -142,9 +130,7 @@ def update_paper(session: Session, sig_id: int, changed: Paper) -> None:
     query = select(SectionRow).where(SectionRow.paper_id == row.id)
     known = {found.key: found for found in session.exec(query)}
     for section in changed.sections:
-        sections.save(
-            session, row.id, section=section, who=who, known=known.get(section.key)
-        )
+        sections.save(session, row.id, section, who, known.get(section.key))
 
 
 def _paper_row(session: Session, sig_id: int) -> WhitePaperRow | None:

@@ -77,13 +77,9 @@ def find(session: Session, sig_id: int, comment_id: int) -> Comment:
     return _COMMENTS.one(session, _NONE, sig_id=sig_id, id=comment_id)
 
 
-def listed(
-    session: Session, sig_id: int, *, section_id: int | None = None
-) -> tuple[Comment, ...]:
-    """Return the group's comments, or those on one section, first come first."""
-    if section_id is None:
-        return _COMMENTS.all(session, sig_id=sig_id)
-    return _COMMENTS.all(session, sig_id=sig_id, section_id=section_id)
+def listed(session: Session, sig_id: int, **where: int) -> tuple[Comment, ...]:
+    """Return the comments of the group, a section or a window, first come first."""
+    return _COMMENTS.all(session, sig_id=sig_id, **where)
 
 
 def save(session: Session, changed: Comment) -> Comment:

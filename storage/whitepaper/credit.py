@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from datetime import datetime
-from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
@@ -10,11 +9,11 @@ from sqlmodel import Session, col, select
 from bot.domain.errors import StaleVersionError
 from bot.domain.practices import ReviewState
 from bot.domain.sigs import PersonState
-from bot.domain.whitepaper.credit import Contributor, CreditRole
+from bot.domain.whitepaper.credit import Contributor, CreditRole, in_order
 from storage.conditions import Not
 from storage.directory import directory
 from storage.members import MEMBERS
-from storage.queries import Query, column
+from storage.queries import Query, column, columns
 from storage.statements import delete_rows, insert_new, update_rows
 from storage.tables import (
     ContributorCreditRow,
@@ -29,7 +28,7 @@ from storage.tables import (
 )
 
 _NUMBERS = Query(lambda row: row.number, PracticeRow)
-_CREDITS = Query(tuple, ContributorCreditRow)
+_CREDIT = ContributorCreditRow
 _CHANGED = (
     "Somebody else just changed these roles. Look at them again: /whitepaper credit"
 )
@@ -45,7 +44,11 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
     reviewed = column(session, ReviewRow.reviewer_id, **given)
     meetings = column(session, MeetingRow.id, sig_id=sig_id)
     kept = column(session, MinutesRow.author_id, meeting_id=meetings)
-    corrected = _corrected(session, sig_id)
+    chosen = columns(
+        session, _CREDIT.person_id, _CREDIT.roles, _CREDIT.version, sig_id=sig_id
+    )
+    corrected = {person: frozenset(in_order(roles)) for person, roles, _ in chosen}
+    versions = {person: version for person, _, version in chosen}
     return tuple(
         Contributor(
             person_id=row.person_id,
@@ -56,7 +59,8 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
             has_edited=row.person_id in edited or row.person_id in commented,
             has_reviewed=row.person_id in reviewed,
             has_kept_minutes=row.person_id in kept,
-            **corrected.get(row.person_id, {}),
+            corrected=corrected.get(row.person_id),
+            version=versions.get(row.person_id, 0),
         )
         for row in MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED))
     )
@@ -79,17 +83,17 @@ def correct(
     Raises:
         StaleVersionError: somebody else corrected them since.
     """
-    table, theirs = ContributorCreditRow, {"sig_id": sig_id, "person_id": person_id}
+    theirs = {"sig_id": sig_id, "person_id": person_id}
     values = {"changed_by": by, "version": version + 1, "roles": [*(roles or ())]}
     if roles is None and version == 0:
-        is_kept = not column(session, table.person_id, **theirs)
+        is_kept = not column(session, _CREDIT.person_id, **theirs)
     elif roles is None:
-        is_kept = delete_rows(session, table, version=version, **theirs) > 0
+        is_kept = delete_rows(session, _CREDIT, version=version, **theirs) > 0
     elif version == 0:
-        is_kept = insert_new(session, table, **values, **theirs)
+        is_kept = insert_new(session, _CREDIT, **values, **theirs)
     else:
         values["updated_at"] = now
-        is_kept = update_rows(session, table, values, version=version, **theirs)
+        is_kept = update_rows(session, _CREDIT, values, version=version, **theirs)
     if not is_kept:
         raise StaleVersionError(_CHANGED)
 
@@ -113,16 +117,3 @@ def _writers(session: Session, sig_id: int) -> tuple[set[int], set[int]]:
         if first.setdefault(section, author) != author and author is not None:
             edited.add(author)
     return {each for each in first.values() if each is not None}, edited
-
-
-def _corrected(session: Session, sig_id: int) -> dict[int, dict[str, Any]]:
-    """Return what was corrected of people, and which version of it that is."""
-    return {
-        row.person_id: {
-            "corrected": frozenset(
-                CreditRole(role) for role in row.roles if role in set(CreditRole)
-            ),
-            "version": row.version,
-        }
-        for row in _CREDITS.rows(session, sig_id=sig_id)
-    }

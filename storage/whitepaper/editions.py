@@ -2,13 +2,12 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from datetime import datetime
 from hashlib import sha256
 
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import StaleVersionError
-from bot.domain.whitepaper import Edition, EditionState, Picture
+from bot.domain.whitepaper import Edition, Picture
 from storage.mapping import record_of, values_of
 from storage.queries import Query
 from storage.statements import insert, insert_record, update_rows
@@ -51,11 +50,7 @@ def of_snapshot(
 
 
 def add(
-    session: Session,
-    sig_id: int,
-    edition: Edition,
-    *,
-    pictures: Sequence[Picture] = (),
+    session: Session, sig_id: int, edition: Edition, *, pictures: Sequence[Picture] = ()
 ) -> Edition:
     """Store an assembled draft as it is and return it with its id.
 
@@ -87,20 +82,13 @@ def pictures(session: Session, edition_id: int) -> tuple[Picture, ...]:
     return _PICTURES.all(session, edition_id=edition_id)
 
 
-def settle(
-    session: Session,
-    edition: Edition,
-    state: EditionState,
-    *,
-    said: str = "",
-    now: datetime,
-) -> None:
+def settle(session: Session, before: Edition, after: Edition) -> None:
     """Store that an edition was published, or withdrawn and why.
 
     Raises:
         StaleVersionError: somebody else did meanwhile.
     """
-    values = {"state": state, "said": said, "settled_at": now}
-    if not update_rows(session, EditionRow, values, id=edition.id, state=edition.state):
-        message = f"Somebody else just changed edition {edition.version}."
+    values = {"state": after.state, "said": after.said, "settled_at": after.settled_at}
+    if not update_rows(session, EditionRow, values, id=before.id, state=before.state):
+        message = f"Somebody else just changed edition {before.version}."
         raise StaleVersionError(message)

@@ -1,9 +1,6 @@
 """Edited drafts that came back, and the conflicts between two texts of a section."""
 
-from collections.abc import Sequence
-from dataclasses import asdict, replace
 from datetime import datetime
-from hashlib import sha256
 
 from sqlmodel import Session, col, select
 
@@ -13,9 +10,10 @@ from bot.domain.whitepaper.conflicts import (
     ImportState,
     PaperImport,
 )
-from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.domain.whitepaper.editions import digest
+from bot.domain.whitepaper.incoming import Incoming
+from bot.domain.whitepaper.roundtrip import BodyEdit
 from storage.conditions import Before, Not
-from storage.mapping import record_of
 from storage.queries import Query
 from storage.statements import (
     advance,
@@ -30,47 +28,6 @@ from storage.tables import PaperImportRow, SectionConflictRow
 _EXACT, _SIMILAR = "went out", "went out, similar"
 _IMPORTS = Query(PaperImport, PaperImportRow)
 _CONFLICTS = Query(Conflict, SectionConflictRow)
-
-
-def add(
-    session: Session,
-    sig_id: int,
-    *,
-    person_id: int | None,
-    name: str,
-    text: str,
-    preview: str,
-    notes: Sequence[GeneratedEdit] = (),
-) -> PaperImport:
-    """Keep an edited draft until somebody says yes to what it changes."""
-    row = PaperImportRow(
-        sig_id=sig_id,
-        person_id=person_id,
-        name=name,
-        sha256=sha256(text.encode()).hexdigest(),
-        text=text,
-        preview=preview,
-        notes=[asdict(note) for note in notes],
-        state=ImportState.PENDING,
-    )
-    session.add(row)
-    session.flush()
-    return record_of(PaperImport, row)
-
-
-def add_base(
-    session: Session,
-    sig_id: int,
-    *,
-    version: str,
-    snapshot: str,
-    text: str,
-    is_exact: bool,
-) -> None:
-    """Keep a draft that went out as a file only, to compare it when it comes back."""
-    preview = _EXACT if is_exact else _SIMILAR
-    name = f"{version} {snapshot}"
-    add(session, sig_id, person_id=None, name=name, text=text, preview=preview)
 
 
 def base(
@@ -97,9 +54,8 @@ def lock(session: Session, sig_id: int, import_id: int) -> PaperImport:
     return _IMPORTS.one(session, missing, sig_id=sig_id, id=import_id)
 
 
-def change(session: Session, kept: PaperImport) -> None:
-    """Store where an edited draft stands, and what its sender was shown."""
-    values = {"state": kept.state, "preview": kept.preview}
+def change(session: Session, kept: PaperImport, **values: str) -> None:
+    """Store where an edited draft stands, or what its sender was shown."""
     update_rows(session, PaperImportRow, values, id=kept.id)
 
 
@@ -110,12 +66,22 @@ def forget_before(session: Session, moment: datetime) -> int:
 
 
 def add_conflict(
-    session: Session, sig_id: int, import_id: int, *, conflict: Conflict
-) -> Conflict:
+    session: Session,
+    sig_id: int,
+    import_id: int,
+    edit: BodyEdit,
+    section_id: int | None,
+) -> None:
     """Keep both texts of a section until somebody chooses."""
-    of = {"sig_id": sig_id, "import_id": import_id}
-    new = insert_record(session, SectionConflictRow, conflict, **of)
-    return replace(conflict, id=new)
+    of = {"sig_id": sig_id, "import_id": import_id, "section_id": section_id}
+    insert_record(
+        session,
+        SectionConflictRow,
+        edit,
+        section_key=edit.key,
+        state=ConflictState.OPEN,
+        **of,
+    )
 
 
 def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
@@ -133,7 +99,7 @@ def conflict(session: Session, sig_id: int, conflict_id: int) -> Conflict:
     return _CONFLICTS.one(session, missing, sig_id=sig_id, id=conflict_id)
 
 
-def settle(
+def choose(
     session: Session, found: Conflict, *, state: ConflictState, person_id: int
 ) -> None:
     """Store what somebody chose.
@@ -144,3 +110,17 @@ def settle(
     stale = f"Somebody else just chose a text for {found.title}."
     said = {"state": state, "settled_by": person_id}
     advance(session, SectionConflictRow, found, stale=stale, **said)
+
+
+def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
+    """Keep an edited draft until somebody says yes to it, and return its id."""
+    mark = digest(new.text)
+    return insert_record(session, PaperImportRow, new, sig_id=sig_id, sha256=mark)
+
+
+def add_base(
+    session: Session, sig_id: int, text: str, of: Incoming, *, is_exact: bool
+) -> None:
+    """Keep a draft that went out as a file only, to compare it when it comes back."""
+    name, preview = f"{of.version} {of.snapshot}", _EXACT if is_exact else _SIMILAR
+    add_import(session, sig_id, PaperImport(name=name, text=text, preview=preview))

@@ -2,13 +2,13 @@
 
 from collections.abc import Sequence
 from datetime import datetime
-from hashlib import sha256
 from typing import Any
 
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError
 from bot.domain.whitepaper import Section
+from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.sections import (
     Kept,
     Revision,
@@ -21,7 +21,14 @@ from bot.domain.whitepaper.sections import (
 from storage.directory import Directory, directory
 from storage.mapping import record_of, values_of
 from storage.queries import Query, column
-from storage.statements import advance, delete_rows, insert_record, put, update_rows
+from storage.statements import (
+    advance,
+    delete_rows,
+    insert_record,
+    insert_row,
+    put,
+    update_rows,
+)
 from storage.tables import (
     SectionDraftRow,
     SectionRevisionRow,
@@ -131,7 +138,7 @@ def write(
         InvalidInputError: the text cannot stand in a paper.
         InvalidTransitionError: the section is locked, removed, or generated.
         NotFoundError: there is no such section.
-        StaleTextError: it has a newer text; a StaleVersionError with both.
+        StaleTextError: it has a newer text.
     """
     require_storable(body)
     row, newest = _lock(session, section_id)
@@ -139,11 +146,9 @@ def write(
     if body == (newest or ""):
         return row.revision
     if row.revision != base_revision:
-        raise StaleTextError(
-            row.title, mine=body, theirs=newest or "", revision=row.revision
-        )
-    row.state = state_after(row.state, body)
-    _add_text(session, row, body, author_id=author_id, reason=reason, now=now)
+        raise StaleTextError(row.title)
+    row.state, row.revision = state_after(row.state, body), row.revision + 1
+    _add_text(session, row, body, author_id=author_id, reason=reason, created_at=now)
     return row.revision
 
 
@@ -203,64 +208,37 @@ def reorder(session: Session, section_ids: Sequence[int]) -> None:
 def save(
     session: Session,
     paper_id: int,
-    *,
     section: Section,
     who: Directory,
-    known: SectionRow | None,
+    row: SectionRow | None,
 ) -> None:
-    """Store a section as a file says it; a new text is a new revision.
+    """Store a section as a file says it, in its row if it has one.
 
-    A section whose owner is not in the group waits for an owner.
+    A new text is a new revision. A section whose owner is not in the group waits for
+    an owner.
     """
     person_id, cluster_id = who.find(section.owner)
     values = values_of(section, SectionRow, leave={"revision"})
     values |= {"owner_person_id": person_id, "owner_cluster_id": cluster_id}
-    if known is None:
-        known = SectionRow(paper_id=paper_id, revision=section.revision, **values)
-        session.add(known)
+    before, number = None, section.revision
+    if row is None:
+        row = SectionRow(paper_id=paper_id, revision=number, **values)
+        session.add(row)
         session.flush()
-        _mark_removed(known, section)
-        if section.body is not None:
-            _add_text(session, known, section.body, number=known.revision)
-        return
-    known.sqlmodel_update(values | {"version": known.version + 1})
-    _mark_removed(known, section)
+    else:
+        before = None if section.body is None else _text(session, row)
+        number = max(row.revision + 1, number)
+        row.sqlmodel_update(values | {"version": row.version + 1})
+    row.removed_at = (row.removed_at or row.updated_at) if section.is_removed else None
+    if section.body is not None and section.body != before:
+        row.revision = number
+        _add_text(session, row, section.body)
     session.flush()
-    if section.body is not None and section.body != _text(session, known):
-        number = max(known.revision + 1, section.revision)
-        _add_text(session, known, section.body, number=number)
 
 
-def _mark_removed(row: SectionRow, section: Section) -> None:
-    if not section.is_removed:
-        row.removed_at = None
-    elif row.removed_at is None:
-        row.removed_at = row.updated_at
-
-
-def _add_text(
-    session: Session,
-    row: SectionRow,
-    body: str,
-    *,
-    author_id: int | None = None,
-    reason: str = "",
-    number: int | None = None,
-    now: datetime | None = None,
-) -> None:
-    row.revision = number or row.revision + 1
-    added = SectionRevisionRow(
-        section_id=row.id,
-        revision=row.revision,
-        body=body,
-        sha256=sha256(body.encode()).hexdigest(),
-        author_id=author_id,
-        reason=reason,
-    )
-    if now is not None:
-        added.created_at = now
-    session.add(added)
-    session.flush()
+def _add_text(session: Session, row: SectionRow, body: str, **more: object) -> None:
+    text = {"revision": row.revision, "body": body, "sha256": digest(body)}
+    insert_row(session, SectionRevisionRow, section_id=row.id, **text, **more)
 
 
 def _text(session: Session, row: SectionRow) -> str | None:

@@ -4,12 +4,13 @@ They know three levels of headings, no list inside a quotation, tables of at mos
 cells, and read ``![](@U123)`` as a mention (https://docs.slack.dev/surfaces/canvases).
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 from typing import Any
 
+from bot.domain.pictures import Picture
 from templates.documents.pages import read_tree, render_content
-from templates.documents.typesetting import Node, Typesetter, cover
-from templates.documents.values import Picture
+from templates.documents.typesetting import Node, Typesetter
 from templates.text import markdown_inline
 
 _LEVELS = 3
@@ -20,11 +21,10 @@ _INDENT = "    "
 def canvas_text(markdown: str, *, pictures: Sequence[Picture] = ()) -> str:
     """Return the paper for a canvas; what people wrote cannot mention anybody."""
     content = render_content(markdown, pictures)
-    main = read_tree(content.main)
-    setter = Typesetter(main, files={each.name: each.name for each in pictures})
-    _, lines = cover(read_tree(content.header), setter)
+    setter = Typesetter(read_tree(content.main))
+    _, lines = setter.cover(content.header)
     writer = _Canvas()
-    blocks = [writer.line(line) for line in lines] + writer.blocks(setter.body(main))
+    blocks = [writer.line(line) for line in lines] + writer.blocks(setter.body())
     if writer.notes:
         notes = [f"{place}. {note}" for place, note in enumerate(writer.notes, 1)]
         blocks += ["## Notes", "\n".join(notes)]
@@ -37,49 +37,47 @@ class _Canvas:
     def __init__(self) -> None:
         self.notes: list[str] = []
         self.numbers: dict[str, int] = {}
-        self._blocks: dict[str, Callable[[list[Any]], list[str]]] = {
-            "par": lambda rest: [self.line(rest[0])],
-            "heading": lambda rest: [
-                f"{'#' * min(rest[0], _LEVELS)} {self.line(rest[2])}"
+        self._blocks: dict[str, Callable[..., Iterable[str]]] = {
+            "par": lambda words: [self.line(words)],
+            "heading": lambda level, _, words: [
+                f"{'#' * min(level, _LEVELS)} {self.line(words)}"
             ],
-            "list": lambda rest: ["\n".join(self._items(rest[0], start=None))],
-            "enum": lambda rest: ["\n".join(self._items(rest[1], start=rest[0]))],
-            "quote": lambda rest: [f"> {self._flat(rest[0])}"],
-            "listing": lambda rest: [f"`{_unticked(line)}`" for line in _lines(rest)],
-            "rule": lambda _: ["---"],
-            "box": lambda rest: self.blocks(rest[1]),
-            "picture": lambda rest: [f"*{_safe(rest[1])}*"],
+            "list": lambda items: [self._items(None, items)],
+            "enum": lambda start, items: [self._items(start, items)],
+            "quote": lambda body: [f"> {self._flat(body)}"],
+            "listing": lambda text: map(_code, filter(str.strip, text.splitlines())),
+            "rule": lambda: ["---"],
+            "box": lambda _, body: self.blocks(body),
+            "picture": lambda _, alt: [f"*{_safe(alt)}*"],
             "table": self._tables,
             "anchor": lambda _: [],
         }
-        self._words: dict[str, Callable[[list[Any]], str]] = {
-            "strong": lambda rest: self._around("**", rest[0]),
-            "em": lambda rest: self._around("*", rest[0]),
-            "s": lambda rest: self._around("~~", rest[0]),
-            "sup": lambda rest: self.line(rest[0]),
-            "sub": lambda rest: self.line(rest[0]),
-            "code": lambda rest: f"`{_unticked(rest[0])}`",
-            "plain": lambda rest: self.line(rest[0]),
-            "ref": lambda rest: self.line(rest[1]),
-            "break": lambda _: " ",
-            "picture": lambda rest: f"*{_safe(rest[1])}*",
+        self._words: dict[str, Callable[..., str]] = {
+            "strong": partial(self._around, "**"),
+            "em": partial(self._around, "*"),
+            "s": partial(self._around, "~~"),
+            "sup": self.line,
+            "sub": self.line,
+            "code": _code,
+            "plain": self.line,
+            "ref": lambda _, words: self.line(words),
+            "break": lambda: " ",
+            "picture": lambda _, alt: f"*{_safe(alt)}*",
             "anchor": lambda _: "",
-            "link": lambda rest: f"[{self.line(rest[1])}](<{_address(rest[0])}>)",
+            "link": lambda url, words: f"[{self.line(words)}](<{_address(url)}>)",
             "note": self._note,
-            "again": lambda rest: f" ({self.numbers.get(rest[0], '')})",
+            "again": lambda anchor: f" ({self.numbers.get(anchor, '')})",
         }
 
     def blocks(self, nodes: Sequence[Node]) -> list[str]:
         """Return what stands one below the other."""
-        found = [
-            text for node in nodes for text in self._blocks[node[0]](list(node[1:]))
-        ]
+        found = (text for node in nodes for text in self._blocks[node[0]](*node[1:]))
         return [text for text in found if text.strip()]
 
     def line(self, nodes: Sequence[Node]) -> str:
         """Return what stands in a line."""
         return "".join(
-            _safe(node) if isinstance(node, str) else self._words[node[0]](node[1:])
+            _safe(node) if isinstance(node, str) else self._words[node[0]](*node[1:])
             for node in nodes
         )
 
@@ -91,13 +89,12 @@ class _Canvas:
         inside = words.strip()
         return words.replace(inside, f"{mark}{inside}{mark}", 1) if inside else words
 
-    def _note(self, rest: list[Any]) -> str:
-        self.numbers[rest[0]] = number = len(self.notes) + 1
-        self.notes.append("")
-        self.notes[number - 1] = self._flat(rest[1])
+    def _note(self, anchor: str, body: list[Node]) -> str:
+        self.numbers[anchor] = number = len(self.notes) + 1
+        self.notes.append(self._flat(body))
         return f" ({number})"
 
-    def _items(self, items: list[list[Node]], *, start: int | None) -> list[str]:
+    def _items(self, start: int | None, items: list[list[Node]]) -> str:
         lines = []
         for place, item in enumerate(items):
             sign = "-" if start is None else f"{start + place}."
@@ -107,9 +104,9 @@ class _Canvas:
             for node in nested:
                 inner = "\n".join(self.blocks([node])).split("\n")
                 lines += [f"{_INDENT}{line}" for line in inner]
-        return lines
+        return "\n".join(lines)
 
-    def _tables(self, rest: list[Any]) -> list[str]:
+    def _tables(self, *rest: Any) -> list[str]:
         """Return a table, in pieces where it has too many cells for one."""
         *_, head, cells = rest
         count = len(head)
@@ -132,14 +129,10 @@ def _safe(text: str) -> str:
     return f"{before}{markdown_inline(words)}{after}"
 
 
-def _unticked(text: str) -> str:
+def _code(text: str) -> str:
     """Return code on one line; no sign in it ends the code, a cell or mentions."""
     words = text.replace("`", "'").replace("|", "¦").replace("![", "! [")
-    return " ".join(words.split())
-
-
-def _lines(rest: list[Any]) -> list[str]:
-    return [line for line in str(rest[0]).splitlines() if line.strip()]
+    return f"`{' '.join(words.split())}`"
 
 
 def _address(url: str) -> str:

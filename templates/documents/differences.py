@@ -1,15 +1,13 @@
 """What changed between two editions, as a page that needs nothing else."""
 
-import re
-from collections.abc import Iterator
+from collections.abc import Sequence
 from html import escape
 from string import Template
 
 from bot.domain.text import normalise_line
-from bot.domain.whitepaper.aligning import changed
+from bot.domain.whitepaper.aligning import WORD, Piece, pieces
 from bot.domain.whitepaper.changes import Change, Changes
 
-_TOKEN = re.compile(r"\s+|\w+|[^\w\s]")
 # Beyond this a part is shown as two whole texts: comparing words would take seconds.
 _MOST_TOKENS = 20_000
 _STYLE = """
@@ -56,27 +54,17 @@ def render_differences(changes: Changes, *, title: str) -> bytes:
     return page.encode()
 
 
-def marked(before: str, after: str) -> Iterator[tuple[str, str]]:
-    """Yield the words of both texts with what became of them: "=", "-" or "+"."""
-    old, new = _TOKEN.findall(before), _TOKEN.findall(after)
+def marked(before: str, after: str) -> Sequence[Piece]:
+    """Return the words of both texts with what became of them."""
+    old, new = WORD.findall(before), WORD.findall(after)
     if len(old) + len(new) > _MOST_TOKENS:
-        yield from (("-", before), ("+", after))
-        return
-    at = 0
-    for start, end, new_start, new_end in changed(old, new):
-        yield "=", "".join(old[at:start])
-        yield "-", "".join(old[start:end])
-        yield "+", "".join(new[new_start:new_end])
-        at = end
-    yield "=", "".join(old[at:])
+        old, new = [before], [after]
+    return pieces(old, new)
 
 
 def _part(change: Change) -> str:
-    tags = {"=": ("", ""), "-": ("<del>", "</del>"), "+": ("<ins>", "</ins>")}
-    text = "".join(
-        f"{tags[kind][0]}{escape(words)}{tags[kind][1]}"
-        for kind, words in marked(change.before, change.after)
-        if words
-    )
+    tags = {"same": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
+    found = marked(change.before, change.after)
+    text = "".join(tags[kind].format(escape(words)) for kind, words in found if words)
     title = escape(normalise_line(change.part.title))
     return f'<h2>{title}</h2>\n<div class="text">{text}</div>'

@@ -1,14 +1,14 @@
 """Exporting: a stored edition in every format; its Markdown is the truth."""
 
 import re
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
-from bot.domain.whitepaper import Edition
+from bot.domain.pictures import Picture
+from bot.domain.whitepaper import Document, Edition
 from bot.domain.whitepaper.editions import Format
-from templates.documents.pages import read_facts, render_html
-from templates.documents.pdf import render_pdf
-from templates.documents.values import Picture, Written
-from templates.documents.word import is_available, render_docx
+from templates.documents import word
+from templates.documents.pages import Written, read_facts, render_html
+from templates.text import yaml_string as quoted
 
 _NAME = "white-paper-"
 _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
@@ -33,32 +33,55 @@ def export(
     Raises:
         UnavailableError: what writes this format is not installed, or failed.
     """
-    return _WRITERS[form](edition.markdown, pictures)
+    text = edition.markdown
+    if form is Format.PDF:
+        from templates.documents import pdf  # noqa: PLC0415 - not at the start
+
+        return pdf.render_pdf(text, pictures=pictures)
+    if form is Format.DOCX:
+        return word.render_docx(text, pictures=pictures)
+    if form is Format.HTML:
+        facts, _ = read_facts(text)
+        title, language = facts.title, facts.language
+        text = render_html(text, title=title, language=language, pictures=pictures)
+    return Written(content=text.encode())
 
 
 def to_edit(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
     """Return the Word file that people edit and send back, where it can be made."""
-    if not is_available():
+    if not word.is_available():
         return {}
     written = export(edition, Format.DOCX, pictures=pictures)
     return {file_name(edition.version, Format.DOCX): written.content}
 
 
-def _markdown(markdown: str, _: Sequence[Picture]) -> Written:
-    return Written(content=markdown.encode())
+def citation(edition: Edition, paper: Document) -> dict[str, bytes]:
+    """Return how to cite a published edition, for programs that collect references.
 
-
-def _html(markdown: str, pictures: Sequence[Picture]) -> Written:
-    facts, _ = read_facts(markdown)
-    page = render_html(
-        markdown, title=facts.title, language=facts.language, pictures=pictures
-    )
-    return Written(content=page.encode())
-
-
-_WRITERS: dict[Format, Callable[[str, Sequence[Picture]], Written]] = {
-    Format.MARKDOWN: _markdown,
-    Format.HTML: _html,
-    Format.PDF: lambda markdown, pictures: render_pdf(markdown, pictures=pictures),
-    Format.DOCX: lambda markdown, pictures: render_docx(markdown, pictures=pictures),
-}
+    Format: Citation File Format 1.2.0 (https://citation-file-format.github.io). A paper
+    is neither software nor a dataset, so it stands as the preferred citation.
+    """
+    said = (paper.title, paper.group_name, edition.version, paper.licence)
+    title, group, version, licence = map(quoted, said)
+    text = f"""\
+cff-version: 1.2.0
+message: "Please cite this white paper as below."
+title: {title}
+authors:
+  - name: {group}
+version: {version}
+date-released: "{edition.as_of}"
+license: {licence}
+preferred-citation:
+  type: report
+  title: {title}
+  authors:
+    - name: {group}
+  year: {edition.as_of.year}
+  month: {edition.as_of.month}
+  version: {version}
+  publisher:
+    name: {group}
+  license: {licence}
+"""
+    return {"CITATION.cff": text.encode()}

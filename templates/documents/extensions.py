@@ -1,19 +1,28 @@
-"""Python-Markdown as the paper needs it: no raw HTML, and one name space a section."""
+"""Markdown as sanitised HTML; Python-Markdown reads what our templates wrote.
+
+Raw HTML comes out as text; nh3 then lets only a fixed list of elements and attributes
+pass, as a second belt. Generated text and every hand-written region are rendered on
+their own.
+"""
 
 import html
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from typing import Any
 from xml.etree import ElementTree as ET
 
+import nh3
 from markdown import Markdown, inlinepatterns
 from markdown.extensions.tables import TableExtension
 from markdown.extensions.toc import TocExtension
 from markdown.treeprocessors import InlineProcessor, Treeprocessor
 from markdown.util import AtomicString
 
+from bot.domain.text import clean_with_tabs
+from bot.domain.whitepaper.markers import Region, split
 from templates.documents import handwritten
 from templates.documents.handwritten import Heading, Rendered
+from templates.documents.pages import EDGE
 from templates.text import markdown_block, slug
 
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
@@ -44,13 +53,77 @@ _SIGNS = {
 }
 
 
+# What is left of a marker when a file was edited by hand: never text for readers.
+_STRAY_MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*?-->\s*$", re.MULTILINE)
+_TAGS = {
+    *("p", "br", "hr", "em", "strong", "s", "sub", "sup", "code", "pre"),
+    *("ul", "ol", "li", "table", "thead", "tbody", "tr", "th", "td"),
+    *("div", "header", "article", "a", "blockquote", "img", *_HEADINGS),
+}
+_ATTRIBUTES = {
+    "a": {"href", "id", "class", "title"},
+    "article": {"class", "aria-labelledby"},
+    "code": {"class"},
+    "div": {"class", "role", "tabindex", "aria-label"},
+    "header": {"class"},
+    "img": {"src", "alt"},
+    "ol": {"start"},
+    "td": {"style"},
+    "th": {"style"},
+} | {tag: {"id"} for tag in ("li", "p", "strong", "sup", *_HEADINGS)}
+
+
+def render(text: str, pictures: Collection[str]) -> tuple[str, str]:
+    """Return a paper and its table of contents; what people wrote has its edges."""
+    parts = []
+    for part in split(text):
+        if isinstance(part, Region):
+            own = render_by_hand(
+                clean_with_tabs(part.body), part.key, pictures=pictures
+            )
+            edges = EDGE.format("", part.key), EDGE.format(".end", part.key)
+            parts.append(own._replace(html=own.html.join(edges)))
+        else:
+            parts.append(render_generated(_STRAY_MARKER.sub("", part)))
+    entries = [each for part in parts for each in part.headings if each.level > 1]
+    return sanitised("\n".join(part.html for part in parts)), _contents(entries)
+
+
+def sanitised(content: str) -> str:
+    """Return HTML with nothing but what a paper may have."""
+    return nh3.clean(
+        content,
+        tags=_TAGS,
+        attributes=_ATTRIBUTES,
+        url_schemes={"http", "https", "mailto"},
+        filter_style_properties={"text-align"},
+        link_rel=None,
+    )
+
+
+def _contents(entries: Sequence[Heading]) -> str:
+    """Return the table of contents as nested lists, one entry per heading."""
+    parts, levels, before = [], [], 0
+    for level, anchor, text in entries:
+        if level > before:
+            levels.append(level)
+        parts.append("<ol>" if level > before else "</li>")
+        while len(levels) > 1 and level <= min(before, levels[-2]):
+            levels.pop()
+            parts.append("</ol></li>")
+        link = f'<a href="#{html.escape(anchor)}">{nh3.clean(text, tags=set())}</a>'
+        parts.append(f'<li class="level-{level}">{link}')
+        before = level
+    return "\n".join([*parts, "</li></ol>" * len(levels)])
+
+
 def render_generated(text: str) -> Rendered:
     """Render what the templates wrote: headings become boxes and a title page."""
     parts = []
     for piece in _pieces(text):
-        md = _parser("")
+        md = _parser()
         md.treeprocessors.register(_Boxes(md), "boxes", 4)
-        parts.append(_render(md, piece, ""))
+        parts.append(Rendered(md.convert(piece), [*_headings(md)]))
     headings = [each for part in parts for each in part.headings]
     return Rendered("".join(part.html for part in parts), headings)
 
@@ -72,52 +145,31 @@ def render_by_hand(text: str, key: str, *, pictures: Collection[str] = ()) -> Re
     the paper's ``pictures``, because the page must not load anything. Hundreds of
     lists in lists are shown as typed.
     """
-    prefix = f"sec-{key}--"
-    rendered = handwritten.render(text, prefix, pictures)
-    return rendered or _render(_parser(prefix), markdown_block(text), prefix)
+    rendered = handwritten.render(text, f"sec-{key}--", pictures)
+    return rendered or Rendered(_parser().convert(markdown_block(text)), [])
 
 
-def _parser(prefix: str) -> Markdown:
+def _parser() -> Markdown:
     """Return a parser that knows no HTML; < and & come out as characters."""
-    md = Markdown(
-        extensions=[
-            TableExtension(),
-            TocExtension(marker="", slugify=_Slugs(prefix)),
-            "attr_list",
-            "sane_lists",
-        ]
-    )
+    # Headings without an id get one; toc keeps them apart.
+    toc = TocExtension(marker="", slugify=lambda text, _: slug(text) or "heading")
+    md = Markdown(extensions=[TableExtension(), toc, "attr_list", "sane_lists"])
     md.preprocessors.deregister("html_block")
     md.inlinePatterns.register(_Marks(_Marks.SHAPE, md), "marks", 130)
     md.inlinePatterns.deregister("html")
     md.treeprocessors.register(_Inline(md), "inline", 20)
-    md.treeprocessors.register(_Tables(md, prefix), "table_frames", 3)
+    md.treeprocessors.register(_Tables(md), "table_frames", 3)
     return md
 
 
-def _render(md: Markdown, text: str, prefix: str) -> Rendered:
-    rendered = md.convert(text)
-    tokens: list[dict[str, Any]] = getattr(md, "toc_tokens", [])
-    headings = [
-        heading._replace(anchor=prefix + heading.anchor) for heading in _flat(tokens)
-    ]
-    return Rendered(rendered, headings)
+def _headings(md: Markdown) -> Iterator[Heading]:
+    return _flat(getattr(md, "toc_tokens", []))
 
 
 def _flat(tokens: list[dict[str, Any]]) -> Iterator[Heading]:
     for token in tokens:
         yield Heading(token["level"], token["id"], token["name"])
         yield from _flat(token["children"])
-
-
-class _Slugs:
-    """Makes ids for headings that have none; toc keeps them apart."""
-
-    def __init__(self, prefix: str) -> None:
-        self.prefix = prefix
-
-    def __call__(self, value: str, separator: str) -> str:
-        return slug(value).replace("-", separator) or "heading"
 
 
 class _Inline(InlineProcessor):
@@ -174,10 +226,7 @@ class _Boxes(Treeprocessor):
         for child in children:
             if child.tag in _HEADINGS:
                 box = _box_for(root, child)
-            if box is None:
-                root.append(child)
-            else:
-                box.append(child)
+            (root if box is None else box).append(child)
 
 
 def _box_for(root: ET.Element, heading: ET.Element) -> ET.Element | None:
@@ -194,13 +243,8 @@ def _box_for(root: ET.Element, heading: ET.Element) -> ET.Element | None:
 class _Tables(Treeprocessor):
     """Frames each table, so that a wide one scrolls inside the page, also by key."""
 
-    def __init__(self, md: Markdown, prefix: str) -> None:
-        super().__init__(md)
-        self.prefix = prefix
-
     def run(self, root: ET.Element) -> None:
-        tokens: list[dict[str, Any]] = getattr(self.md, "toc_tokens", [])
-        names = {self.prefix + item.anchor: item.text for item in _flat(tokens)}
+        names = {each.anchor: each.text for each in _headings(self.md)}
         label = ""
         for parent in list(root.iter()):
             for position, child in enumerate(list(parent)):

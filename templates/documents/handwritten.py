@@ -71,9 +71,7 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> Rendered | None
     def kept(match: re.Match[str]) -> str:
         if match["label"] is None or match["label"] in notes:
             return match[0]
-        notes[match["label"]] = re.sub(
-            r"^(?: {4}|\t)", "", match["text"], flags=re.MULTILINE
-        )
+        notes[match["label"]] = _INDENT.sub("", match["text"])
         return ""
 
     section = _Section(prefix, pictures, notes)
@@ -101,18 +99,15 @@ class _Section:
     prefix: str
     pictures: Collection[str]
     notes: MutableMapping[str, str]
-    reader: MarkdownIt = field(default_factory=MarkdownIt)
+    reader: MarkdownIt = field(default_factory=reader)
     env: dict[str, Any] = field(default_factory=dict)
     anchors: set[str] = field(default_factory=set)
     cited: dict[str, int] = field(default_factory=dict)
     headings: list[Heading] = field(default_factory=list)
 
-    def __post_init__(self) -> None:
-        self.reader = reader()
+    def rendered(self, text: str) -> Rendered:
         self.reader.inline.ruler.before("link", "note", self._note)
         self.reader.block.ruler.at("reference", _reference)
-
-    def rendered(self, text: str) -> Rendered:
         parts = [self._html(text).strip()]
         if self.notes:
             parts.append('<div class="footnote">\n<hr>\n<ol>')
@@ -267,10 +262,6 @@ class _Section:
             text = f"{body.removesuffix('</p>')}{back}{end}"
             yield f'<li id="{self.prefix}fn:{name}">\n{text}\n</li>'
 
-    def _next(self, written: Collection[str]) -> str:
-        labels = (*self.cited, *self.notes)
-        return next((each for each in labels if each not in written), "")
-
 
 _DESCRIBED = {"image", "link_close", "code_inline"}
 
@@ -307,9 +298,9 @@ def _marks(children: Sequence[Token]) -> dict[int, Token]:
     opened: list[tuple[int, str]] = []
     for at, child in enumerate(children):
         match = _MARK.fullmatch(child.content) if child.type == "html_inline" else None
-        name = match["name"].lower() if match else ""
         if match is None:
             continue
+        name = match["name"].lower()
         if name == "br":
             found[at] = Token("hardbreak", "br", 0)
         elif not match["end"]:

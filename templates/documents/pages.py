@@ -5,28 +5,36 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from contextlib import suppress
+from dataclasses import dataclass, field, fields
 from datetime import date
-from functools import cache, lru_cache
+from functools import cache, lru_cache, partial
 from html import escape
 from html.parser import HTMLParser
-from itertools import pairwise
 from pathlib import Path
 from string import Template
 from typing import NamedTuple
 
-import nh3
-
-from bot.domain.text import clean_with_tabs, normalise_line
-from bot.domain.whitepaper.markers import Region, split
-from templates.documents.extensions import render_by_hand, render_generated
-from templates.documents.handwritten import Heading, Rendered
+from bot.domain.pictures import Picture
+from bot.domain.text import normalise_line
+from bot.domain.whitepaper.markers import FRONT_MATTER
 from templates.documents.photos import address_of
-from templates.documents.values import Picture
+from templates.documents.typesetter import Replacement
+from templates.documents.words import long_date
 
-_FRONT_MATTER = re.compile(r"\A---\n(?P<lines>.*?)\n---\n", re.DOTALL)
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
 ENGLISH = "en"
+# As paper.css and paper.typ have it.
+ACCENT = "0B3D75"
+UNTITLED = "White paper"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Written:
+    """A file of the paper, and what had to be written otherwise in it."""
+
+    content: bytes
+    replaced: tuple[Replacement, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -43,46 +51,35 @@ class Facts:
     snapshot: str = ""
     layout: str = ""
 
+    @property
+    def foot(self) -> str:
+        """What stands at the foot of a printed page."""
+        version = f"Version {self.version}" if self.version else ""
+        day = long_date(self.as_of) if self.as_of else ""
+        return " · ".join(filter(None, (self.group, version, day)))
+
 
 def read_facts(markdown: str) -> tuple[Facts, str]:
     """Return the facts at the head of the text, and the text without them."""
-    match = _FRONT_MATTER.match(markdown)
+    match = FRONT_MATTER.match(markdown)
     if match is None:
         return Facts(), markdown
-    found = dict(map(_fact, match["lines"].splitlines()))
-    facts = Facts(
-        title=found.get("title", ""),
-        subtitle=found.get("subtitle", ""),
-        group=found.get("group", ""),
-        version=found.get("version", ""),
-        as_of=_day(found.get("date", "")),
-        language=language_tag(found.get("language", "")),
-        licence=found.get("licence", ""),
-        snapshot=found.get("snapshot", ""),
-        layout=found.get("layout", ""),
-    )
-    return facts, markdown[match.end() :]
+    said, as_of = {}, None
+    for line in match["facts"].splitlines():
+        name, _, value = line.partition(":")
+        with suppress(ValueError):
+            value = str(json.loads(value))
+        said[name.strip()] = value.strip()
+    with suppress(ValueError):
+        as_of = date.fromisoformat(said.get("date", ""))
+    said["language"] = language_tag(said.get("language", ""))
+    texts = {e.name: said.get(e.name, "") for e in fields(Facts) if e.name != "as_of"}
+    return Facts(as_of=as_of, **texts), markdown[match.end() :]
 
 
 def language_tag(language: str) -> str:
     """Return a tag of RFC 5646 that all readers of documents understand."""
     return language if _LANGUAGE.fullmatch(language) else ENGLISH
-
-
-def _fact(line: str) -> tuple[str, str]:
-    name, _, value = line.partition(":")
-    try:
-        text = json.loads(value)
-    except ValueError:
-        text = value
-    return name.strip(), str(text).strip()
-
-
-def _day(text: str) -> date | None:
-    try:
-        return date.fromisoformat(text)
-    except ValueError:
-        return None
 
 
 VOID = frozenset({"br", "hr", "img"})
@@ -167,44 +164,17 @@ class _Reader(HTMLParser):
         self.open[-1].children.append(data)
 
 
-_FOLDER = Path(__file__).parent
-# What is left of a marker when a file was edited by hand: never text for readers.
-_STRAY_MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*?-->\s*$", re.MULTILINE)
 # As nh3 writes it: every quotation mark inside a value is a character reference.
 _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
 _SOURCE = re.compile(r'(?<=<img src=")[^"]+')
 # Where a hand-written region begins and ends: only files that come back need it.
-_EDGE = '<p id="own{}:{}"></p>'
-_EDGES = re.compile(_EDGE.format(r"(?:\.end)?", r"[\w.-]+"), re.ASCII)
-_TITLE_LEVEL = 1
+EDGE = '<p id="own{}:{}"></p>'
+_EDGES = re.compile(EDGE.format(r"(?:\.end)?", r"[\w.-]+"), re.ASCII)
 _HEADER_END = "</header>"
-
-_TEXT_TAGS = {"p", "br", "hr", "em", "strong", "s", "sub", "sup", "code", "pre"}
-_HEADING_TAGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
-_LIST_TAGS = {"ul", "ol", "li"}
-_TABLE_TAGS = {"table", "thead", "tbody", "tr", "th", "td"}
-_FRAME_TAGS = {"div", "header", "article"}
-_TAGS = _TEXT_TAGS | _HEADING_TAGS | _LIST_TAGS | _TABLE_TAGS | _FRAME_TAGS
-_TAGS |= {"a", "blockquote", "img"}
-_ATTRIBUTES = {
-    "a": {"href", "id", "class", "title"},
-    "article": {"class", "aria-labelledby"},
-    "code": {"class"},
-    "div": {"class", "role", "tabindex", "aria-label"},
-    "header": {"class"},
-    "img": {"src", "alt"},
-    "li": {"id"},
-    "ol": {"start"},
-    "p": {"id"},
-    "strong": {"id"},
-    "sup": {"id"},
-    "td": {"style"},
-    "th": {"style"},
-} | {tag: {"id"} for tag in _HEADING_TAGS}
 
 
 class Content(NamedTuple):
-    """What stands on the page: sanitised HTML, and its headings.
+    """What stands on the page: sanitised HTML, and its table of contents.
 
     Pictures are named, not embedded; the HTML names no others than were given.
     ``edged`` is ``main`` with an empty paragraph on both sides of what people wrote,
@@ -215,7 +185,7 @@ class Content(NamedTuple):
     header: str
     main: str
     edged: str
-    headings: list[Heading]
+    contents: str
 
 
 def render_html(
@@ -223,21 +193,20 @@ def render_html(
 ) -> str:
     """Return a whole page: inline style, no scripts, nothing loaded from elsewhere.
 
-    Raw HTML in the Markdown comes out as text; nh3 then lets only a fixed list of
-    elements and attributes pass, as a second belt. Generated text and every
-    hand-written region are rendered on their own. Pictures are part of the page.
+    Pictures are part of the page.
     """
     content = render_content(markdown, pictures)
-    layout = content.facts.layout
-    return _page().substitute(
+    layout, known = content.facts.layout, {escape(e.name): e for e in pictures}
+    embedded = partial(_SOURCE.sub, lambda name: address_of(known[name[0]]))
+    return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),
         language=language_tag(language),
         facts=_about(content.facts),
-        style=_style(),
+        style=_file("paper.css").strip(),
         layout=f' class="{escape(layout)}"' if layout else "",
-        header=_embedded(content.header, pictures),
-        contents=_contents(content.headings),
-        main=_embedded(content.main, pictures),
+        header=embedded(content.header),
+        contents=content.contents,
+        main=embedded(content.main),
     )
 
 
@@ -252,41 +221,20 @@ def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> Content:
 
 @lru_cache(maxsize=1)
 def _content(markdown: str, pictures: tuple[Picture, ...]) -> Content:
+    from templates.documents import extensions  # noqa: PLC0415 - not at the start
+
     facts, text = read_facts(markdown)
-    names = frozenset(picture.name for picture in pictures)
-    parts = [_render(part, names) for part in split(text)]
-    content = _sanitised("\n".join(part.html for part in parts))
+    content, contents = extensions.render(text, {each.name for each in pictures})
     content = _IMAGE.sub(lambda match: _known(match[0], pictures), content)
     before, end, after = content.partition(_HEADER_END)
     header, main = (before + end, after) if end else ("", content)
-    headings = [heading for part in parts for heading in part.headings]
     edged = main.strip()
-    return Content(facts, header, _EDGES.sub("", edged).strip(), edged, headings)
+    return Content(facts, header, _EDGES.sub("", edged).strip(), edged, contents)
 
 
-def render_fragment(markdown: str) -> str:
-    """Return what a template wrote as sanitised HTML, for a page of its own."""
-    return _sanitised(render_generated(markdown).html)
-
-
-def _render(part: str | Region, pictures: frozenset[str]) -> Rendered:
-    if isinstance(part, Region):
-        body = clean_with_tabs(part.body)
-        own = render_by_hand(body, part.key, pictures=pictures)
-        edges = _EDGE.format("", part.key), _EDGE.format(".end", part.key)
-        return own._replace(html=own.html.join(edges))
-    return render_generated(_STRAY_MARKER.sub("", part))
-
-
-def _sanitised(content: str) -> str:
-    return nh3.clean(
-        content,
-        tags=_TAGS,
-        attributes=_ATTRIBUTES,
-        url_schemes={"http", "https", "mailto"},
-        filter_style_properties={"text-align"},
-        link_rel=None,
-    )
+@cache
+def _file(name: str) -> str:
+    return Path(__file__).with_name(name).read_text(encoding="utf-8")
 
 
 def _known(image: str, pictures: Sequence[Picture]) -> str:
@@ -298,11 +246,6 @@ def _known(image: str, pictures: Sequence[Picture]) -> str:
             words = escape(normalise_line(alt or picture.alt))
             return f'<img src="{escape(source)}" alt="{words}">'
     return f"<em>{escape(alt)}</em>" if alt else ""
-
-
-def _embedded(content: str, pictures: Sequence[Picture]) -> str:
-    known = {escape(each.name): each for each in pictures}
-    return _SOURCE.sub(lambda name: address_of(known[name[0]]), content)
 
 
 def _about(facts: Facts) -> str:
@@ -319,40 +262,3 @@ def _about(facts: Facts) -> str:
         if value
     ]
     return "\n".join(lines)
-
-
-def _contents(headings: list[Heading]) -> str:
-    """Return the table of contents as nested lists, one entry per heading."""
-    entries = [heading for heading in headings if heading.level > _TITLE_LEVEL]
-    if not entries:
-        return ""
-    parts = [_entry(entries[0])]
-    open_levels = [entries[0].level]
-    for before, entry in pairwise(entries):
-        if entry.level > before.level:
-            open_levels.append(entry.level)
-            parts.append("<ol>")
-        else:
-            parts.append("</li>")
-            while len(open_levels) > 1 and entry.level <= open_levels[-2]:
-                open_levels.pop()
-                parts.append("</ol></li>")
-        parts.append(_entry(entry))
-    parts.append("</li></ol>" * len(open_levels))
-    return "\n".join(["<ol>", *parts])
-
-
-def _entry(heading: Heading) -> str:
-    address = escape(f"#{heading.anchor}")
-    words = nh3.clean(heading.text, tags=set())
-    return f'<li class="level-{heading.level}"><a href="{address}">{words}</a>'
-
-
-@cache
-def _page() -> Template:
-    return Template((_FOLDER / "page.html").read_text(encoding="utf-8"))
-
-
-@cache
-def _style() -> str:
-    return (_FOLDER / "paper.css").read_text(encoding="utf-8").strip()

@@ -4,15 +4,13 @@ The Markdown names a picture wherever there is something to show, with or withou
 the typesetter, so that the same data give the same text everywhere.
 """
 
-from collections.abc import Callable
-
 from bot.domain.errors import UnavailableError
+from bot.domain.pictures import Picture
 from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.editions import CONTRIBUTIONS, COVERAGE
 from templates import charts
 from templates.charts import Panel, Series
 from templates.documents import words
-from templates.documents.values import Picture
 from templates.text import cut
 
 # The tables have every row; a picture stays readable.
@@ -47,8 +45,9 @@ def drawn(document: Document) -> tuple[Picture, ...]:
     Raises:
         UnavailableError: the typesetter is not installed.
     """
+    how = {COVERAGE: _coverage, CONTRIBUTIONS: _contributions}
     return tuple(
-        Picture(name=name, alt=alt, content=_DRAWN[name](document))
+        Picture(name=name, alt=alt, content=how[name](document))
         for name, alt in descriptions(document).items()
     )
 
@@ -81,10 +80,7 @@ def _contribution_words(document: Document) -> str:
 
 
 def _series(names: list[str]) -> str:
-    shown = [cut(name, _NAME) for name in names]
-    if len(names) > _NAMES + 1:
-        shown = [*shown[:_NAMES], f"{len(names) - _NAMES} more"]
-    return words.series(shown)
+    return words.first_of([cut(name, _NAME) for name in names], _NAMES)
 
 
 def _coverage(document: Document) -> bytes:
@@ -105,9 +101,9 @@ def _coverage(document: Document) -> bytes:
 
 def _contributions(document: Document) -> bytes:
     brought, counts = document.contributions, document.counts
-    shown = brought[:_ROWS]
+    shown, held, adopted = brought[:_ROWS], counts.meetings_held, counts.recommendations
 
-    def panel(title: str, name: str, *, of: int = 0) -> Panel:
+    def panel(title: str, name: str, of: int = 0) -> Panel:
         values = [getattr(each, name) for each in shown]
         return Panel(title=title, series=[Series(label=name, values=values)], of=of)
 
@@ -118,23 +114,9 @@ def _contributions(document: Document) -> bytes:
         names=[each.short for each in shown],
         panels=[
             panel("Practices printed", "practices"),
-            panel(
-                f"Meetings, of {counts.meetings_held}",
-                "meetings",
-                of=counts.meetings_held,
-            ),
-            panel(
-                f"Recommendations, of {counts.recommendations}",
-                "recommendations",
-                of=counts.recommendations,
-            ),
+            panel(f"Meetings, of {held}", "meetings", held),
+            panel(f"Recommendations, of {adopted}", "recommendations", adopted),
         ],
         columns=_PANELS,
         dots=_DOTS,
     )
-
-
-_DRAWN: dict[str, Callable[[Document], bytes]] = {
-    COVERAGE: _coverage,
-    CONTRIBUTIONS: _contributions,
-}

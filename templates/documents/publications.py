@@ -1,22 +1,46 @@
-"""The position paper and the booklet: Markdown again, and from it every format."""
+"""What else is made of the paper: a position paper, a booklet, slides (PPTX).
 
-from collections.abc import Collection, Iterable, Sequence
+The first two are Markdown again, and from it every format.
+"""
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from importlib import import_module
+from importlib.util import find_spec
+from io import BytesIO
+from textwrap import wrap
+from typing import Any, NamedTuple
 
-from bot.domain.errors import NotFoundError
-from bot.domain.pictures import Picture, name_of
-from bot.domain.whitepaper import Stamp, publications
+from bot.domain.errors import NotFoundError, NotInstalledError
+from bot.domain.pictures import LOGO, Picture, name_of
+from bot.domain.practices import is_slack_message
+from bot.domain.practices.formatting import readable_text
+from bot.domain.practices.values import FIELDS, FORMATTABLE
+from bot.domain.text import normalise_line, shortened
+from bot.domain.whitepaper import Document, Stamp
+from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import Format
 from bot.domain.whitepaper.markers import protect
-from bot.domain.whitepaper.publications import Publication
-from templates.documents import excerpts, pdf, slides, word, words
-from templates.documents.drafting import Draft
+from bot.domain.whitepaper.publications import (
+    Publication,
+    advice,
+    by_country,
+    listed,
+    messages,
+)
+from templates.documents import Draft, pdf, word, words
 from templates.documents.exporting import export, file_name
+from templates.documents.extensions import render_by_hand, render_generated, sanitised
+from templates.documents.pages import ACCENT, read_tree
+from templates.documents.photos import size_of
 from templates.documents.writing import environment, front_matter
-from templates.text import Markdown, markdown_inline, slug
+from templates.text import Markdown, link, markdown_inline, slug
 
 # How many characters a page of the booklet has room for, without and with a picture.
-_ROOM, _BELOW_PICTURE = 2000, 1100
+_PAGE, _BELOW_PICTURE = 2000, 1100
+_SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
+_HEADING = re.compile(r"\A#+ .*\n")
 _NOTHING = (
     "There is nothing to print yet. Accept a practice first: /practice review shows "
     "what waits."
@@ -44,12 +68,12 @@ def files(
         UnavailableError: what writes a format is not installed.
     """
     paper, name = draft.document, f"{slug(kind.word)}-"
-    has_words = publications.messages(paper) or publications.advice(paper)
+    has_words = messages(paper) or advice(paper)
     is_empty = not paper.register and (kind is Publication.BOOKLET or not has_words)
     if is_empty and kind is not Publication.REPORT:  # editors begin with an empty one
         raise NotFoundError(_NOTHING)
     if kind is Publication.SLIDES:
-        made = slides.render(paper, pictures, numbers)
+        made = _slides(paper, pictures, numbers)
         name += "".join(f"p-{each}-" for each in [*numbers][:5])
         return {file_name(draft.version, "pptx", name): made}
     text = draft.markdown
@@ -57,10 +81,12 @@ def files(
         text = markdown(draft, kind, pictures)
     edition = replace(draft.edition, markdown=text)
     shown = [each for each in (*draft.pictures, *pictures) if each.name in text]
-    found = {}
-    for form in forms:
-        written = export(edition, form, pictures=shown)
-        found[file_name(draft.version, form, name)] = written.content
+    found = {
+        file_name(draft.version, form, name): export(
+            edition, form, pictures=shown
+        ).content
+        for form in forms
+    }
     if any(each.endswith(".md") for each in found):  # it only names its pictures
         found |= {each.name: each.content for each in shown}
     return found
@@ -74,23 +100,186 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
         "paper": paper,
         "stamp": stamp,
         "kind": kind,
-        "advice": publications.advice(paper),
-        "listed": publications.listed(paper),
+        "advice": advice(paper),
+        "listed": listed(paper),
         "countries": {
-            words.country(code): boxes
-            for code, boxes in publications.by_country(paper).items()
+            words.country(code): boxes for code, boxes in by_country(paper).items()
         },
         "picture": lambda number: Markdown(shown.get(name_of(number), "")),
-        "told": lambda box: excerpts.told(
-            box, _BELOW_PICTURE if name_of(box.number) in shown else _ROOM
+        "told": lambda box: told(
+            box, _BELOW_PICTURE if name_of(box.number) in shown else _PAGE
         ),
-        "public_links": excerpts.public_links,
+        "public_links": public_links,
     }
     cover, body, about = (
         environment().get_template(f"publications/{name}.md").render(values).strip()
         for name in ("cover", kind, "about")
     )
-    written = publications.messages(paper) if kind is Publication.POSITION else ()
-    messages = ["## Our messages", *map(protect, written)] if written else []
-    parts = [front_matter(paper, stamp, layout=kind), cover, *messages, body, about]
+    written = messages(paper) if kind is Publication.POSITION else ()
+    said = ["## Our messages", *map(protect, written)] if written else []
+    parts = [front_matter(paper, stamp, layout=kind), cover, *said, body, about]
     return "\n\n".join(filter(None, parts)) + "\n"
+
+
+def told(box: CaseBox, room: int) -> Mapping[str, str]:
+    """Return its main texts by heading, in so many characters; the longest give way."""
+    texts = {
+        name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
+    }
+    for place, name in enumerate(sorted(texts, key=lambda each: len(texts[each]))):
+        texts[name] = _beginning(texts[name], room // (len(texts) - place))
+        room -= len(texts[name])
+    return {FIELDS[name].label.heading: text for name, text in texts.items() if text}
+
+
+def _beginning(text: str, room: int) -> str:
+    """Return the sentences that fit; a part of one where they fill too little."""
+    whole = _SENTENCES.match(text[: room + 2]) if len(text) > room else None
+    return whole[0] if whole and whole.end() > room / 2 else shortened(text, room)
+
+
+def public_links(box: CaseBox) -> Sequence[str]:
+    """Return the addresses that readers outside the group can open."""
+    found = (link(each) for each in box.content.links if not is_slack_message(each))
+    return [each for each in found if each]
+
+
+def page_of(box: CaseBox) -> str:
+    """Return a practice as HTML, without what leads into the paper."""
+    alone = replace(box, carries=(), references=())
+    text = environment().get_template("case_box.md").render(box=alone)
+    return sanitised(render_generated(_HEADING.sub("", text)).html)
+
+
+# --- Slides of the group's messages, or of some of its practices ---
+
+_CM, _POINT = 360_000, 12_700  # in EMU, the measure of these files
+_WIDTH, _HEIGHT, _EDGE, _TOP = 32, 18, 1.5, 4.2
+_PICTURE, _LOGO = 9, 3.5
+_INK, _WHITE = "1A1A1A", "FFFFFF"
+_ROOM, _BESIDE_PICTURE, _LINE = 750, 520, 100  # characters
+
+
+class _Slide(NamedTuple):
+    title: str
+    lines: Sequence[str]
+    picture: str = ""
+
+
+def _slides(
+    paper: Document, pictures: Sequence[Picture], numbers: Collection[int]
+) -> bytes:
+    """Return slides of these practices; without any, of messages and recommendations.
+
+    Raises:
+        NotFoundError: the paper does not print one of them.
+        NotInstalledError: the library is not installed.
+    """
+    if find_spec("pptx") is None:
+        raise NotInstalledError("Slides are", extra="pptx")
+    known = {each.name: each for each in pictures}
+    body = [] if numbers else [*_messages(paper)]
+    every = [box.number for box in paper.register]
+    body = body or [_practice(paper, each, known) for each in numbers or every]
+    deck: Any = import_module("pptx").Presentation()
+    deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
+    about = deck.core_properties
+    about.title, about.comments = paper.title[:255], ""
+    about.author = about.last_modified_by = paper.group_name
+    first, other, *_ = deck.slide_layouts
+    _open(deck.slides.add_slide(first), paper, known.get(LOGO))
+    for each in body:
+        _fill(deck.slides.add_slide(other), each, known.get(each.picture))
+    made = BytesIO()
+    deck.save(made)
+    return made.getvalue()
+
+
+def _messages(paper: Document) -> Iterator[_Slide]:
+    for section in messages(paper):
+        tree = read_tree(render_by_hand(section.body or "", section.key).html)
+        texts = (
+            each.text()
+            for block in tree.elements()
+            for each in (block.elements() if block.tag in {"ul", "ol"} else [block])
+        )
+        yield from _spread("Our messages", texts)
+    for item in advice(paper):
+        said = item.recommendation
+        who = words.addressees(said.addressees)
+        lines = [said.statement, f"Who should act: {who}." if who else ""]
+        lines += [f"Dissenting opinion: {said.dissent}"] if said.dissent else []
+        yield from _spread(f"{said.ref}: {said.title}", lines)
+
+
+def _spread(title: str, texts: Iterable[str]) -> Iterator[_Slide]:
+    """Yield as many slides as the texts need."""
+    lines: list[str] = []
+    for piece in (each for text in texts for each in wrap(text, _ROOM)):
+        if lines and sum(max(len(each), _LINE) for each in (*lines, piece)) > _ROOM:
+            yield _Slide(title, lines)
+            lines = []
+        lines.append(piece)
+    if lines:
+        yield _Slide(title, lines)
+
+
+def _practice(paper: Document, number: int, pictures: Collection[str]) -> _Slide:
+    box = next((each for each in paper.register if each.number == number), None)
+    if box is None:
+        said = "Slides show what is accepted, and what its author lets be printed."
+        raise NotFoundError(f"P-{number} is not in the paper. {said}")
+    content, picture = box.content, name_of(number)
+    texts = told(box, _BESIDE_PICTURE if picture in pictures else _ROOM)
+    where = " · ".join(filter(None, (words.place(content), content.organisation)))
+    lines = [where, *(f"{heading}: {text}" for heading, text in texts.items())]
+    return _Slide(content.title, lines, picture)
+
+
+def _open(slide: Any, paper: Document, logo: Picture | None) -> None:
+    slide.background.fill.solid()
+    slide.background.fill.fore_color.rgb = _colour(ACCENT)
+    title, below = slide.placeholders
+    width, day = _WIDTH - 2 * _EDGE, words.long_date(paper.as_of)
+    _write(title, [paper.title], _WHITE, size=40, place=(_EDGE, 5.5, width, 5))
+    _write(below, [paper.group_name, day], _WHITE, size=20, place=(_EDGE, 11, width, 4))
+    if logo:
+        _show(slide, logo, top=_EDGE, room=_LOGO)
+
+
+def _fill(slide: Any, said: _Slide, picture: Picture | None) -> None:
+    title, body = slide.placeholders
+    width, height = _WIDTH - 2 * _EDGE, _HEIGHT - _TOP - 1
+    _write(title, [said.title], ACCENT, size=28, place=(_EDGE, 0.8, width, _TOP - 1))
+    width -= _PICTURE + 1 if picture else 0
+    size = 24 if sum(map(len, said.lines)) < _ROOM / 2 and not picture else 18
+    _write(body, said.lines, _INK, size=size, place=(_EDGE, _TOP, width, height))
+    if picture:
+        _show(slide, picture, top=_TOP, room=_PICTURE)
+
+
+def _show(slide: Any, picture: Picture, *, top: float, room: float) -> None:
+    wide, high = size_of(picture)
+    place = (_WIDTH - _EDGE - room, top, room * wide / max(wide, high))
+    added = slide.shapes.add_picture(BytesIO(picture.content), *_measures(place))
+    added.element.nvPicPr.cNvPr.set("descr", picture.alt)
+
+
+def _write(
+    shape: Any, lines: Sequence[str], colour: str, *, size: int, place: Sequence[float]
+) -> None:
+    shape.left, shape.top, shape.width, shape.height = _measures(place)
+    shape.text = "\n".join(map(normalise_line, filter(None, lines)))
+    for paragraph in shape.text_frame.paragraphs:
+        paragraph.alignment = import_module("pptx.enum.text").PP_ALIGN.LEFT
+        paragraph.space_after = size * _POINT // 3
+        for run in paragraph.runs:
+            run.font.size, run.font.color.rgb = size * _POINT, _colour(colour)
+
+
+def _measures(centimetres: Iterable[float]) -> list[int]:
+    return [round(each * _CM) for each in centimetres]
+
+
+def _colour(code: str) -> object:
+    return import_module("pptx.dml.color").RGBColor.from_string(code)

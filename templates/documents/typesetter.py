@@ -21,8 +21,6 @@ from pathlib import Path
 
 from anyascii import anyascii
 
-from templates.documents.values import Replacement
-
 _STANDARDS = ["a-2a", "ua-1"]
 _SECONDS = 300
 _NICE = 10
@@ -101,6 +99,15 @@ _NAMED = re.compile(r":(?P<name>[a-z0-9_+-]+):", re.ASCII)
 _UNKNOWN = "?"
 
 
+@dataclass(frozen=True, slots=True)
+class Replacement:
+    """A character that the fonts do not have, and what stands in its place."""
+
+    character: str
+    words: str
+    count: int
+
+
 class Printer:
     """Writes texts in characters that the fonts have, and counts what it replaced.
 
@@ -128,12 +135,8 @@ class Printer:
 
     def replaced(self) -> tuple[Replacement, ...]:
         """Return what was replaced, the most frequent first."""
-        return tuple(
-            Replacement(character=each, words=words_for(each), count=count)
-            for each, count in sorted(
-                self.counts.items(), key=lambda item: (-item[1], item[0])
-            )
-        )
+        found = sorted(self.counts.items(), key=lambda item: (-item[1], item[0]))
+        return tuple(Replacement(each, words_for(each), count) for each, count in found)
 
 
 def is_printable(character: str) -> bool:

@@ -2,16 +2,15 @@
 
 import math
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Sequence
 from itertools import groupby
 from typing import Any
 
-from templates.documents.pages import Element
+from templates.documents.pages import Element, read_tree
 
 # A node is a text or a list whose first item names it; ``paper.typ`` reads them too.
 Node = str | list[Any]
 
-_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"case", "advice"}
 _WRAPPED = {"em", "strong", "s", "sub", "sup"}
 _INLINE = {"a", "br", "code", "img"} | _WRAPPED
@@ -22,7 +21,6 @@ _LONG_WORD = re.compile(r"\S{28,}")
 _LONG_PART = re.compile(r"[^/._?&=#-]{1,24}[/._?&=#-]*|[/._?&=#-]+")
 _BREAK = "\u200b"
 _SPACES = re.compile(r"[ \t\r\n\f]+")
-_TOP = 2
 
 Printed = Callable[[str], str]
 
@@ -30,22 +28,16 @@ Printed = Callable[[str], str]
 class Typesetter:
     """Turns the page's tree into nodes.
 
-    ``printed`` changes every text, ``files`` names the file of each picture, and
-    ``breaks`` lets long words break where the typesetter would not break them.
+    ``printed`` changes every text, and ``breaks`` lets long words break where the
+    typesetter would not break them.
     """
 
     def __init__(
-        self,
-        root: Element,
-        *,
-        files: Mapping[str, str],
-        printed: Printed = str,
-        breaks: bool = False,
+        self, root: Element, *, printed: Printed = str, breaks: bool = False
     ) -> None:
-        self.printed = printed
-        self.breaks = breaks
-        self.files = files
-        self.notes = dict(_notes(root))
+        self.root, self.printed, self.breaks = root, printed, breaks
+        frames = (each for each in root.find("div") if each.kind == "footnote")
+        self.notes = {e.anchor: e for f in frames for e in f.find("li") if e.anchor}
         self.placed: set[str] = set()
         self.references: list[list[Any]] = []
         self.cited: set[str] = set()
@@ -53,9 +45,16 @@ class Typesetter:
         self.depth = 0
         self.level = 0
 
-    def body(self, root: Element) -> list[Node]:
+    def cover(self, html: str) -> tuple[list[Node], list[list[Node]]]:
+        """Return the title and the lines below it, as the title page has them."""
+        header = read_tree(html)
+        title = next((self.inline(each.children) for each in header.find("h1")), [])
+        lines = [self.inline(each.children) for each in header.find("p")]
+        return title, [line for line in lines if line]
+
+    def body(self) -> list[Node]:
         """Return the whole paper; a link to nowhere is its words alone."""
-        nodes = self.blocks(root)
+        nodes = self.blocks(self.root)
         for reference in self.references:
             _, target, words = reference
             if target not in self.placed:
@@ -66,12 +65,11 @@ class Typesetter:
         """Return what stands one below the other; loose text becomes paragraphs."""
         found: list[Node] = []
         for is_inline, group in groupby(element.children, key=_is_inline):
-            if is_inline:
-                if words := self.inline(group):
-                    found.append(["par", words])
-            else:
-                for child in group:
-                    found += self._block(child)
+            if not is_inline:
+                for each in (e for e in group if isinstance(e, Element)):
+                    found += _BLOCKS.get(each.tag, Typesetter.blocks)(self, each)
+            elif words := self.inline(group):
+                found.append(["par", words])
         return found
 
     def inline(self, children: Iterable[Element | str]) -> list[Node]:
@@ -94,17 +92,17 @@ class Typesetter:
         return self.printed(_SPACES.sub(" ", text))
 
     def _words(self, element: Element) -> list[Node]:
-        tag = element.tag
+        tag, said = element.tag, element.attributes
         if tag == "br":
             return [["break"]]
         if tag == "img":
-            return [self._picture(element)]
+            alt = self.printed(said.get("alt", ""))
+            return [["picture", said.get("src", ""), alt or "Picture"]]
         if tag == "code":
             return [["code", self.printed(element.text())]]
         if tag == "a":
             return self._link(element)
-        note = self._note_of(element)
-        if note is not None:
+        if tag == "sup" and (note := _note_of(element)) in self.notes:
             return self._note(element, note)
         words = self._line(element.children)
         named: list[Node] = [[tag, words]] if tag in _WRAPPED else words
@@ -128,49 +126,27 @@ class Typesetter:
             return [*place, reference]
         return [*place, ["link", target, words]] if ":" in target else [*place, *words]
 
-    def _note_of(self, element: Element) -> str | None:
-        if element.tag != "sup":
-            return None
-        for child in element.elements():
-            if child.kind == "footnote-ref":
-                anchor = child.attributes.get("href", "")[1:]
-                return anchor if anchor in self.notes else None
-        return None
-
     def _note(self, element: Element, anchor: str) -> list[Node]:
         # A note in a note could go round in a circle: there it is a number only.
         if self.within_note:
             return [["sup", [element.text()]]]
         if anchor in self.cited:
             return [["again", anchor]]
-        self.cited.add(anchor)
         self.placed.add(anchor)
+        return [["note", anchor, self._said([self.notes[anchor]])]]
+
+    def _said(self, notes: Sequence[Element]) -> list[Node]:
+        self.cited.update(each.anchor for each in notes)
         self.within_note = True
-        try:
-            return [["note", anchor, self.blocks(self.notes[anchor])]]
-        finally:
-            self.within_note = False
+        found = [node for each in notes for node in self.blocks(each)]
+        self.within_note = False
+        return found
 
-    def _picture(self, element: Element) -> Node:
-        source = element.attributes.get("src", "")
-        words = self.printed(element.attributes.get("alt", ""))
-        return ["picture", self.files[source], words or "Picture"]
-
-    def _block(self, element: Element | str) -> list[Node]:
-        if isinstance(element, str):
-            return []
-        make = _BLOCKS.get(element.tag)
-        if element.tag in _HEADINGS:
-            return [self._heading(element)]
-        return make(self, element) if make else self.blocks(element)
-
-    def _heading(self, element: Element) -> Node:
-        # PDF/UA-1 knows no gap between levels of headings (ISO 14289-1, 7.4.2).
-        level = max(1, int(element.tag[1]) - _TOP + 1)
-        self.level = min(level, self.level + 1)
-        plain = [self._plain(element.text()).strip()]
+    def heading(self, element: Element) -> list[Node]:
+        """Return a heading; PDF/UA-1 leaves no level out (ISO 14289-1, 7.4.2)."""
+        self.level = min(max(1, int(element.tag[1]) - 1), self.level + 1)
         anchor = element.anchor if self._anchor(element) else None
-        return ["heading", self.level, anchor, plain]
+        return [["heading", self.level, anchor, [self._plain(element.text()).strip()]]]
 
     def paragraph(self, element: Element) -> list[Node]:
         """Return a paragraph; one that holds only a picture is the picture."""
@@ -181,64 +157,37 @@ class Typesetter:
             return [*([["par", rest]] if _trimmed(rest) else []), *pictures]
         return [["par", words]] if words else []
 
-    def listing(self, element: Element) -> list[Node]:
-        """Return code as it was typed."""
-        return [["listing", self.printed(element.text().rstrip("\n"))]]
-
-    def quote(self, element: Element) -> list[Node]:
-        """Return what somebody else said."""
-        return self._deeper(element, lambda body: [["quote", body]])
-
     def items(self, element: Element) -> list[Node]:
         """Return a list, or its items alone where it is too deep."""
         if self.depth >= _DEEPEST:
             return [node for item in element.elements() for node in self.blocks(item)]
-        self.depth += 1
-        try:
-            items = [
-                [*self._anchor(item), *self.blocks(item)]
-                for item in element.elements()
-                if item.tag == "li"
-            ]
-        finally:
-            self.depth -= 1
-        if not items:
-            return []
-        if element.tag == "ul":
-            return [["list", items]]
-        return [["enum", _number(element.attributes.get("start", "1")), items]]
+        found = (each for each in element.elements() if each.tag == "li")
+        items = [[*self._anchor(each), *self._deeper(each)] for each in found]
+        start = _number(element.attributes.get("start", "1"))
+        made: Node = ["list", items] if element.tag == "ul" else ["enum", start, items]
+        return [made] if items else []
 
-    def _deeper(
-        self, element: Element, wrap: Callable[[list[Node]], list[Node]]
-    ) -> list[Node]:
-        if self.depth >= _DEEPEST:
-            return self.blocks(element)
+    def _deeper(self, element: Element) -> list[Node]:
         self.depth += 1
-        try:
-            return wrap(self.blocks(element))
-        finally:
-            self.depth -= 1
+        found = self.blocks(element)
+        self.depth -= 1
+        return found
 
     def box(self, element: Element) -> list[Node]:
-        """Return a practice or a recommendation in its box."""
+        """Return a quotation, or a practice or a recommendation in its box."""
+        if self.depth >= _DEEPEST:
+            return self.blocks(element)
+        if element.tag == "blockquote":
+            return [["quote", self._deeper(element)]]
         look = element.kind if element.kind in _BOXES else "case"
-        return self._deeper(element, lambda body: [["box", look, body]])
+        return [["box", look, self._deeper(element)]]
 
     def frame(self, element: Element) -> list[Node]:
         """Return what is in it; of the notes only those that nobody cited here."""
         if element.kind != "footnote":
             return self.blocks(element)
-        left = [
-            item
-            for item in element.find("li")
-            if item.anchor and item.anchor not in self.cited
-        ]
-        self.cited.update(item.anchor for item in left)
-        self.within_note = True
-        try:
-            return [node for item in left for node in self.blocks(item)]
-        finally:
-            self.within_note = False
+        notes = (each for each in element.find("li") if each.anchor)
+        return self._said([each for each in notes if each.anchor not in self.cited])
 
     def table(self, element: Element) -> list[Node]:
         """Return a table with its head, its columns as wide as they need."""
@@ -248,46 +197,32 @@ class Typesetter:
         head, *body = rows
         count = len(head)
         body = [(row + [Element("td")] * count)[:count] for row in body]
-        size = _size(count)
+        # Printed again on every page, so without notes and marks.
+        top = [[self._plain(cell.text()).strip()] for cell in head]
+        cells = [self.inline(cell.children) for row in body for cell in row]
+        size = next(size for most, size in _SIZES if count <= most)
         return [
-            [
-                "table",
-                _widths([head, *body]),
-                [_side(cell) for cell in head],
-                size,
-                # Printed again on every page, so without notes and marks.
-                [[self._plain(cell.text()).strip()] for cell in head],
-                [self.inline(cell.children) for row in body for cell in row],
-            ]
+            ["table", _widths([head, *body]), [*map(_side, head)], size, top, cells]
         ]
-
-
-def cover(header: Element, setter: Typesetter) -> tuple[list[Node], list[list[Node]]]:
-    """Return the title and the lines below it, as the title page has them."""
-    title = next((setter.inline(each.children) for each in header.find("h1")), [])
-    lines = [setter.inline(each.children) for each in header.find("p")]
-    return title, [line for line in lines if line]
 
 
 _BLOCKS: dict[str, Callable[[Typesetter, Element], list[Node]]] = {
     "p": Typesetter.paragraph,
-    "pre": Typesetter.listing,
-    "blockquote": Typesetter.quote,
+    "pre": lambda setter, e: [["listing", setter.printed(e.text().rstrip("\n"))]],
+    "blockquote": Typesetter.box,
     "ul": Typesetter.items,
     "ol": Typesetter.items,
     "article": Typesetter.box,
     "div": Typesetter.frame,
     "table": Typesetter.table,
     "hr": lambda _, __: [["rule"]],
+    **{f"h{level}": Typesetter.heading for level in range(1, 7)},
 }
 
 
-def _notes(root: Element) -> Iterator[tuple[str, Element]]:
-    for frame in root.find("div"):
-        if frame.kind == "footnote":
-            for item in frame.find("li"):
-                if item.anchor:
-                    yield item.anchor, item
+def _note_of(raised: Element) -> str:
+    links = (each for each in raised.elements() if each.kind == "footnote-ref")
+    return next((each.attributes.get("href", "")[1:] for each in links), "")
 
 
 def _is_inline(child: Element | str) -> bool:
@@ -322,11 +257,7 @@ def _side(cell: Element) -> str:
     return next((side for side in ("right", "center") if side in style), "left")
 
 
-def _size(columns: int) -> float:
-    """Return the size of type, in points, in which so many columns fit the page."""
-    return next(size for most, size in _SIZES if columns <= most)
-
-
+# The size of type, in points, in which so many columns fit the page.
 _SIZES = ((5, 9.0), (8, 8.5), (14, 7.5), (22, 6.5), (10**6, 5.5))
 _SHORT = 12
 _NARROW = 60

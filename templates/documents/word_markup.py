@@ -2,24 +2,23 @@
 
 import re
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import quote, urlsplit
 from xml.sax.saxutils import escape
 
+from templates.documents.pages import ACCENT
 from templates.documents.typesetting import Node
+from templates.documents.word_reading import END, OWN
 
 NAMESPACES = (
     'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '
     'xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"'
 )
 BULLETS = 1
-ACCENT = "0B3D75"
 BOX = "Box"
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
-# Bookmarks that Word hides: they lead an edited file back to what it was made from.
-OWN, END = "_own", "_end"
 _EDGES = {"own": OWN, "own.end": END}
 # The first two notes of a file are the lines above notes.
 _FIRST_NOTE = 2
@@ -27,19 +26,20 @@ _FIRST_NOTE = 2
 _FORBIDDEN = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ud800-\udfff\ufffe\uffff]")
 _NUMBER = re.compile(r".*\D")
 _IN_ADDRESS = ":/?#[]@!$&'()*+,;=%-._~"
+# In the order in which Word's schema wants them.
 _MARKS = {
+    "link": '<w:rStyle w:val="Hyperlink"/>',
+    "code": '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>',
     "strong": "<w:b/>",
     "em": "<w:i/>",
-    "code": '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas" w:cs="Consolas"/>',
     "s": "<w:strike/>",
     "sup": '<w:vertAlign w:val="superscript"/>',
     "sub": '<w:vertAlign w:val="subscript"/>',
 }
-# The order in which Word's schema wants them.
-_ORDER = ("code", "strong", "em", "s", "sup", "sub")
 _DEEPEST_LIST = 8
 _LINE = 'w:val="single" w:sz="4" w:space="0" w:color="C9D1DD"'
 
+_RULE = f"<w:p><w:pPr><w:pBdr><w:bottom {_LINE}/></w:pBdr></w:pPr></w:p>"
 _LINE_BREAK = "<w:r><w:br/></w:r>"
 
 Draw = Callable[[str, str], str]
@@ -57,57 +57,47 @@ class Place:
     is_first: bool = False
 
 
-@dataclass(slots=True)
-class Part:
-    """One part of the file with the addresses that its links lead to."""
-
-    prefix: str
-    addresses: dict[str, str] = field(default_factory=dict)
-
-    def link_id(self, address: str) -> str:
-        """Return the name of the relationship to an address."""
-        name = f"{self.prefix}{len(self.addresses) + 1}"
-        return self.addresses.setdefault(address, name)
-
-
 class WordWriter:
     """Writes nodes as markup, and remembers what other parts of the file need."""
 
     def __init__(self, draw: Draw, *, snapshot: str = "") -> None:
-        self.draw = draw
         self.snapshot = snapshot
-        self.main, self.footnotes = Part("link"), Part("link")
-        self.part = self.main
+        # The names of addresses: in the text, in the notes, and where it is writing.
+        self.links, self.note_links = dict[str, str](), dict[str, str]()
+        self._links = self.links
         self.notes: list[str] = []
         self.note_numbers: dict[str, int] = {}
         self.numberings: list[int] = []
         self.names: dict[str, str] = {}
         self.headings: list[tuple[int, str, str]] = []
-        self._blocks: dict[str, Callable[[list[Any], Place], str]] = {
+        # Each is given its place, or its marks, and then what the node says.
+        self._blocks: dict[str, Callable[..., str]] = {
             "par": self._paragraph,
             "heading": self._heading,
-            "list": self._items,
+            "list": lambda place, items: self._list(place, BULLETS, items),
             "enum": self._numbered,
-            "quote": self._quote,
+            "quote": lambda _, body: self.blocks(body, Place("Quote")),
             "listing": self._listing,
-            "rule": self._rule,
-            "box": self._box,
-            "picture": self._picture,
+            "rule": lambda _: _RULE,
+            "box": lambda _, __, body: self.blocks(body, Place(BOX)),
+            "picture": lambda place, name, alt: _par(draw(name, alt), place),
             "table": self._table,
         }
-        self._words: dict[str, Callable[[list[Any], Marks], str]] = {
-            "strong": lambda rest, marks: self.line(rest[0], marks | {"strong"}),
-            "em": lambda rest, marks: self.line(rest[0], marks | {"em"}),
-            "s": lambda rest, marks: self.line(rest[0], marks | {"s"}),
-            "sup": lambda rest, marks: self.line(rest[0], marks - {"sub"} | {"sup"}),
-            "sub": lambda rest, marks: self.line(rest[0], marks - {"sup"} | {"sub"}),
-            "code": lambda rest, marks: _run(rest[0], marks | {"code"}),
-            "plain": lambda rest, marks: self.line(rest[0], marks),
-            "break": lambda _, __: _LINE_BREAK,
-            "picture": lambda rest, _: self.draw(*rest),
-            "anchor": lambda rest, _: self.bookmark(rest[0]),
+        self._words: dict[str, Callable[..., str]] = {
+            "strong": lambda marks, words: self.line(words, marks | {"strong"}),
+            "em": lambda marks, words: self.line(words, marks | {"em"}),
+            "s": lambda marks, words: self.line(words, marks | {"s"}),
+            "sup": lambda marks, words: self.line(words, marks - {"sub"} | {"sup"}),
+            "sub": lambda marks, words: self.line(words, marks - {"sup"} | {"sub"}),
+            "code": lambda marks, text: _run(text, marks | {"code"}),
+            "plain": lambda marks, words: self.line(words, marks),
+            "break": lambda _: _LINE_BREAK,
+            "picture": lambda _, name, alt: draw(name, alt),
+            "anchor": lambda _, anchor: self.bookmark(anchor),
             "link": self._link,
-            "ref": self._ref,
+            "ref": lambda marks, to, words: self._ref(
+                self.line(words, marks | {"link"}), to
+            ),
             "note": self._note,
             "again": self._again,
         }
@@ -121,9 +111,9 @@ class WordWriter:
             # Two tables without a paragraph between them would become one.
             if is_table and was_table:
                 parts.append("<w:p/>")
-            parts.append(self._blocks[node[0]](list(node[1:]), place))
+            parts.append(self._blocks[node[0]](place, *node[1:]))
             was_table = is_table
-            place = replace(place, is_first=False)
+            place = replace(place, is_first=False) if place.is_first else place
         return "".join(parts)
 
     def line(self, nodes: Sequence[Node], marks: Marks = _NONE) -> str:
@@ -131,7 +121,7 @@ class WordWriter:
         return "".join(
             _run(node, marks)
             if isinstance(node, str)
-            else self._words[node[0]](node[1:], marks)
+            else self._words[node[0]](marks, *node[1:])
             for node in nodes
         )
 
@@ -151,30 +141,24 @@ class WordWriter:
             f'<w:bookmarkEnd w:id="{number}"/>'
         )
 
-    def _paragraph(self, rest: list[Any], place: Place) -> str:
-        first = rest[0][0] if rest[0] else ""
+    def _paragraph(self, place: Place, words: list[Node]) -> str:
+        first = words[0] if words else ""
         if first[:1] == ["anchor"] and first[1].partition(":")[0] in _EDGES:
             return self.bookmark(first[1])  # between two paragraphs
-        return _par(self.line(rest[0]), place)
+        return _par(self.line(words), place)
 
-    def _heading(self, rest: list[Any], place: Place) -> str:
-        level, anchor, words = rest
+    def _heading(self, place: Place, level: int, anchor: str, words: list[str]) -> str:
         anchor = anchor or f"heading-{len(self.headings)}"
-        text = "".join(words)
-        self.headings.append((level, self.name_of(anchor), text))
+        self.headings.append((level, self.name_of(anchor), "".join(words)))
         shape = BOX_SHAPE if place.style == BOX else ""
-        words = self.bookmark(anchor) + self.line(words)
-        return _par(words, Place(f"Heading{level}"), shape)
+        marked = self.bookmark(anchor) + self.line(words)
+        return _par(marked, Place(f"Heading{level}"), shape)
 
-    def _items(self, rest: list[Any], place: Place) -> str:
-        return self._list(rest[0], BULLETS, place)
-
-    def _numbered(self, rest: list[Any], place: Place) -> str:
-        start, items = rest
+    def _numbered(self, place: Place, start: int, items: list[list[Node]]) -> str:
         self.numberings.append(start)
-        return self._list(items, BULLETS + len(self.numberings), place)
+        return self._list(place, BULLETS + len(self.numberings), items)
 
-    def _list(self, items: list[list[Node]], list_id: int, place: Place) -> str:
+    def _list(self, place: Place, list_id: int, items: list[list[Node]]) -> str:
         level = min(place.level + 1, _DEEPEST_LIST)
         inside = Place("ListParagraph", list_id, level, is_first=True)
         return "".join(self._item(item, inside) for item in items)
@@ -187,87 +171,60 @@ class WordWriter:
         first = ["par", [*anchors, *blocks[0][1]]]
         return self.blocks([first, *blocks[1:]], place)
 
-    def _quote(self, rest: list[Any], _: Place) -> str:
-        return self.blocks(rest[0], Place("Quote"))
-
-    def _listing(self, rest: list[Any], _: Place) -> str:
-        lines = [_run(line, _NONE) for line in rest[0].split("\n")]
+    def _listing(self, _: Place, text: str) -> str:
+        lines = [_run(line, _NONE) for line in text.split("\n")]
         return _par(_LINE_BREAK.join(lines), Place("Listing"))
 
-    def _rule(self, _: list[Any], place: Place) -> str:
-        del place
-        return f"<w:p><w:pPr><w:pBdr><w:bottom {_LINE}/></w:pBdr></w:pPr></w:p>"
-
-    def _box(self, rest: list[Any], _: Place) -> str:
-        return self.blocks(rest[1], Place(BOX))
-
-    def _picture(self, rest: list[Any], place: Place) -> str:
-        return _par(self.draw(*rest), place)
-
-    def _table(self, rest: list[Any], _: Place) -> str:
+    def _table(self, _: Place, *rest: Any) -> str:
         widths, sides, _size, head, cells = rest
-        count = len(head)
-        shares = [_share(width) for width in widths]
-        whole = sum(shares)
-        percent = [round(5000 * share / whole) for share in shares]
-        rows = [head, *(cells[at : at + count] for at in range(0, len(cells), count))]
+        shares, count = [_share(width) for width in widths], len(head)
+        percent = [round(5000 * share / sum(shares)) for share in shares]
         grid = "".join(f'<w:gridCol w:w="{round(each * 1.85)}"/>' for each in percent)
-        body = "".join(
-            _row(
-                [
-                    self._cell(nodes, width, side, is_head=place == 0)
-                    for nodes, width, side in zip(row, percent, sides, strict=True)
-                ],
-                is_head=place == 0,
+
+        def row(nodes: list[list[Node]], marks: Marks = _NONE, kind: str = "") -> str:
+            inside = "".join(
+                f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/></w:tcPr>'
+                f'<w:p><w:pPr><w:pStyle w:val="TableText"/><w:jc w:val="{side}"/>'
+                f"</w:pPr>{self.line(words, marks)}</w:p></w:tc>"
+                for words, width, side in zip(nodes, percent, sides, strict=True)
             )
-            for place, row in enumerate(rows)
-        )
-        return f"<w:tbl>{_TABLE}<w:tblGrid>{grid}</w:tblGrid>{body}</w:tbl>"
+            return f"<w:tr><w:trPr><w:cantSplit/>{kind}</w:trPr>{inside}</w:tr>"
 
-    def _cell(self, nodes: list[Node], width: int, side: str, *, is_head: bool) -> str:
-        words = self.line(nodes, frozenset({"strong"} if is_head else ()))
-        return (
-            f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/></w:tcPr>'
-            f'<w:p><w:pPr><w:pStyle w:val="TableText"/>'
-            f'<w:jc w:val="{side}"/></w:pPr>{words}</w:p></w:tc>'
-        )
+        rows = [row(head, frozenset({"strong"}), "<w:tblHeader/>")]
+        rows += [row(cells[at : at + count]) for at in range(0, len(cells), count)]
+        return f"<w:tbl>{_TABLE}<w:tblGrid>{grid}</w:tblGrid>{''.join(rows)}</w:tbl>"
 
-    def _link(self, rest: list[Any], marks: Marks) -> str:
-        address = _address(rest[0])
+    def _link(self, marks: Marks, url: str, words: list[Node]) -> str:
+        address = _address(url)
         if address is None:
-            return self.line(rest[1], marks)
-        name = self.part.link_id(address)
-        words = self.line(rest[1], marks | {"link"})
-        return f'<w:hyperlink r:id="{name}" w:history="1">{words}</w:hyperlink>'
+            return self.line(words, marks)
+        name = self._links.setdefault(address, f"link{len(self._links) + 1}")
+        inside = self.line(words, marks | {"link"})
+        return f'<w:hyperlink r:id="{name}" w:history="1">{inside}</w:hyperlink>'
 
-    def _ref(self, rest: list[Any], marks: Marks) -> str:
-        words = self.line(rest[1], marks | {"link"})
-        name = self.name_of(rest[0])
-        return f'<w:hyperlink w:anchor="{name}" w:history="1">{words}</w:hyperlink>'
+    def _ref(self, inside: str, anchor: str) -> str:
+        name = self.name_of(anchor)
+        return f'<w:hyperlink w:anchor="{name}" w:history="1">{inside}</w:hyperlink>'
 
-    def _note(self, rest: list[Any], _: Marks) -> str:
-        anchor, blocks = rest
-        self.note_numbers[anchor] = number = len(self.notes) + 1
-        self.notes.append("")
-        self.part = self.footnotes
+    def _note(self, _: Marks, anchor: str, blocks: list[Node]) -> str:
+        identity = len(self.notes) + _FIRST_NOTE
+        self.note_numbers[anchor] = len(self.notes) + 1
+        self._links = self.note_links
         body = self.blocks(blocks or [["par", []]], Place("FootnoteText"))
-        self.part = self.main
-        identity = number - 1 + _FIRST_NOTE
+        self._links = self.links
         # The number itself stands at the beginning of the first paragraph.
         body = body.replace("</w:pPr>", f"</w:pPr>{_NOTE_NUMBER}", 1)
-        self.notes[number - 1] = f'<w:footnote w:id="{identity}">{body}</w:footnote>'
+        self.notes.append(f'<w:footnote w:id="{identity}">{body}</w:footnote>')
         return (
             f"<w:r>{_NOTE_STYLE}"
             f'<w:footnoteReference w:id="{identity}"/></w:r>{self.bookmark(anchor)}'
         )
 
-    def _again(self, rest: list[Any], _: Marks) -> str:
-        number = self.note_numbers.get(rest[0])
-        if not number:
-            return ""
-        words = _run(str(number), frozenset({"sup"}))
-        name = self.name_of(rest[0])
-        return f'<w:hyperlink w:anchor="{name}" w:history="1">{words}</w:hyperlink>'
+    def _again(self, _: Marks, anchor: str) -> str:
+        number = self.note_numbers.get(anchor)
+        return (
+            self._ref(_run(str(number), frozenset({"sup"})), anchor) if number else ""
+        )
 
 
 _TABLE = (
@@ -290,9 +247,7 @@ def word_text(text: str) -> str:
 
 
 def _run(text: str, marks: Marks) -> str:
-    properties = "".join(_MARKS[mark] for mark in _ORDER if mark in marks)
-    if "link" in marks:
-        properties = f'<w:rStyle w:val="Hyperlink"/>{properties}'
+    properties = "".join(_MARKS[mark] for mark in _MARKS if mark in marks)
     properties = f"<w:rPr>{properties}</w:rPr>" if properties else ""
     return f'<w:r>{properties}<w:t xml:space="preserve">{word_text(text)}</w:t></w:r>'
 
@@ -308,11 +263,6 @@ def _par(words: str, place: Place, shape: str = "") -> str:
     elif place.list_id:
         properties += f'<w:ind w:left="{(place.level + 1) * 360}"/>'
     return f"<w:p><w:pPr>{properties}</w:pPr>{words}</w:p>"
-
-
-def _row(cells: list[str], *, is_head: bool) -> str:
-    head = "<w:tblHeader/>" if is_head else ""
-    return f"<w:tr><w:trPr><w:cantSplit/>{head}</w:trPr>{''.join(cells)}</w:tr>"
 
 
 def _share(width: float) -> float:

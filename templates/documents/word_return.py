@@ -5,28 +5,32 @@ differs was edited. Paragraphs that nobody touched keep their own Markdown.
 """
 
 import re
-from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
+from markdown_it.token import Token
 from rapidfuzz.fuzz import ratio
 
+from bot.domain.pictures import Picture
 from bot.domain.whitepaper.aligning import Span, changed
 from bot.domain.whitepaper.markers import Region, split, with_bodies
+from bot.domain.whitepaper.pasting import as_markdown
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
-from templates.documents.values import Picture
+from templates.documents.handwritten import NOTE_TEXT, reader
 from templates.documents.word import render_docx
-from templates.documents.word_bodies import Edits, edited
+from templates.documents.word_changes import Album, WordFile, read_word
 from templates.documents.word_pieces import NOTE, Piece, WordText, letters
-from templates.documents.word_reading import Album, WordFile, read_word
 
 _ALIKE = 50  # of 100: less is another paragraph, not an edited one
 _MOST_COMPARED = 10_000
 _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
-_SECTION = "sec-"
-_FIRST = "title_page"
 _SOMEBODY = "Somebody"
+_CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
+_ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
+_SIDES = re.compile(r"\|[ :|-]+\|")
+_PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
+_NEW_NOTE = "note"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -35,7 +39,34 @@ class Returned:
 
     markdown: str
     notes: tuple[GeneratedEdit, ...]
-    pictures: tuple[Picture, ...] = ()
+    pictures: tuple[Picture, ...]
+
+
+@dataclass(frozen=True, slots=True)
+class Edits:
+    """What became of the pieces of a text: by their place, and before a place."""
+
+    changed: dict[int, Sequence[Piece]] = field(default_factory=dict)
+    added: dict[int, list[Piece]] = field(default_factory=dict)
+
+    def take(self, start: int, end: int) -> "Edits":
+        """Take out those of a part, and return them by their places in it."""
+        changed = self.changed.keys() & range(start, end)
+        added = self.added.keys() & range(start, end + 1)
+        return Edits(
+            {at - start: self.changed.pop(at) for at in sorted(changed)},
+            {at - start: self.added.pop(at) for at in added},
+        )
+
+    def texts(self, start: int, end: int, pieces: Sequence[Piece] = ()) -> list[str]:
+        """Return what is new between two places; with ``pieces``, all there is."""
+        found = list[Piece]()
+        for at in range(start, end):
+            found += [
+                *self.added.get(at, ()),
+                *self.changed.get(at, pieces[at : at + 1]),
+            ]
+        return [each.text for each in (*found, *self.added.get(end, ()))]
 
 
 def returned(data: bytes, markdown: str) -> Returned:
@@ -46,8 +77,32 @@ def returned(data: bytes, markdown: str) -> Returned:
     """
     base, drawn = _went_out(markdown)
     album = Album(markdown, dict(drawn))
-    found = _Returning(markdown, read_word(data, album), base.pieces, base.own).done()
-    return replace(found, pictures=tuple(album.new.values()))
+    file, old = read_word(data, album), base.pieces
+    spans, edits = [*_spans(old, file.plain.pieces)], Edits()
+    for span in spans:
+        new = file.plain.pieces[span.new_start : span.new_end]
+        if span.start == span.end:
+            edits.added.setdefault(span.start, []).extend(new)
+        else:
+            edits.changed[span.start] = new
+    places, bodies = _places(markdown, old), {}
+    regions = [part for part in split(markdown) if isinstance(part, Region)]
+    for region, (start, end) in zip(regions, base.own, strict=True):
+        places[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
+        bodies[region.key] = _edited(
+            region.body, old[start:end], edits.take(start, end)
+        )
+    notes = [
+        replace(places[at], before=_shown([old[at]]), after=_shown(new))
+        for at, new in sorted(edits.changed.items())
+    ]
+    # Nobody writes there, so it is kept as text that has no place yet.
+    rest = [each.text for _, new in sorted(edits.added.items()) for each in new]
+    return Returned(
+        markdown="\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n",
+        notes=(*notes, *_proposals(file, spans, places)),
+        pictures=tuple(album.new.values()),
+    )
 
 
 @lru_cache(maxsize=1)
@@ -58,132 +113,41 @@ def _went_out(markdown: str) -> tuple[WordText, Mapping[str, str]]:
     return read_word(written.content, album).plain, album.drawn
 
 
-@dataclass(slots=True)
-class _Returning:
-    """``pieces`` are those of the edition, ``own`` the places of its regions there."""
-
-    markdown: str
-    file: WordFile
-    pieces: Sequence[Piece]
-    own: Sequence[tuple[int, int]]
-    changed: dict[int, Sequence[Piece]] = field(default_factory=dict)
-    added: dict[int, list[Piece]] = field(default_factory=lambda: defaultdict(list))
-
-    def done(self) -> Returned:
-        plain = self.file.plain.pieces
-        spans = list(_spans(self.pieces, plain))
-        for span in spans:
-            new = plain[span.new_start : span.new_end]
-            if span.start == span.end:
-                self.added[span.start] += new
-            else:
-                self.changed[span.start] = new
-        regions = [part for part in split(self.markdown) if isinstance(part, Region)]
-        bodies = {
-            region.key: self._body(region, *place)
-            for region, place in zip(regions, self.own, strict=True)
-        }
-        places = _places(self.markdown, self.pieces)
-        for region, (start, end) in zip(regions, self.own, strict=True):
-            places[start:end] = [_Place(section=region.key)] * (end - start)
-        generated = [
-            _edit(places[at], self.pieces[at].text, new)
-            for at, new in sorted(self.changed.items())
-        ]
-        notes = [*generated, *_proposals(self.file, spans, places)]
-        # Nobody writes there, so it is kept as text that has no place yet.
-        rest = [each.text for at in sorted(self.added) for each in self.added[at]]
-        markdown = "\n\n".join([with_bodies(self.markdown, bodies).rstrip(), *rest])
-        return Returned(markdown=f"{markdown}\n", notes=tuple(notes))
-
-    def _body(self, region: Region, start: int, end: int) -> str:
-        """Take out what was edited in a region, and return its text with it."""
-        edits = Edits(
-            changed={
-                at - start: self.changed.pop(at)
-                for at in range(start, end)
-                if at in self.changed
-            },
-            added={
-                at - start: self.added.pop(at)
-                for at in range(start, end + 1)
-                if at in self.added
-            },
-        )
-        if not edits.changed and not edits.added:
-            return region.body
-        return edited(region.body, self.pieces[start:end], edits)
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Place:
-    """Where a piece stands: below which heading, and in which section."""
-
-    anchor: str = ""
-    section: str = _FIRST
-
-
-def _places(markdown: str, pieces: Sequence[Piece]) -> list[_Place]:
+def _places(markdown: str, pieces: Sequence[Piece]) -> list[GeneratedEdit]:
     """Return the place of each piece, and of what follows the last one."""
     named = {
-        letters(match["words"]): match["anchor"]
-        for match in _HEADING.finditer(markdown)
+        letters(each["words"]): each["anchor"] for each in _HEADING.finditer(markdown)
     }
-    found, place = list[_Place](), _Place()
+    found, place = [], GeneratedEdit()
     for piece in pieces:
-        anchor = named.get(piece.words, "") if piece.level else ""
-        if anchor.startswith(_SECTION):
-            place = _Place(anchor=anchor, section=anchor.removeprefix(_SECTION))
-        elif anchor:
-            place = replace(place, anchor=anchor)
+        if piece.level and piece.words in named:
+            place = place.below([named[piece.words]])
         found.append(place)
     return [*found, place]
 
 
-def _edit(
-    place: _Place, before: str, new: Sequence[Piece], by: str = ""
-) -> GeneratedEdit:
-    return GeneratedEdit(
-        line=0,
-        before=_shown(before),
-        after="\n\n".join(_shown(each.text) for each in new),
-        anchor=place.anchor,
-        section=place.section,
-        by=by,
-    )
-
-
-def _shown(text: str) -> str:
-    """Return a piece with its notes in brackets, as a comment can say it."""
-    return NOTE.sub(" (\\1)", text)
+def _shown(pieces: Iterable[Piece]) -> str:
+    """Return pieces with their notes in brackets, as a comment can say them."""
+    return "\n\n".join(NOTE.sub(" (\\1)", each.text) for each in pieces)
 
 
 def _proposals(
-    file: WordFile, spans: Sequence[Span], places: Sequence[_Place]
+    file: WordFile, spans: Sequence[Span], places: Sequence[GeneratedEdit]
 ) -> Iterator[GeneratedEdit]:
     """Yield what was tracked or commented, each with who did it."""
     plain, accepted = file.plain.pieces, file.accepted.pieces
-    for span in _spans(plain, accepted) if file.tracked else ():
-        before = "\n\n".join(each.text for each in plain[span.start : span.end])
-        new = accepted[span.new_start : span.new_end]
-        place = places[_before(spans, span.start)]
-        words = "".join(each.words for each in (*plain[span.start : span.end], *new))
-        people = {
-            each.by for each in file.tracked if each.words and each.words in words
-        }
-        yield _edit(place, before, new, by=", ".join(sorted(people)) or _SOMEBODY)
+    for start, end, new_start, new_end in (
+        _spans(plain, accepted) if file.tracked else ()
+    ):
+        old, new = plain[start:end], accepted[new_start:new_end]
+        words = "".join(each.words for each in (*old, *new))
+        people = {by for by, theirs in file.tracked if theirs and theirs in words}
+        place, by = places[_before(spans, start)], ", ".join(sorted(people))
+        yield replace(place, before=_shown(old), after=_shown(new), by=by or _SOMEBODY)
     for at, piece in enumerate(plain):
         for remark in piece.remarks:
-            place = places[_before(spans, at)]
-            yield GeneratedEdit(
-                line=0,
-                before=_shown(piece.text),
-                after="",
-                said=remark.text,
-                by=remark.by or _SOMEBODY,
-                anchor=place.anchor,
-                section=place.section,
-            )
+            place, by = places[_before(spans, at)], remark.by or _SOMEBODY
+            yield replace(place, before=_shown([piece]), said=remark.text, by=by)
 
 
 def _before(spans: Sequence[Span], at: int) -> int:
@@ -228,3 +192,128 @@ def _paired(old: Sequence[Piece], new: Sequence[Piece], span: Span) -> Iterator[
         at = best + 1
     if at < span.new_end:
         yield Span(span.end, span.end, at, span.new_end)
+
+
+# --- One hand-written text with its edits ---
+
+
+def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
+    """Return the text with its edits; ``pieces`` are what Word showed of it.
+
+    They are found again in the Markdown by their letters. What was not edited stays
+    as it was written, sign for sign; what was edited is written anew.
+    """
+    if not edits.changed and not edits.added:
+        return body
+    body = _without_pictures(body, [pieces[at] for at in edits.changed])
+    blocks = _found(body, pieces)
+    if blocks is None:
+        return _with_notes("\n\n".join(edits.texts(0, len(pieces), pieces)), body)
+    lines, made, at, seen = body.split("\n"), list[str](), 0, 0
+    for start, end, first, last in blocks:
+        made += lines[at:start]
+        for text in edits.texts(seen, first):
+            made += [text, ""]
+        # What was added at its edges stands before or after it.
+        added = {e: new for e, new in edits.added.items() if first < e < last}
+        if added or not edits.changed.keys().isdisjoint(range(first, last)):
+            text = "\n\n".join(Edits(edits.changed, added).texts(first, last, pieces))
+            made += _as_wide(lines[start:end], text) if text else []
+        else:
+            made += lines[start:end]
+        at, seen = end, last
+    for text in edits.texts(seen, len(pieces)):
+        made += ["", text]
+    return _with_notes("\n".join(made + lines[at:]), body)
+
+
+def _without_pictures(body: str, changed: Sequence[Piece]) -> str:
+    """Take out pictures that stood alone and were changed: no letters find them."""
+    for name in _PICTURE.findall("".join(e.text for e in changed if not e.words)):
+        body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
+    return body
+
+
+def _as_wide(before: Sequence[str], text: str) -> list[str]:
+    """Return the lines of a text; a table keeps the sides of its columns."""
+    lines = text.split("\n")
+    is_table = len(before) > 1 and _SIDES.fullmatch(before[1]) is not None
+    if is_table and len(lines) > 1 and lines[1].count("|") == before[1].count("|"):
+        lines[1] = before[1]
+    return lines
+
+
+# --- Where the pieces stand in the Markdown ---
+
+
+def _found(body: str, pieces: Sequence[Piece]) -> list[Span] | None:
+    """Return which lines say which pieces, or None where that cannot be told."""
+    read = as_markdown(body)
+    if read.count("\n") != body.count("\n"):
+        return None
+    found, at = list[Span](), 0
+    for start, end, words in _blocks(read):
+        while words and at < len(pieces) and not pieces[at].words:
+            at += 1  # a picture
+        first, left = at, words
+        while left and at < len(pieces) and left.startswith(pieces[at].words):
+            left = left.removeprefix(pieces[at].words)
+            at += 1
+        if left:
+            return None
+        if words:
+            found.append(Span(start, end, first, at))
+    # Notes that nobody cites stand at the end.
+    notes = {letters(match["text"] or "") for match in NOTE_TEXT.finditer(body)}
+    return found if all(each.words in {"", *notes} for each in pieces[at:]) else None
+
+
+def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the lines of each block and its letters; notes and comments have none."""
+    tokens = reader().parse(body)
+    begun, words = (0, 0), list[str]()
+    for token in tokens:
+        if token.level == 0 and token.nesting >= 0 and token.map:
+            begun, words = (token.map[0], token.map[1]), []
+        words += _said(token)
+        if token.level == 0 and token.nesting <= 0:
+            yield *begun, letters(_ASIDE.sub("", "".join(words)))
+
+
+def _said(token: Token) -> Iterator[str]:
+    if token.type in {"fence", "code_block"}:
+        yield f"{token.info} {token.content}"
+    before = ""
+    for child in token.children or ():
+        is_raised = before == "<sup>" and child.content.isdigit()
+        if child.type in {"text", "code_inline"} and not is_raised:
+            yield child.content
+        before = child.content
+
+
+# --- Notes: Word has them where they are cited, Markdown below ---
+
+
+def _with_notes(text: str, body: str) -> str:
+    """Give notes their labels, and drop those that nothing cites any more."""
+    there = {match["label"]: match for match in NOTE_TEXT.finditer(body)}
+    labels = {letters(match["text"]): label for label, match in there.items() if label}
+    new = dict[str, str]()
+
+    def cited(match: re.Match[str]) -> str:
+        words = match[1].strip()
+        known = labels.get(letters(words))
+        if known is None:
+            number = len(new) + 1
+            while f"{_NEW_NOTE}{number}" in there:
+                number += 1
+            known = labels[letters(words)] = f"{_NEW_NOTE}{number}"
+            new[known] = words
+        return f"[^{known}]"
+
+    text = NOTE.sub(cited, text)
+    before = {match["label"] for match in _CITED.finditer(body)}
+    gone = before - {match["label"] for match in _CITED.finditer(text)}
+    text = NOTE_TEXT.sub(lambda match: "" if match["label"] in gone else match[0], text)
+    notes = "\n".join(f"[^{label}]: {words}" for label, words in new.items())
+    return f"{text.rstrip()}\n\n{notes}\n" if notes else text

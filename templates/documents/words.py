@@ -1,7 +1,7 @@
 """Words of the paper for slugs, dates and numbers. Plain English, no escaping."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 
 from bot.domain.clusters import Cluster
@@ -77,14 +77,7 @@ RELATIONS: Mapping[str, str] = {
     "member_of": "Member",
     "liaison": "Exchange",
 }
-WITHHELD: Mapping[str, str] = {
-    Withheld.IN_REVIEW: "still in review",
-    Withheld.REJECTED: "not accepted",
-    Withheld.WITHDRAWN: "withdrawn",
-    Withheld.SUPERSEDED: "replaced by a newer one",
-    Withheld.GROUP_ONLY: "for the group only",
-    Withheld.NO_CONSENT: "without consent to publish",
-}
+WITHHELD: Mapping[str, str] = {each: each.word for each in Withheld}
 LICENCES: Mapping[str, tuple[str, str]] = {
     "CC-BY-4.0": (
         "Creative Commons Attribution 4.0 International",
@@ -99,23 +92,7 @@ LICENCES: Mapping[str, tuple[str, str]] = {
         "https://creativecommons.org/publicdomain/zero/1.0/",
     ),
 }
-# As the standard spells them (https://credit.niso.org).
-CREDIT_ROLES: Mapping[CreditRole, str] = {
-    CreditRole.CONCEPTUALIZATION: "Conceptualization",
-    CreditRole.DATA_CURATION: "Data curation",
-    CreditRole.FORMAL_ANALYSIS: "Formal analysis",
-    CreditRole.FUNDING_ACQUISITION: "Funding acquisition",
-    CreditRole.INVESTIGATION: "Investigation",
-    CreditRole.METHODOLOGY: "Methodology",
-    CreditRole.PROJECT_ADMINISTRATION: "Project administration",
-    CreditRole.RESOURCES: "Resources",
-    CreditRole.SOFTWARE: "Software",
-    CreditRole.SUPERVISION: "Supervision",
-    CreditRole.VALIDATION: "Validation",
-    CreditRole.VISUALIZATION: "Visualization",
-    CreditRole.WRITING_DRAFT: "Writing \u2013 original draft",
-    CreditRole.WRITING_EDITING: "Writing \u2013 review & editing",
-}
+CREDIT_ROLES = {each: each.word for each in CreditRole}
 # ISO 639-1, the languages of Europe that people are likely to write in.
 _LANGUAGES: Mapping[str, str] = dict(
     re.findall(
@@ -167,14 +144,12 @@ def long_date(day: date) -> str:
 
 def partial_date(text: str) -> str:
     """Return an ISO 8601 date of any precision in words: 2021, March 2021."""
-    parts = [int(part) for part in text.split("-") if part.isdecimal()]
-    match parts:
+    match [*map(int, filter(str.isdecimal, text.split("-")))]:
         case [year, month, day]:
             return f"{day} {_MONTHS[month - 1]} {year}"
         case [year, month]:
             return f"{_MONTHS[month - 1]} {year}"
-        case _:
-            return text
+    return text
 
 
 def count(number: int, one: str, many: str | None = None) -> str:
@@ -184,9 +159,13 @@ def count(number: int, one: str, many: str | None = None) -> str:
 
 def series(words: list[str]) -> str:
     """Return words as they are listed in a sentence: a, b and c."""
-    if len(words) < 2:  # noqa: PLR2004 - "and" needs two
-        return "".join(words)
-    return f"{', '.join(words[:-1])} and {words[-1]}"
+    return f"{', '.join(words[:-1])} and {words[-1]}" if words[1:] else "".join(words)
+
+
+def first_of(names: Sequence[str], most: int) -> str:
+    """Return the first names as a series, and how many more there are."""
+    more = len(names) - most
+    return series([*names[:most], f"{more} more"] if more > 1 else [*names])
 
 
 def amount(money: int, currency: str | None) -> str:
@@ -360,7 +339,7 @@ def offered(entry: OfferEntry) -> str:
 
 def credit(entry: CreditEntry) -> str:
     """Return the roles of one organisation."""
-    return "; ".join(CREDIT_ROLES[role] for role in entry.roles)
+    return "; ".join(role.word for role in entry.roles)
 
 
 def target_groups(content: PracticeContent) -> str:

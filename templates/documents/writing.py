@@ -6,7 +6,9 @@ their markers byte for byte.
 """
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+import traceback
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from datetime import date
 from functools import cache
 from pathlib import Path
@@ -17,6 +19,8 @@ from jinja2 import (
     FileSystemLoader,
     FunctionLoader,
     StrictUndefined,
+    TemplateError,
+    TemplateSyntaxError,
     Undefined,
 )
 from jinja2.sandbox import ImmutableSandboxedEnvironment
@@ -24,12 +28,12 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 from bot.domain.practices import PracticeContent
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
-from bot.domain.whitepaper import Document, Section, SectionMode, Stamp
+from bot.domain.whitepaper import TITLE_PAGE, Document, Section, SectionMode, Stamp
 from bot.domain.whitepaper.document import Advice, CaseBox
 from bot.domain.whitepaper.markers import protect
 from templates import labels
 from templates.documents import pictures, words
-from templates.documents.custom import NONE, Custom, explained
+from templates.documents.custom import NONE, Custom
 from templates.rich import markdown_rich
 from templates.text import (
     Markdown,
@@ -41,11 +45,9 @@ from templates.text import (
 from templates.text import yaml_string as quoted
 
 FOLDER = Path(__file__).parent / "sections"
-_Linked = int | CaseBox | Advice | Recommendation
-_TITLE_PAGE = "title_page"
 _NOTHING = "nothing"
 # Only these are given number and date, so that everything else is written once.
-_STAMPED = (_TITLE_PAGE, "colophon", "methodology")
+_STAMPED = (TITLE_PAGE, "colophon", "methodology")
 _GENERATED = {
     *_STAMPED,
     *("executive_summary", "state_of_play", "practices", "recommendations", "networks"),
@@ -55,31 +57,35 @@ _GENERATED = {
 # Here the generated part comes first and the hand-written words follow it.
 _BODY_LAST = {"colophon", "annex_references"}
 _GAP = Markdown("**gap**")
-_BLANK_LINES = re.compile(r"\n{3,}")
+_BLANK_LINES = re.compile(r"\n\n\n+")  # with its beginning spelt out it is found fast
+_STAMP = re.compile(r"\bstamp\b")
+# Whatever an expression in a template can raise; memory and keyboard are not among it.
+_TROUBLE = (
+    *(TemplateError, ArithmeticError, AttributeError, LookupError),
+    *(RecursionError, TypeError, ValueError),
+)
 _NOT_IN_ANCHOR = re.compile(r"[^A-Za-z0-9_-]")
-
-
-def render_markdown(document: Document, printed: Stamp, custom: Custom = NONE) -> str:
-    """Return the paper as Markdown: UTF-8 text, NFC, LF, one LF at the end.
-
-    Raises:
-        ConvenorError: a template of the group's own does not work with its data.
-    """
-    return writer(document, custom)(printed)
 
 
 def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
     """Return what writes the paper under a stamp; most of it is written only once.
 
+    That is UTF-8 text, NFC, LF, with one LF at the end.
+
     Raises:
         ConvenorError: a template of the group's own does not work with its data.
     """
-    names = {_TITLE_PAGE: _TITLE_PAGE} | {
+    names = {TITLE_PAGE: TITLE_PAGE} | {
         section.key: section.template or section.key
         for section in document.sections
         if section.mode is not SectionMode.HANDWRITTEN
     }
-    stamped = {key for key, name in names.items() if _is_stamped(name, custom)}
+    own = dict(custom.sources)
+    stamped = {
+        key
+        for key, name in names.items()
+        if (_STAMP.search(own[name]) if name in own else name in _STAMPED)
+    }
     written = {
         key: _generated(name, custom, paper=document)
         for key, name in names.items()
@@ -96,15 +102,13 @@ def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
     return write
 
 
-def _is_stamped(name: str, custom: Custom) -> bool:
-    return custom.prints_stamp(name) if custom.has(name) else name in _STAMPED
-
-
 def _joined(document: Document, printed: Stamp, written: Mapping[str, str]) -> str:
-    parts = [front_matter(document, printed), written[_TITLE_PAGE]]
+    parts = [front_matter(document, printed), written[TITLE_PAGE]]
     for section in document.sections:
-        if section.key != _TITLE_PAGE:
-            parts.append(f"## {markdown_inline(section.title)} {_anchor_of(section)}")
+        if section.key != TITLE_PAGE:
+            parts.append(
+                f"## {markdown_inline(section.title)} {_anchor(section.key, 'sec')}"
+            )
         parts += _content(section, written)
     return "\n\n".join(part for part in parts if part) + "\n"
 
@@ -129,7 +133,7 @@ def front_matter(document: Document, printed: Stamp, **more: str) -> str:
 
 def _content(section: Section, written: Mapping[str, str]) -> list[str]:
     is_made = section.mode is not SectionMode.HANDWRITTEN
-    is_made = is_made and section.key != _TITLE_PAGE
+    is_made = is_made and section.key != TITLE_PAGE
     generated = written[section.key] if is_made else ""
     if not section.is_protected:
         return [generated]
@@ -150,7 +154,7 @@ def _to_be_written(section: Section) -> str:
 
 
 def _generated(name: str, custom: Custom, **values: Document | Stamp) -> str:
-    is_known = name in _GENERATED or custom.has(name)
+    is_known = name in _GENERATED or name in custom.names
     template = environment(custom).get_template(f"{name if is_known else _NOTHING}.md")
     with explained(custom):
         return _BLANK_LINES.sub("\n\n", template.render(**values)).strip("\n")
@@ -202,17 +206,12 @@ def _text(content: PracticeContent, name: str) -> Markdown:
 
 def _escape(value: object) -> str:
     """Write one value: Markdown as it is, everything else escaped."""
-    match value:
-        case Markdown():
-            return value
-        case str():
-            return markdown_inline(value)
-        case int():
-            return str(value)
-        case date():
-            return words.long_date(value)
-        case Undefined():
-            return str(value)  # it raises, and says what is not there
+    if isinstance(value, str):
+        return value if isinstance(value, Markdown) else markdown_inline(value)
+    if isinstance(value, date):
+        return words.long_date(value)
+    if isinstance(value, int | Undefined):  # that raises, and says what is lacking
+        return str(value)
     message = f"A template may not print {type(value).__name__}."
     raise TypeError(message)
 
@@ -222,28 +221,15 @@ def _row(*cells: object) -> Markdown:
     return Markdown("".join(f"| {_escape(cell)} " for cell in cells) + "|")
 
 
-def _anchor_of(section: Section) -> Markdown:
-    return _anchor(section.key, "sec")
-
-
 def _anchor(key: str, kind: str) -> Markdown:
     """Return the id of a heading; the kinds keep records of all sorts apart."""
     return Markdown(f"{{#{kind}-{_NOT_IN_ANCHOR.sub('-', key)}}}")
 
 
-def _links(items: Iterable[_Linked]) -> Markdown:
+def _links(items: Iterable[int | CaseBox | Advice | Recommendation]) -> Markdown:
     """Return links to practices (by number or box) and recommendations."""
-    return Markdown(", ".join(_link(_ref(item)) for item in items))
-
-
-def _ref(item: _Linked) -> str:
-    if isinstance(item, CaseBox):
-        return item.ref
-    if isinstance(item, Advice):
-        return item.recommendation.ref
-    if isinstance(item, Recommendation):
-        return item.ref
-    return label(Kind.PRACTICE, item)
+    refs = (label(Kind.PRACTICE, e) if isinstance(e, int) else e.ref for e in items)
+    return Markdown(", ".join(map(_link, refs)))
 
 
 def _link(ref: str) -> str:
@@ -258,9 +244,27 @@ def _picture(document: Document, name: str) -> Markdown:
 
 def _cited(numbers: Iterable[int | str]) -> Markdown:
     """Return links to references by number, or to records by name."""
-    return Markdown(
-        ", ".join(
-            _link(item) if isinstance(item, str) else f"[{item}](#ref-{item})"
-            for item in numbers
-        )
-    )
+    links = (_link(e) if isinstance(e, str) else f"[{e}](#ref-{e})" for e in numbers)
+    return Markdown(", ".join(links))
+
+
+@contextmanager
+def explained(custom: Custom) -> Iterator[None]:
+    """Turn what goes wrong in a template of the group's own into a sentence.
+
+    Raises:
+        ConvenorError: something did, with the innermost such file and its line.
+    """
+    try:
+        yield
+    except _TROUBLE as error:
+        known = {custom.path_of(each): each for each in custom.names}
+        # Jinja makes the traceback speak of the template, with its lines.
+        frames = traceback.walk_tb(error.__traceback__)
+        places = [(frame.f_code.co_filename, line) for frame, line in frames]
+        if isinstance(error, TemplateSyntaxError):
+            places = [(error.filename or "", error.lineno)]
+        for path, line in reversed(places):
+            if path in known:
+                raise custom.mistake(known[path], line, str(error)) from None
+        raise

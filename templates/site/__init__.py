@@ -10,29 +10,36 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
-from typing import Any
-
-from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from typing import TYPE_CHECKING, Any
 
 from bot.domain.pictures import LOGO, Picture, name_of
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.publications import Publication, by_country
-from templates.documents import Draft, excerpts, publications, words, writing
-from templates.documents.pages import language_tag, read_tree, render_fragment
+from templates.documents import Draft, words
+from templates.documents.pages import language_tag, read_tree
+
+if TYPE_CHECKING:
+    from jinja2 import Environment
 
 Published = tuple[Edition, Sequence[Picture]] | None
 _FOLDER = Path(__file__).parent
-_HEADING = re.compile(r"\A#+ .*\n")
 
 
 def files(
     draft: Draft, pictures: Sequence[Picture], published: Published
 ) -> dict[str, bytes]:
     """Return all files by name; ``published`` is the edition that all may read."""
+    from templates.documents import publications  # noqa: PLC0415 - not at the start
+
     paper, known = draft.document, {each.name: each for each in pictures}
-    papers = dict(_papers(draft, pictures, published))
-    texts = {box.number: _text(box) for box in paper.register}
+    papers = {
+        kind.word: publications.files(
+            each, kind, pictures, forms=publications.formats()
+        )
+        for kind, each in _public(draft, published)
+    }
+    texts = {box.number: publications.page_of(box) for box in paper.register}
     values = {
         "paper": paper,
         "language": language_tag(paper.language),
@@ -55,7 +62,7 @@ def files(
             "practice.html",
             box=box,
             text=texts[box.number],
-            links=excerpts.public_links(box),
+            links=publications.public_links(box),
             picture=known.get(name_of(box.number)),
             **values,
         )
@@ -70,32 +77,23 @@ def render(name: str, **values: Any) -> str:
 
 
 @cache
-def _environment() -> Environment:
-    return Environment(
-        loader=FileSystemLoader(_FOLDER),
+def _environment() -> "Environment":
+    import jinja2  # noqa: PLC0415 - not at the start
+
+    return jinja2.Environment(
+        loader=jinja2.FileSystemLoader(_FOLDER),
         autoescape=True,
-        undefined=StrictUndefined,
+        undefined=jinja2.StrictUndefined,
         trim_blocks=True,
         keep_trailing_newline=True,
     )
 
 
-def _text(box: CaseBox) -> str:
-    """Return a practice as the paper prints it, without what leads into the paper."""
-    template = writing.environment().get_template("case_box.md")
-    alone = replace(box, carries=(), references=())
-    return render_fragment(_HEADING.sub("", template.render(box=alone)))
-
-
-def _papers(
-    draft: Draft, pictures: Sequence[Picture], published: Published
-) -> Iterator[tuple[str, Mapping[str, bytes]]]:
-    made = {Publication.BOOKLET: draft} if draft.document.register else {}
+def _public(draft: Draft, published: Published) -> Iterator[tuple[Publication, Draft]]:
+    if draft.document.register:
+        yield Publication.BOOKLET, draft
     if published:
         edition, drawn = published
-        if made and edition.fingerprint == draft.fingerprint:
-            made[Publication.POSITION] = draft
-        made[Publication.REPORT] = replace(draft, edition=edition, pictures=(*drawn,))
-    forms = publications.formats()
-    for kind, each in made.items():
-        yield kind.word, publications.files(each, kind, pictures, forms=forms)
+        if draft.document.register and edition.fingerprint == draft.fingerprint:
+            yield Publication.POSITION, draft
+        yield Publication.REPORT, replace(draft, edition=edition, pictures=(*drawn,))

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 from zoneinfo import ZoneInfo
 
 from slack_sdk.models.blocks import Block, ButtonElement
@@ -12,22 +13,23 @@ from bot.domain.whitepaper.comments import (
     COMMENT_LIMIT,
     NOTE_LIMIT,
     Answered,
+    Board,
     Comment,
-    CommentKind,
     CommentState,
     Opened,
+    Overview,
+    Position,
     Said,
     Window,
 )
-from bot.domain.whitepaper.desk import Board, Overview, Position
 from bot.domain.whitepaper.sections import Kept
 from templates import forms, pages
-from templates.documents.words import long_date
+from templates.documents.words import count, long_date
 from templates.forms import About
 from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn, plain
 from templates.times import reader_time
-from templates.whitepaper.outlining import COMMENTS
+from templates.whitepaper.outlining import COMMENTS, title_of
 
 FEATURE = "comments"
 SAY = "comments_say"
@@ -74,30 +76,25 @@ def overview(found: Overview) -> Post:
     if found.may_open:
         ends = (_end(each) for each in found.windows[:1])
         blocks += row(button("Ask for comments", OPEN), *ends)
-    for kept, count, waiting in found.sections:
-        if count:
-            said = f"{count} ({waiting} open)" if waiting else str(count)
-            text = f"*{mrkdwn(kept.section.title)}*: {said}"
-            blocks.append(pages.row(text, COMMENTS, kept.id))
-    if not any(count for _, count, _ in found.sections):
-        blocks.append(
-            section("Nobody has commented yet: `/whitepaper comment SECTION`")
+    rows = [
+        pages.row(
+            f"{title_of(kept)}: {many}" + (f" ({left} open)" if left else ""),
+            COMMENTS,
+            kept.id,
         )
+        for kept, many, left in found.sections
+        if many
+    ]
+    blocks += rows or [
+        section("Nobody has commented yet: `/whitepaper comment SECTION`")
+    ]
     return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks[:50])
 
 
 def _end(window: Window) -> ButtonElement:
-    return button(
-        "End it now",
-        END,
-        str(window.id),
-        sure=Sure(
-            "End the time for comments?",
-            "Later comments wait for the next edition.",
-            "End it",
-            "Leave it open",
-        ),
-    )
+    why = "Later comments wait for the next edition."
+    sure = Sure("End the time for comments?", why, "End it", "Leave it open")
+    return button("End it now", END, str(window.id), sure=sure)
 
 
 def _open_until(window: Window) -> str:
@@ -124,13 +121,17 @@ def board(found: Board, *, offset: int = 0) -> Post:
             blocks += row(button("Answer", ANSWER, str(each.comment.id)))
     total = len(found.said)
     blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
-    blocks += row(*_saying(found))
+    if found.may_comment:
+        ours = [button("Our cluster's position", POSITION, str(part.id))]
+        blocks += row(
+            button("Comment", SAY, str(part.id)), *(ours if found.has_cluster else ())
+        )
     return Post(text=cut(head, _TEXT), blocks=blocks)
 
 
 def _comment(said: Said) -> str:
     comment = said.comment
-    kind = "Position of " if comment.kind is CommentKind.POSITION else ""
+    kind = "Position of " if comment.is_position else ""
     facts = [f"*{kind}{mrkdwn(said.by)}*", STATES[comment.state]]
     if comment.is_late:
         facts.append("late")
@@ -140,78 +141,47 @@ def _comment(said: Said) -> str:
     if comment.proposal:
         lines.append(f"_Proposed text:_ {cut(mrkdwn(comment.proposal), _SHOWN)}")
     if comment.consolidates:
-        lines.append(f"Takes up {_many(len(comment.consolidates), 'comment')}.")
+        lines.append(f"Takes up {count(len(comment.consolidates), 'comment')}.")
     if comment.answer:
         lines.append(f"_Answer:_ {mrkdwn(comment.answer)}")
     return "\n".join(filter(None, lines))
 
 
-def _saying(found: Board) -> list[ButtonElement]:
-    if not found.may_comment:
-        return []
-    value = str(found.kept.id)
-    buttons = [button("Comment", SAY, value)]
-    if found.has_cluster:
-        ours = "Our cluster's position"
-        buttons.append(button(ours, POSITION, value))
-    return buttons
-
-
 def form(about: About, kept: Kept, *, is_late: bool) -> View:
     """Return the form of a comment."""
-    blocks: list[Block] = [
-        section(f"*{mrkdwn(kept.section.title)}*"),
-        *([section(_LATE)] if is_late else []),
-        *_fields("", ""),
-    ]
+    texts = [title_of(kept), _LATE] if is_late else [title_of(kept)]
+    blocks = [*map(section, texts), *_fields("", "")]
     return forms.modal(NEW, about, blocks, title="Comment", submit="Send")
 
 
 def _fields(text: str, proposal: str) -> list[Block]:
+    ask = partial(forms.text, limit=COMMENT_LIMIT, lines=True)
     return [
-        forms.text("text", "Comment", text, limit=COMMENT_LIMIT, lines=True),
-        forms.text(
-            "proposal",
-            "Text you propose instead",
-            proposal,
-            limit=COMMENT_LIMIT,
-            lines=True,
-        ),
+        ask("text", "Comment", text),
+        ask("proposal", "Text you propose instead", proposal),
     ]
 
 
 def position(about: About, found: Position) -> View:
     """Return the form of a cluster's one position, with its people's comments."""
-    shown = found.refused or found.comment
-    blocks: list[Block] = [
-        section(
-            f"*{mrkdwn(found.kept.section.title)}*\nThe position of "
-            f"{mrkdwn(found.cluster)}: everybody of your cluster edits the same one."
-        ),
-        *([section(_LATE)] if found.is_late else []),
-        *_theirs(found),
-        *_fields(shown.text, shown.proposal),
-        *_colleagues(found, shown),
-    ]
-    return forms.modal(OURS, about, blocks, title="Position", submit="Save")
-
-
-def _theirs(found: Position) -> list[Block]:
-    if found.refused is None:
-        return []
-    comment = found.comment
-    said = "\n".join(filter(None, [comment.text, comment.proposal]))
-    return [section(_MEANWHILE), section(cut(mrkdwn(said), 3000))]
-
-
-def _colleagues(found: Position, shown: Comment) -> list[Block]:
+    theirs, shown = found.comment, found.refused or found.comment
+    head = (
+        f"{title_of(found.kept)}\nThe position of {mrkdwn(found.cluster)}: everybody "
+        "of your cluster edits the same one."
+    )
+    texts = [head, _LATE] if found.is_late else [head]
+    if found.refused:
+        both = "\n".join(filter(None, [theirs.text, theirs.proposal]))
+        texts += [_MEANWHILE, mrkdwn(both)]
     words = {
         str(each.comment.id): plain(f"{each.by}: {_gist(each.comment)}", 75)
         for each in found.colleagues[-90:]
     }
     chosen = [str(each) for each in shown.consolidates if str(each) in words]
     label = "Comments of your colleagues that it takes up"
-    return [*forms.many("consolidates", label, words, chosen)]
+    blocks = [*map(section, texts), *_fields(shown.text, shown.proposal)]
+    blocks += forms.many("consolidates", label, words, chosen)
+    return forms.modal(OURS, about, blocks, title="Position", submit="Save")
 
 
 def _gist(comment: Comment) -> str:
@@ -222,7 +192,7 @@ def answer(about: About, kept: Kept, said: Said) -> View:
     """Return the form that says what became of a comment."""
     comment = said.comment
     blocks: list[Block] = [
-        section(f"*{mrkdwn(kept.section.title)}*"),
+        section(title_of(kept)),
         section(_comment(said)),
         forms.menu(
             "state", "What became of it?", _CHOICES, comment.state, required=True
@@ -259,21 +229,16 @@ def window(about: About, sections: Sequence[Kept], *, until: date) -> View:
 
 def said(comment: Comment, kept: Kept) -> Post:
     """Confirm a comment."""
-    text = f"Thank you. Your comment on *{mrkdwn(kept.section.title)}* is noted."
-    if comment.is_late:
-        text += f"\n{_LATE}"
-    return paragraph(text)
+    text = f"Thank you. Your comment on {title_of(kept)} is noted."
+    return paragraph(f"{text}\n{_LATE}" if comment.is_late else text)
 
 
 def stated(found: Position) -> Post:
     """Confirm a position."""
     text = (
-        f"The position of {mrkdwn(found.cluster)} on "
-        f"*{mrkdwn(found.kept.section.title)}* is saved."
+        f"The position of {mrkdwn(found.cluster)} on {title_of(found.kept)} is saved."
     )
-    if found.is_late:
-        text += f"\n{_LATE}"
-    return paragraph(text)
+    return paragraph(f"{text}\n{_LATE}" if found.is_late else text)
 
 
 def replied(comment: Comment) -> Post:
@@ -308,12 +273,10 @@ def opened(found: Opened) -> Post:
 
 def reminder(found: Opened) -> Post:
     """Remind the channel before the time for comments ends."""
-    count = _many(found.comments, "comment")
-    text = (
-        f":hourglass: The time for comments on {_about(found)} ends on "
-        f"{_until(found)}. So far: {count}. `/whitepaper comment SECTION`"
+    return paragraph(
+        f":hourglass: The time for comments on {_about(found)} ends on {_until(found)}"
+        f". So far: {count(found.comments, 'comment')}. `/whitepaper comment SECTION`"
     )
-    return paragraph(text)
 
 
 def _about(found: Opened) -> str:
@@ -340,7 +303,3 @@ def answered(found: Answered) -> Post:
     if comment.answer:
         text += f"\n{mrkdwn(comment.answer)}"
     return paragraph(text)
-
-
-def _many(number: int, one: str) -> str:
-    return f"{number} {one if number == 1 else one + 's'}"

@@ -1,15 +1,20 @@
-"""Coverage in Slack: the tables in words, and the pictures for one person."""
+"""What the paper covers and who brought it: in words, as pictures, as roles."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from slack_sdk.models.blocks import Block
+from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Document, Picture
-from bot.domain.whitepaper.document import Contribution, GapKind, OverviewRow
+from bot.domain.whitepaper.credit import Crediting, CreditRole
+from bot.domain.whitepaper.document import GapKind, Overview
 from bot.domain.whitepaper.editions import COVERAGE
+from templates import forms
+from templates.documents import missing_lines
 from templates.documents.pictures import descriptions
-from templates.documents.sentences import missing_lines
-from templates.documents.words import count
+from templates.documents.words import count, series
+from templates.forms import About
 from templates.messages import SECTION_LIMIT, Post, paragraph, section
 from templates.reports import File, Upload
 from templates.text import cut, mrkdwn
@@ -36,21 +41,17 @@ def coverage(document: Document) -> Post:
         f"{count(counts.countries, 'country', 'countries')} on "
         f"{counts.themes - counts.themes_empty} of {count(counts.themes, 'theme')}."
     )
-    blocks: list[Block] = [section(head)]
-    for title, lines in (
-        ("By theme", list(_themes(document))),
-        ("By cluster", list(_clusters(document))),
-        ("To look at", list(_warnings(document))),
-    ):
-        blocks += _listed(title, lines)
-    blocks.append(section(_ends(document)))
-    texts = [str(block.to_dict()["text"]["text"]) for block in blocks]
-    return Post(text=cut("\n".join(texts), _TEXT), blocks=blocks)
-
-
-def has_pictures(document: Document) -> bool:
-    """Whether there is anything to draw."""
-    return bool(descriptions(document))
+    warnings = missing_lines(gap for gap in document.missing if gap.kind in _WARNINGS)
+    texts = [
+        head,
+        *_part("By theme", [*_themes(document.overview)]),
+        *_part("By cluster", [*_clusters(document)]),
+        *_part("To look at", [f"• {mrkdwn(cut(line, _LINE))}" for line in warnings]),
+        "The pictures come to you as a direct message."
+        if descriptions(document)
+        else "There is nothing to draw yet. Share a practice: `/practice`",
+    ]
+    return Post(text=cut("\n".join(texts), _TEXT), blocks=[*map(section, texts)])
 
 
 def files(pictures: tuple[Picture, ...]) -> list[File]:
@@ -83,60 +84,77 @@ def sent(upload: Upload) -> Post:
     return paragraph(said[upload])
 
 
-def not_drawn(sentence: str) -> Post:
-    """Tell that there are no pictures, and why."""
-    return paragraph(mrkdwn(sentence))
-
-
-def _listed(title: str, lines: list[str]) -> Iterator[Block]:
+def _part(title: str, lines: list[str]) -> Iterator[str]:
     shown = lines[:_ROWS]
     if len(lines) > _ROWS:
         shown.append(f"• and {len(lines) - _ROWS} more; the paper has all of them")
     for start in range(0, len(shown), _TOGETHER):
-        part = shown[start : start + _TOGETHER]
-        if start == 0:
-            part = [f"*{title}*", *part]
-        yield section(cut("\n".join(part), SECTION_LIMIT))
+        text = "\n".join(shown[start : start + _TOGETHER])
+        yield cut(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
 
 
-def _themes(document: Document) -> Iterator[str]:
-    for row in document.overview.rows:
+def _themes(overview: Overview) -> Iterator[str]:
+    for row in overview.rows:
         name = mrkdwn(cut(row.theme.label, _NAME))
-        if row.total:
-            text = f"{row.total} ({_countries(row, document.overview.countries)})"
-            yield cut(f"• {name}: {text}", _LINE)
-        else:
-            yield f"• {name}: *none yet*"
-
-
-def _countries(row: OverviewRow, codes: tuple[str, ...]) -> str:
-    found = zip(codes, row.cells, strict=True)
-    shown = [f"{code} {cell}" if cell > 1 else code for code, cell in found if cell]
-    return ", ".join(shown) or "no country given"
+        found = zip(overview.countries, row.cells, strict=True)
+        shown = [f"{code} {cell}" if cell > 1 else code for code, cell in found if cell]
+        text = f"• {name}: {row.total} ({', '.join(shown) or 'no country given'})"
+        yield cut(text, _LINE) if row.total else f"• {name}: *none yet*"
 
 
 def _clusters(document: Document) -> Iterator[str]:
     held = document.counts.meetings_held
     for each in document.contributions:
-        yield f"• {mrkdwn(cut(each.name, _NAME))}: {_brought(each, held)}"
+        parts = [count(each.practices, "practice")]
+        if held:
+            parts.append(f"{each.meetings} of {count(held, 'meeting')}")
+        if each.recommendations:
+            parts.append(f"{count(each.recommendations, 'recommendation')} on them")
+        yield f"• {mrkdwn(cut(each.name, _NAME))}: {', '.join(parts)}"
 
 
-def _brought(each: Contribution, held: int) -> str:
-    parts = [count(each.practices, "practice")]
-    if held:
-        parts.append(f"{each.meetings} of {count(held, 'meeting')}")
-    if each.recommendations:
-        recommendations = count(each.recommendations, "recommendation")
-        parts.append(f"{recommendations} on them")
-    return ", ".join(parts)
+CREDIT = "paper_credit"
+ROLES = "roles"
+_HOW = (
+    "The paper lists roles by organisation, never who had which. The words are those "
+    "of <https://credit.niso.org|CRediT>."
+)
+_NEWER = (
+    ":warning: Somebody else changed these roles while you had the form open. They are "
+    "now: {}. What you chose is still below, and nothing of it is saved yet; press "
+    "*Save* again to put it in their place."
+)
 
 
-def _warnings(document: Document) -> Iterator[str]:
-    found = [gap for gap in document.missing if gap.kind in _WARNINGS]
-    return (f"• {mrkdwn(cut(line, _LINE))}" for line in missing_lines(found))
+def roles(about: About, found: Crediting) -> View:
+    """Return the form about somebody's roles.
+
+    Where others were chosen meanwhile it comes back with what was chosen, above it what
+    stands now.
+    """
+    counted = _listed(found.counted) if found.counted else "nothing yet"
+    who = "What you did" if found.is_own else f"What <@{found.user_id}> did"
+    words = {str(role): role.word for role in CreditRole}
+    chosen = found.roles if found.refused is None else found.refused
+    hint = "Leave it empty for none."
+    blocks: list[Block] = [
+        section(f"{who} in the group, as I count it: {counted}.\n{_HOW}"),
+        *forms.many(ROLES, "Roles", words, map(str, chosen), hint=hint),
+    ]
+    if found.refused is not None:
+        blocks.insert(0, section(_NEWER.format(_listed(found.roles) or "no role")))
+    # The version that a form remembers begins with 1.
+    about = replace(about, version=found.version + 1)
+    return forms.modal(CREDIT, about, blocks, title="Roles in the paper", submit="Save")
 
 
-def _ends(document: Document) -> str:
-    if has_pictures(document):
-        return "The pictures come to you as a direct message."
-    return "There is nothing to draw yet. Share a practice: `/practice`"
+def credited(found: Crediting) -> Post:
+    """Confirm it."""
+    who = "You are" if found.is_own else f"<@{found.user_id}> is"
+    if not found.roles:
+        return paragraph(f"{who} credited with no role in the next draft.")
+    return paragraph(f"{who} credited in the next draft with: {_listed(found.roles)}.")
+
+
+def _listed(roles: Sequence[CreditRole]) -> str:
+    return series([role.word.replace("&", "&amp;") for role in roles])

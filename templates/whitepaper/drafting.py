@@ -1,10 +1,19 @@
-"""Messages about the white paper: progress, result, what is missing."""
+"""Messages about the paper on its way: to the channel, or as a file to one person."""
 
-from bot.domain.whitepaper import Edition, Snapshot
+from collections.abc import Sequence
+
+from slack_sdk.models.blocks import Block
+
+from bot.domain.whitepaper import Edition, EditionState, Snapshot
+from bot.domain.whitepaper.editions import Format
 from bot.domain.whitepaper.publications import Publication
 from templates.documents import Draft
+from templates.documents.exporting import file_name
+from templates.documents.pages import Written
+from templates.documents.typesetter import Replacement
+from templates.documents.words import count
 from templates.messages import Post, paragraph, section
-from templates.reports import Upload
+from templates.reports import File, Upload
 from templates.text import mrkdwn
 
 _SHOWN = 8
@@ -12,24 +21,21 @@ _SHOWN = 8
 
 def assembling(snapshot: Snapshot) -> Post:
     """Say that the work has begun."""
-    count = sum(1 for practice in snapshot.practices if practice.is_printable)
-    text = (
-        f"Assembling the white paper… {_count(count, 'practice')}, "
-        f"{_count(len(snapshot.recommendations), 'recommendation')} to look at."
+    printable = sum(practice.is_printable for practice in snapshot.practices)
+    return paragraph(
+        f"Assembling the white paper… {count(printable, 'practice')}, "
+        f"{count(len(snapshot.recommendations), 'recommendation')} to look at."
     )
-    return paragraph(text)
 
 
 def comes_elsewhere(channel: str) -> Post:
     """Say where the draft will be."""
-    text = f"The draft comes in <#{channel}>, where the group is."
-    return paragraph(text)
+    return paragraph(f"The draft comes in <#{channel}>, where the group is.")
 
 
 def uploading(edition: Edition) -> Post:
     """Say that the text is ready and the files are on their way."""
-    text = f"Edition {edition.version} is assembled; uploading the files…"
-    return paragraph(text)
+    return paragraph(f"Edition {edition.version} is assembled; uploading the files…")
 
 
 def file_comment(edition: Edition) -> str:
@@ -51,22 +57,30 @@ def drafted(draft: Draft, upload: Upload, summary: str) -> Post:
     counts = draft.counts
     text = (
         f"*Edition {draft.edition.version}* of the white paper: "
-        f"{_count(counts.practices, 'practice')} from "
-        f"{_count(counts.countries, 'country', 'countries')}, "
-        f"{_count(counts.recommendations, 'recommendation')}."
+        f"{count(counts.practices, 'practice')} from "
+        f"{count(counts.countries, 'country', 'countries')}, "
+        f"{count(counts.recommendations, 'recommendation')}."
         f"\n*What changed:* {mrkdwn(summary)} All of it: `/whitepaper diff`"
         f"{_AFTER_UPLOAD[upload]}"
     )
-    blocks = [section(text)]
-    if draft.missing:
-        blocks.append(section(_missing(draft.missing)))
-    return Post(text=text, blocks=blocks)
+    return Post(text=text, blocks=[section(text), *still_missing(draft.missing)])
+
+
+def still_missing(missing: Sequence[str]) -> list[Block]:
+    """List the first things that the paper lacks, if it lacks any."""
+    lines = ["*Still missing*", *bullets([mrkdwn(line) for line in missing])]
+    return [section("\n".join(lines))] if missing else []
+
+
+def bullets(lines: Sequence[str]) -> list[str]:
+    """Return the first lines of mrkdwn as a list, and how many more there are."""
+    more = [f"and {len(lines) - _SHOWN} more"] if len(lines) > _SHOWN else []
+    return [f"• {line}" for line in (*lines[:_SHOWN], *more)]
 
 
 def not_drafted(sentence: str) -> Post:
     """Tell that the draft did not come about, and why."""
-    text = f"The white paper could not be assembled. {mrkdwn(sentence)}"
-    return paragraph(text)
+    return paragraph(f"The white paper could not be assembled. {mrkdwn(sentence)}")
 
 
 def interrupted() -> Post:
@@ -76,17 +90,6 @@ def interrupted() -> Post:
         "`/whitepaper draft` begins again, `/whitepaper export` brings you the newest "
         "edition."
     )
-
-
-def _missing(missing: tuple[str, ...]) -> str:
-    lines = [f"• {mrkdwn(line)}" for line in missing[:_SHOWN]]
-    if len(missing) > _SHOWN:
-        lines.append(f"• and {len(missing) - _SHOWN} more")
-    return "*Still missing*\n" + "\n".join(lines)
-
-
-def _count(number: int, one: str, many: str | None = None) -> str:
-    return f"{number} {one if number == 1 else many or one + 's'}"
 
 
 def excerpt(kind: Publication, draft: Draft, upload: Upload) -> Post:
@@ -99,3 +102,89 @@ def excerpt(kind: Publication, draft: Draft, upload: Upload) -> Post:
         "please ask again.",
     }
     return paragraph(f"*{kind.word}*, from edition {draft.version}. {said[upload]}")
+
+
+def comes_directly(edition: Edition, form: Format) -> Post:
+    """Say where it will be, to who asked in a channel."""
+    return paragraph(f"{_name(edition, form)} comes to you in our direct messages.")
+
+
+def making(edition: Edition, form: Format) -> Post:
+    """Say that the work has begun."""
+    return paragraph(f"{_name(edition, form)}: I am making it…")
+
+
+def sending(edition: Edition, form: Format) -> Post:
+    """Say that it is made and on its way."""
+    return paragraph(f"{_name(edition, form)} is made; sending it…")
+
+
+def no_canvas(edition: Edition) -> Post:
+    """Say what comes instead."""
+    return paragraph(
+        f"This workspace has no canvas for edition {edition.version}, so you get it "
+        "as HTML. I am making it…"
+    )
+
+
+def canvas_made(edition: Edition, *, is_shared: bool) -> Post:
+    """Say where the canvas is; ``is_shared``: it is that of the group's channel."""
+    where = "only you can read it. You find it under Files in Slack."
+    if is_shared:
+        where = "it is the one of the group's channel, where everybody can read it."
+    return paragraph(f"{_name(edition, Format.CANVAS)} is ready; {where}")
+
+
+def file_of(edition: Edition, form: Format, written: Written) -> File:
+    """Return the file for Slack."""
+    return File(
+        name=file_name(edition.version, form),
+        title=f"White paper, edition {edition.version}",
+        content=written.content,
+        description=f"Edition {edition.version} of the white paper as {form.word}",
+    )
+
+
+def delivered(
+    edition: Edition, form: Format, *, upload: Upload, written: Written
+) -> Post:
+    """Say how the sending went, and what could not be printed as it was written."""
+    said = {
+        Upload.DONE: f"{_name(edition, form)}, for you alone.",
+        Upload.REFUSED: "I may not send files here. The edition is kept; whoever runs "
+        f"Convenor gets it with `convenor whitepaper draft --format {form}`.",
+        Upload.UNCERTAIN: f"{_name(edition, form)} is made, but Slack did not confirm "
+        "the file. If it is not here, ask again: it is the same file.",
+    }
+    return paragraph(said[upload] + _replaced(written.replaced))
+
+
+def not_made(edition: Edition, form: Format, sentence: str) -> Post:
+    """Say that the file did not come about, and why."""
+    return paragraph(
+        f"{_name(edition, form)} did not come about. {mrkdwn(sentence)}\n"
+        f"Edition {edition.version} is kept as it was."
+    )
+
+
+def no_direct_message() -> Post:
+    """Say that a file for one person has no place to go."""
+    return paragraph(
+        "I cannot write to you directly, and files are never private in a channel. "
+        "Please allow direct messages from Convenor, and ask again."
+    )
+
+
+def _name(edition: Edition, form: Format) -> str:
+    is_withdrawn = edition.state is EditionState.WITHDRAWN
+    mark = " (withdrawn)" if is_withdrawn else ""
+    return f"*Edition {edition.version}*{mark} of the white paper as {form.word}"
+
+
+def _replaced(replaced: tuple[Replacement, ...]) -> str:
+    if not replaced:
+        return ""
+    shown = [f"{each.character} as {each.words}" for each in replaced[:_SHOWN]]
+    signs, more = count(len(replaced), "sign"), len(replaced) - _SHOWN
+    listed = mrkdwn("; ".join(shown)) + (f"; and {more} more" if more > 0 else "")
+    return f"\nThe PDF's fonts do not have {signs}, printed in other words: {listed}."

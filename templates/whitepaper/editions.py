@@ -1,32 +1,32 @@
 """Editions as people see them: the list, what changed, how far the paper is."""
 
-import json
 from collections.abc import Iterator, Sequence
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission, who_may
-from bot.domain.whitepaper import Edition, EditionState
+from bot.domain.whitepaper import Edition, EditionState, aligning
 from bot.domain.whitepaper.changes import Change, Changes
 from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.sections import Kept
 from templates import forms, pages
+from templates.documents import missing_lines
 from templates.documents.differences import marked, render_differences
-from templates.documents.sentences import missing_lines
-from templates.documents.words import inside, long_date
+from templates.documents.words import count, inside, long_date
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, read_value, row, section
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.reports import File, Upload
 from templates.text import cut, mrkdwn
+from templates.whitepaper.drafting import still_missing
 from templates.whitepaper.outlining import STATES
 
 FEATURE = "editions"
-DIFF = "edition_diff"
 PUBLISH = "edition_publish"
 WITHDRAW = "edition_withdraw"
 _SHOWN = 8
 _WORDS = 280
+_MARKS = {"same": "{}", "removed": "~{}~", "added": "*{}*"}
 _STATE = {
     EditionState.DRAFT: "draft",
     EditionState.PUBLISHED: "*published*",
@@ -40,19 +40,17 @@ def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
         who = inside(who_may(Permission.DRAFT_WHITEPAPER))
         text = f"There is no edition yet. `/whitepaper draft` makes one: {who} can."
         return paragraph(text)
-    many = _count(len(editions), "edition")
+    many = count(len(editions), "edition")
     head = f"*The white paper so far*: {many}{pages.shown(len(editions), offset)}"
     page = pages.page_of(editions, offset)
     blocks: list[Block] = [section(head)]
     blocks += [section(_edition(each)) for each in page]
     blocks += pages.pager(FEATURE, len(editions), offset)
-    blocks.append(
-        section(
-            "What changed between two: `/whitepaper diff 0.1 0.2`. "
-            "As a file: `/whitepaper export pdf 0.2`."
-        )
+    how = (
+        "What changed between two: `/whitepaper diff 0.1 0.2`. "
+        "As a file: `/whitepaper export pdf 0.2`."
     )
-    return Post(text=head, blocks=blocks)
+    return Post(text=head, blocks=[*blocks, section(how)])
 
 
 def comparison(changes: Changes, *, has_file: bool) -> Post:
@@ -63,7 +61,7 @@ def comparison(changes: Changes, *, has_file: bool) -> Post:
     blocks: list[Block] = [section(head)]
     blocks += [section(_change(each)) for each in changes.changes[:_SHOWN]]
     if (more := len(changes.changes) - _SHOWN) > 0:
-        blocks.append(section(f"_and {_count(more, 'more part')} in the page_"))
+        blocks.append(section(f"_and {count(more, 'more part')} in the page_"))
     return Post(text=head, blocks=blocks)
 
 
@@ -105,9 +103,7 @@ def status(found: Readiness) -> Post:
         section("\n".join(rows[start : start + _SHOWN * 2]))
         for start in range(0, len(rows), _SHOWN * 2)
     ]
-    if found.gaps:
-        blocks.append(section(_holes(found)))
-    blocks.append(section(_next(found)))
+    blocks += [*still_missing(missing_lines(found.gaps)), section(_next(found))]
     return Post(text=lines[0], blocks=blocks)
 
 
@@ -129,7 +125,7 @@ def to_publish(found: Readiness, sig_id: int) -> Post:
         "It prints what may be printed today: accepted, public and agreed by its "
         "author. Copies cannot be recalled."
     )
-    value = json.dumps({"g": sig_id}, separators=(",", ":"))
+    value = forms.packed({"g": sig_id})
     publish = button(
         "Publish" if is_clean else "Publish all the same",
         PUBLISH,
@@ -145,11 +141,6 @@ def to_publish(found: Readiness, sig_id: int) -> Post:
     return Post(text=head, blocks=[section("\n".join(lines)), *row(publish)])
 
 
-def read_group(value: str) -> int:
-    """Read the group of a button."""
-    return int(read_value(value).get("g", 0))
-
-
 def assembling(version: str) -> Post:
     """Say that the work has begun."""
     return paragraph(f"Assembling edition {version} of the white paper…")
@@ -157,12 +148,11 @@ def assembling(version: str) -> Post:
 
 def published(edition: Edition) -> Post:
     """Tell the group that the paper is out."""
-    text = (
+    return paragraph(
         f":page_facing_up: *Edition {edition.version} of the white paper is "
         f"published*, as of {long_date(edition.as_of)}. {mrkdwn(edition.summary)}\n"
         "How to cite it stands in *CITATION.cff* and at the beginning of the paper."
     )
-    return paragraph(text)
 
 
 def withdraw_form(edition: Edition, *, channel: str | None) -> View:
@@ -172,25 +162,17 @@ def withdraw_form(edition: Edition, *, channel: str | None) -> View:
         f"Edition {edition.version} stays in the list as withdrawn, and the group is "
         "told. Copies that people have cannot be recalled."
     )
-    return forms.modal(
-        WITHDRAW,
-        about,
-        [
-            section(explained),
-            forms.text("reason", "Why", None, limit=500, lines=True, required=True),
-        ],
-        title="Withdraw an edition",
-        submit="Withdraw",
-    )
+    why = forms.text("reason", "Why", None, limit=500, lines=True, required=True)
+    blocks, title = [section(explained), why], "Withdraw an edition"
+    return forms.modal(WITHDRAW, about, blocks, title=title, submit="Withdraw")
 
 
 def withdrawn(edition: Edition) -> Post:
     """Tell the group that an edition was taken back, and why."""
-    text = (
+    return paragraph(
         f"*Edition {edition.version} of the white paper is withdrawn.* "
         f"{mrkdwn(edition.said)}\nPlease do not pass it on any more."
     )
-    return paragraph(text)
 
 
 def is_withdrawn(edition: Edition) -> Post:
@@ -211,7 +193,9 @@ def _edition(edition: Edition) -> str:
 def _change(change: Change) -> str:
     title = f"*{mrkdwn(cut(change.part.title, _WORDS))}*"
     if change.is_new:
-        return f"{title} is new: {_plainly(change.after)}"
+        return (
+            f"{title} is new: _{mrkdwn(cut(' '.join(change.after.split()), _WORDS))}_"
+        )
     if change.is_gone:
         return f"{title} is gone."
     return f"{title}: {_marked(change)}"
@@ -223,12 +207,12 @@ def _marked(change: Change) -> str:
     length = 0
     for kind, words in marked(change.before, change.after):
         text = " ".join(words.split())
-        if kind == "=":
+        if kind is aligning.Change.SAME:
             text = _middle(text, is_first=not pieces)
         shown = mrkdwn(cut(text, _WORDS))
         if not shown:
             continue
-        pieces.append({"=": shown, "-": f"~{shown}~", "+": f"*{shown}*"}[kind])
+        pieces.append(_MARKS[kind].format(shown))
         length += len(text)
         if length > _WORDS:
             pieces.append("…")
@@ -246,10 +230,6 @@ def _middle(text: str, *, is_first: bool) -> str:
     return text
 
 
-def _plainly(text: str) -> str:
-    return f"_{mrkdwn(cut(' '.join(text.split()), _WORDS))}_"
-
-
 def _newest(edition: Edition | None) -> str:
     if edition is None:
         return "*There is no edition yet.*"
@@ -260,25 +240,20 @@ def _newest(edition: Edition | None) -> str:
 
 
 def _waiting(found: Readiness) -> Iterator[str]:
+    # The command that settles it is told to those who may use it.
+    how = ": `/whitepaper {}`" if Permission.IMPORT_WHITEPAPER in found.allowed else ""
     if found.conflicts:
-        many = _count(found.conflicts, "section")
-        yield f":warning: {many} with two texts to choose from" + _settled_by(
-            found, "conflicts"
-        )
+        many = count(found.conflicts, "section")
+        yield f":warning: {many} with two texts to choose from{how.format('conflicts')}"
     if found.unplaced:
-        yield ":warning: Text of an import has no place yet" + _settled_by(
-            found, "edit unplaced"
+        yield ":warning: Text of an import has no place yet" + how.format(
+            "edit unplaced"
         )
     if found.comments:
-        many = _count(found.comments, "comment")
+        many = count(found.comments, "comment")
         yield f":speech_balloon: {many} without an answer: `/whitepaper comments`"
     if not found.practices:
         yield ":warning: No practice may be printed yet: `/practice list`"
-
-
-def _settled_by(found: Readiness, words: str) -> str:
-    """Return the command that settles something, for those who may use it."""
-    return f": `/whitepaper {words}`" if _may_settle(found) else ""
 
 
 def _section(kept: Kept, found: Readiness) -> str:
@@ -290,13 +265,6 @@ def _section(kept: Kept, found: Readiness) -> str:
         mark = ":red_circle: was due" if found.is_overdue(kept) else "due"
         text += f" · {mark} {long_date(part.due_on)}"
     return text + (" · :lock:" if part.locked else "")
-
-
-def _holes(found: Readiness) -> str:
-    lines = [f"• {mrkdwn(line)}" for line in missing_lines(found.gaps)[:_SHOWN]]
-    if len(found.gaps) > _SHOWN:
-        lines.append(f"• and {len(found.gaps) - _SHOWN} more")
-    return "*Still missing*\n" + "\n".join(lines)
 
 
 def _next(found: Readiness) -> str:
@@ -320,18 +288,10 @@ def _next(found: Readiness) -> str:
 
 
 def _settling(found: Readiness) -> str:
-    if _may_settle(found):
+    if Permission.IMPORT_WHITEPAPER in found.allowed:
         return "Next: settle what is marked above."
     waits = found.conflicts or found.unplaced
     if not waits and Permission.SUBMIT_PRACTICE in found.allowed:
         return "Next: share a practice: `/practice`."
     who = inside(who_may(Permission.IMPORT_WHITEPAPER))
     return f"Next: {who} settle what is marked above."
-
-
-def _may_settle(found: Readiness) -> bool:
-    return Permission.IMPORT_WHITEPAPER in found.allowed
-
-
-def _count(number: int, word: str) -> str:
-    return f"{number} {word if number == 1 else word + 's'}"

@@ -4,12 +4,7 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-    InputBlock,
-)
-from slack_sdk.models.blocks.block_elements import FileInputElement
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper.aligning import changed
@@ -17,10 +12,12 @@ from bot.domain.whitepaper.conflicts import Choice, Chosen, Conflict, Pick
 from bot.domain.whitepaper.incoming import MAX_BYTES
 from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates import forms
+from templates import forms, uploads
+from templates.documents.words import count
 from templates.forms import About
 from templates.messages import Post, button, paragraph, read_value, row, section
 from templates.text import cut, mrkdwn
+from templates.whitepaper.drafting import bullets
 
 IMPORT = "whitepaper_import"
 TAKE = "whitepaper_import_take"
@@ -71,13 +68,6 @@ _NOT_TAKEN = (
 _OTHERWISE = "the group's records; title and order: `/whitepaper outline`"
 
 
-class Added(NamedTuple):
-    """A file that somebody added to the form: its id, its size in bytes."""
-
-    id: str
-    size: int
-
-
 class Asked(NamedTuple):
     """Which import or conflict of which group a button is about."""
 
@@ -87,22 +77,11 @@ class Asked(NamedTuple):
 
 def view(*, channel: str | None, sig_id: int) -> View:
     """Explain how it goes and ask for the file."""
-    element = FileInputElement(
-        action_id=forms.VALUE,
-        filetypes=["docx", "md", "markdown", "txt"],
-        max_files=1,
-    )
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
-    file = forms.field(FILE, "The edited draft", element, hint=hint, required=True)
+    endings = ("docx", "md", "markdown", "txt")
+    file = uploads.ask(FILE, "The edited draft", endings, hint=hint, required=True)
     meta, blocks = {"c": channel, "g": sig_id}, [section(_HOW), file]
     return forms.dialog(IMPORT, meta, blocks, title="Edited draft", submit="Read it")
-
-
-def read_added(view: Mapping[str, Any]) -> Added | None:
-    """Read which file somebody added."""
-    for file in view["state"]["values"][FILE][forms.VALUE].get("files") or ():
-        return Added(str(file["id"]), int(file.get("size") or 0))
-    return None
 
 
 def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
@@ -111,7 +90,12 @@ def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> P
     lines = [head + f"{counted(plan)}."]
     if is_again:
         lines.insert(0, "The paper was changed meanwhile, so look at it once more.")
-    lines += _details(plan)
+    lines += bullets(
+        [f"{mrkdwn(e.title)} {_FATES[e.fate]}: {_first_change(e)}" for e in plan.bodies]
+    )
+    if plan.unplaced:
+        lines.append(f"• kept as unplaced text: _{mrkdwn(_excerpt(plan.unplaced))}_")
+    lines += bullets([*map(_generated, plan.generated)])
     if plan.changes_nothing:
         lines.append("There is nothing to take.")
     if plan.conflicts:
@@ -150,8 +134,8 @@ def remarked(titles: Sequence[str], left: int) -> Post:
     if not titles:
         return paragraph("No edit in an assembled part is left to keep.")
     shown = ", ".join(mrkdwn(cut(title, _EXCERPT)) for title in titles[:_SHOWN])
-    if more := len(titles) - _SHOWN:
-        shown += f" and {more} more" if more > 0 else ""
+    if len(titles) > _SHOWN:
+        shown += f" and {len(titles) - _SHOWN} more"
     text = f"Kept as comments on: {shown}. See them: `/whitepaper comments`."
     if left:
         text += f" {left} more are in the file only: make them in the group's records."
@@ -160,15 +144,14 @@ def remarked(titles: Sequence[str], left: int) -> Post:
 
 def discarded(name: str) -> Post:
     """Say that nothing was changed."""
-    text = f"*{mrkdwn(name)}* was discarded. Nothing was changed."
-    return paragraph(text)
+    return paragraph(f"*{mrkdwn(name)}* was discarded. Nothing was changed.")
 
 
 def waiting(conflicts: Sequence[Conflict], sig_id: int) -> Post:
     """List the sections for which somebody has to choose a text."""
     if not conflicts:
         return paragraph("No section waits for a choice between two texts.")
-    text = f"*{_count(len(conflicts), 'section waits', 'sections wait')} for a choice*"
+    text = f"*{count(len(conflicts), 'section waits', 'sections wait')} for a choice*"
     return Post(text=text, blocks=[section(text), *_choices(conflicts, sig_id)])
 
 
@@ -180,26 +163,27 @@ def settle_form(
     ``typed`` is what the person wrote before, if the form comes back because the
     section was changed meanwhile.
     """
-    conflict, current, is_there = (
-        choice.conflict,
-        choice.current,
-        choice.kept is not None,
-    )
+    conflict, current, is_there = choice.conflict, choice.current, bool(choice.kept)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
     blocks: list[Block] = [section(_why(conflict, is_there=is_there))]
     if typed is not None:
         blocks.insert(0, section(_CHANGED))
     blocks.append(section(f"```{_difference(current, conflict.edited)}```"))
-    blocks.append(_choice(fits=fits, is_there=is_there, is_typed=typed is not None))
+    words: dict[str, str] = {Pick.STORED: "What is in Slack (-)"}
+    if is_there:
+        words[Pick.FROM_FILE] = "What is in the file (+)"
     if is_there and fits:
+        words[Pick.MINE] = "My own text, below"
+    chosen = Pick.STORED if typed is None else [*words][-1]
+    blocks.append(
+        forms.radios(CHOICE, "The section shall say", words, chosen, required=True)
+    )
+    if Pick.MINE in words:
+        text = conflict.edited if typed is None else typed
+        hint = "Taken if you chose “My own text”. It begins with the file's."
         blocks.append(
             forms.text(
-                BODY,
-                "My own text",
-                conflict.edited if typed is None else typed,
-                limit=FORM_LIMIT,
-                hint="Taken if you chose “My own text”. It begins with the file's.",
-                lines=True,
+                BODY, "My own text", text, limit=FORM_LIMIT, hint=hint, lines=True
             )
         )
     about = About(channel=channel, record_id=conflict.id, version=choice.revision)
@@ -249,18 +233,18 @@ def plain_text(name: str, plan: Plan) -> str:
 def counted(plan: Plan) -> str:
     """Say in words how much an import changes."""
     taken = len(plan.taken)
-    parts = [_count(taken, "section changes", "sections change")] if taken else []
+    parts = [count(taken, "section changes", "sections change")] if taken else []
     if plan.conflicts:
-        parts.append(_count(len(plan.conflicts), "conflict", "conflicts"))
+        parts.append(count(len(plan.conflicts), "conflict"))
     if plan.unplaced:
         parts.append("1 new piece of text")
     if plan.generated:
         said = [each for each in plan.generated if each.by]
         if found := len(plan.generated) - len(said):
-            edits = _count(found, "edit", "edits")
+            edits = count(found, "edit")
             parts.append(f"{edits} in assembled parts, not taken")
         if said:
-            parts.append(_count(len(said), "suggestion", "suggestions"))
+            parts.append(count(len(said), "suggestion"))
     is_without = plan.changes_nothing
     return ", ".join(["no section changes", *parts] if is_without else parts)
 
@@ -268,22 +252,6 @@ def counted(plan: Plan) -> str:
 def _from(plan: Plan) -> str:
     # The file of one section has no edition.
     return f", edited from edition {plan.version}" if plan.version else ""
-
-
-def _details(plan: Plan) -> Iterator[str]:
-    for edit in plan.bodies[:_SHOWN]:
-        yield f"• {mrkdwn(edit.title)} {_FATES[edit.fate]}: {_first_change(edit)}"
-    yield from _more(len(plan.bodies))
-    if plan.unplaced:
-        yield f"• kept as unplaced text: _{mrkdwn(_excerpt(plan.unplaced))}_"
-    for each in plan.generated[:_SHOWN]:
-        yield f"• {_generated(each)}"
-    yield from _more(len(plan.generated))
-
-
-def _more(number: int) -> Iterator[str]:
-    if number > _SHOWN:
-        yield f"• and {number - _SHOWN} more"
 
 
 def _first_change(edit: BodyEdit) -> str:
@@ -348,20 +316,9 @@ def _difference(current: str, edited: str) -> str:
     return cut(mrkdwn(shown), _LONGEST) or "(only empty lines differ)"
 
 
-def _choice(*, fits: bool, is_there: bool, is_typed: bool) -> InputBlock:
-    words: dict[str, str] = {Pick.STORED: "What is in Slack (-)"}
-    if is_there:
-        words[Pick.FROM_FILE] = "What is in the file (+)"
-    if is_there and fits:
-        words[Pick.MINE] = "My own text, below"
-    chosen = [*words][-1] if is_typed else Pick.STORED
-    return forms.radios(CHOICE, "The section shall say", words, chosen, required=True)
-
-
 def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Block]:
     for conflict in conflicts[:_SHOWN]:
-        text = f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}."
-        yield section(text)
+        yield section(f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}.")
         yield from row(_button("Choose a text", SETTLE, Asked(conflict.id, sig_id)))
     if len(conflicts) > _SHOWN:
         yield section(f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`")
@@ -376,7 +333,3 @@ def _button(
 
 def _excerpt(text: str) -> str:
     return cut(" ".join(text.split()), _EXCERPT)
-
-
-def _count(number: int, one: str, many: str) -> str:
-    return f"{number} {one if number == 1 else many}"

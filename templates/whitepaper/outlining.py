@@ -1,16 +1,15 @@
 """The outline of the paper: its list, the card of a section, the forms of chairs."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Section, SectionMode, SectionState
-from bot.domain.whitepaper.desk import Additions, Card, Outline, Settings
-from bot.domain.whitepaper.outline import Template
+from bot.domain.whitepaper.outline import Additions, Card, Outline, Settings, Template
 from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, next_states
 from templates import forms, pages
-from templates.documents.words import long_date
+from templates.documents.words import count, long_date
 from templates.forms import About
 from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.text import cut, mrkdwn
@@ -30,10 +29,7 @@ REMOVE = "outline_remove"
 PUT_BACK = "outline_put_back"
 REMOVED = "outline_removed"
 ADD = "outline_add"
-START = {
-    Template.LONG: "outline_start_long",
-    Template.SHORT: "outline_start_short",
-}
+START = {Template.LONG: "outline_start_long", Template.SHORT: "outline_start_short"}
 STEP = {
     SectionState.DRAFT: "outline_to_draft",
     SectionState.IN_REVIEW: "outline_to_review",
@@ -62,13 +58,13 @@ _STEP = {
     SectionState.IN_REVIEW: "Ready for review",
     SectionState.AGREED: "Agreed",
 }
-_START = {
-    Template.LONG: "Start from the long outline",
-    Template.SHORT: "Start from the short outline",
-}
 _STARTS = (
     "Sections with text stay, with every word. Sections nobody has written in are "
     "taken out; you can put them back."
+)
+_LOST = (
+    ":warning: Whoever had this section is not in the group any more. Please choose "
+    "who writes it now."
 )
 _TEXT = 3500
 _ROWS = 40
@@ -77,7 +73,7 @@ _ROWS = 40
 def listing(found: Outline, *, offset: int = 0) -> Post:
     """List the sections, a page at a time, and what chairs can do with the whole."""
     cards = found.cards
-    many = "1 section" if len(cards) == 1 else f"{len(cards)} sections"
+    many = count(len(cards), "section")
     head = f"*Outline of the white paper*: {many}{pages.shown(len(cards), offset)}"
     if waiting := sum(each.kept.needs_owner for each in cards):
         head += f"\n:bust_in_silhouette: Without an owner: {waiting}."
@@ -90,36 +86,37 @@ def listing(found: Outline, *, offset: int = 0) -> Post:
         for line, each in zip(lines, page, strict=True)
     ]
     blocks += pages.pager(FEATURE, len(cards), offset)
-    blocks += _for_chairs(found)
+    if found.may_change:
+        blocks += row(*_for_chairs(found))
     return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
 
 
-def _for_chairs(found: Outline) -> list[Block]:
-    if not found.may_change:
-        return []
-    buttons = [button("Add a section", ADD)]
-    buttons += [
-        button(
-            _START[template],
-            START[template],
-            sure=Sure(f"{_START[template]}?", _STARTS, "Start", "Leave it"),
-        )
-        for template in Template
-    ]
-    if found.removed:
-        text = f"Taken out ({len(found.removed)})"
-        buttons.append(button(text, REMOVED))
-    return row(*buttons)
-
-
 def _line(card: Card, place: int | None = None) -> str:
-    kept = card.kept
-    number = f"{place}. " if place else ""
-    sign = " :lock:" if kept.section.locked else ""
-    head = f"*{number}{mrkdwn(kept.section.title)}*{sign} `{kept.section.key}`"
-    facts = [state_of(kept.section), _MODE[kept.section.mode]]
-    facts = [each for each in (*facts, _owner(card), _due(card)) if each]
-    return f"{head}\n{' · '.join(facts)}"
+    part = card.kept.section
+    number, sign = f"{place}. " if place else "", " :lock:" if part.locked else ""
+    due = f"due {long_date(part.due_on)}" if part.due_on else ""
+    if due and card.is_overdue:
+        due = f":hourglass: {due}, overdue"
+    facts = " · ".join(
+        filter(None, [state_of(part), _MODE[part.mode], _owner(card), due])
+    )
+    return f"*{number}{mrkdwn(part.title)}*{sign} `{part.key}`\n{facts}"
+
+
+def _for_chairs(found: Outline) -> Iterator[ButtonElement]:
+    yield button("Add a section", ADD)
+    for template, action_id in START.items():
+        text = f"Start from the {template} outline"
+        yield button(
+            text, action_id, sure=Sure(f"{text}?", _STARTS, "Start", "Leave it")
+        )
+    if found.removed:
+        yield button(f"Taken out ({len(found.removed)})", REMOVED)
+
+
+def title_of(kept: Kept) -> str:
+    """Return the title of a section in bold."""
+    return f"*{mrkdwn(kept.section.title)}*"
 
 
 def state_of(part: Section) -> str:
@@ -137,17 +134,10 @@ def _owner(card: Card) -> str:
     return "needs an owner" if card.kept.section.is_protected else ""
 
 
-def _due(card: Card) -> str:
-    due = card.kept.section.due_on
-    if due is None:
-        return ""
-    said = f"due {long_date(due)}"
-    return f":hourglass: {said}, overdue" if card.is_overdue else said
-
-
 def card(found: Card, outline: Outline, *, said: str = "", waiting: int = 0) -> Post:
     """Show one section with what the reader can do about it; ``said`` is news."""
-    place = _place(found, outline)
+    places = {each.kept.id: at for at, each in enumerate(outline.cards, start=1)}
+    place = places.get(found.kept.id)
     head = _line(found, place)
     if said:
         head = f"{mrkdwn(said)}\n{head}"
@@ -155,64 +145,34 @@ def card(found: Card, outline: Outline, *, said: str = "", waiting: int = 0) -> 
         head += "\nTaken out of the paper; its texts are kept."
     if waiting:
         head += f"\n:speech_balloon: Comments without an answer: {waiting}"
-    leading = row(*_leading(found, outline, place))
+    leading = row(*_leading(found, place, leads=outline.may_change))
     blocks = [section(head), *row(*_writing(found)), *leading]
     return Post(text=cut(head, _TEXT), blocks=blocks)
 
 
-def _place(found: Card, outline: Outline) -> int | None:
-    ids = [each.kept.id for each in outline.cards]
-    return ids.index(found.kept.id) + 1 if found.kept.id in ids else None
+def _writing(found: Card) -> Iterator[ButtonElement]:
+    part, value = found.kept.section, str(found.kept.id)
+    if found.may_write and part.is_protected and not (part.is_removed or part.locked):
+        yield button("Write", WRITE, value, style="primary")
+    yield button("Text and history", HISTORY, value)
+    yield button("Comments", COMMENTS, value)
 
 
-def _writing(found: Card) -> list[ButtonElement]:
-    kept, value = found.kept, str(found.kept.id)
-    buttons: list[ButtonElement] = []
-    is_open = kept.section.is_protected and not kept.section.is_removed
-    if found.may_write and is_open and not kept.section.locked:
-        buttons.append(button("Write", WRITE, value, style="primary"))
-    buttons += [
-        button("Text and history", HISTORY, value),
-        button("Comments", COMMENTS, value),
-    ]
-    return buttons
-
-
-def _leading(found: Card, outline: Outline, place: int | None) -> list[ButtonElement]:
-    kept, value = found.kept, str(found.kept.id)
-    if kept.section.is_removed:
-        if not outline.may_change:
-            return []
-        return [button("Put it back", PUT_BACK, value)]
-    buttons = _steps(found, may_agree=outline.may_change)
-    if not outline.may_change:
-        return buttons
-    lock = (UNLOCK, "Unlock") if kept.section.locked else (LOCK, "Lock")
-    buttons += [
-        button("Change", SETTINGS, value),
-        button("Up", UP, f"{value}:{place}"),
-        button("Down", DOWN, f"{value}:{place}"),
-        button(lock[1], lock[0], value),
-        button("Take out", REMOVE, value),
-    ]
-    return buttons
-
-
-def _steps(found: Card, *, may_agree: bool) -> list[ButtonElement]:
-    kept = found.kept
-    states = next_states(kept) if found.may_write else ()
-    value = f"{kept.id}:{kept.section.revision}"
-    return [
-        button(_step_word(kept, state), STEP[state], value)
-        for state in states
-        if may_agree or state is not SectionState.AGREED
-    ]
-
-
-def _step_word(kept: Kept, state: SectionState) -> str:
-    if kept.section.state is SectionState.AGREED:
-        return "Open it again"
-    return _STEP[state]
+def _leading(found: Card, place: int | None, *, leads: bool) -> Iterator[ButtonElement]:
+    part, value = found.kept.section, str(found.kept.id)
+    if part.is_removed:
+        yield from [button("Put it back", PUT_BACK, value)] if leads else ()
+        return
+    for state in next_states(found.kept) if found.may_write else ():
+        word = "Open it again" if part.state is SectionState.AGREED else _STEP[state]
+        if leads or state is not SectionState.AGREED:
+            yield button(word, STEP[state], f"{value}:{part.revision}")
+    if leads:
+        yield button("Change", SETTINGS, value)
+        yield button("Up", UP, f"{value}:{place}")
+        yield button("Down", DOWN, f"{value}:{place}")
+        yield button(*(("Unlock", UNLOCK) if part.locked else ("Lock", LOCK)), value)
+        yield button("Take out", REMOVE, value)
 
 
 def removed(found: Outline) -> Post:
@@ -222,8 +182,7 @@ def removed(found: Outline) -> Post:
     head = "*Taken out of the paper*. Every text is kept."
     blocks: list[Block] = [section(head)]
     blocks += [
-        pages.row(f"*{mrkdwn(each.section.title)}*", SHOW, each.id)
-        for each in found.removed[:_ROWS]
+        pages.row(title_of(each), SHOW, each.id) for each in found.removed[:_ROWS]
     ]
     if (more := len(found.removed) - _ROWS) > 0:
         blocks.append(forms.note(f"And {more} more, once some of these are back."))
@@ -232,103 +191,57 @@ def removed(found: Outline) -> Post:
 
 def new(about: About, found: Additions, templates: Sequence[str]) -> View:
     """Return the form of a new section."""
-    known = {each.key: f"{each.title} ({_MODE[each.mode]})" for each in found.known}
-    places = {str(each.id): each.section.title for each in found.sections}
-    last = str(found.sections[-1].id) if found.sections else None
-    blocks: list[Block] = [
-        *(
-            [forms.menu("known", "A section that papers often have", known, None)]
-            if known
-            else []
-        ),
+    blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
+    if known := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in found.known}:
+        blocks.append(
+            forms.menu("known", "A section that papers often have", known, None)
+        )
+    # Without a template of the group's own there is nothing to generate.
+    modes = MODES if templates else {str(by_hand): MODES[by_hand]}
+    hint = "With a section chosen above, this becomes its title."
+    blocks += [
         forms.text(
-            "title",
-            "Or a title of your own",
-            None,
-            limit=TITLE_LIMIT,
-            hint="With a section chosen above, this becomes its title.",
+            "title", "Or a title of your own", None, limit=TITLE_LIMIT, hint=hint
         ),
         forms.menu(
-            "mode",
-            "Who writes it?",
-            _modes(templates),
-            SectionMode.HANDWRITTEN,
-            hint="For a title of your own.",
-        ),
-        *_template(templates),
-        *(
-            [forms.menu("after", "After which section?", places, last)]
-            if places
-            else []
+            "mode", "Who writes it?", modes, by_hand, hint="For a title of your own."
         ),
     ]
+    if names := {name: name for name in templates}:
+        blocks.append(
+            forms.menu("template", "Template of its generated part", names, None)
+        )
+    if places := {str(each.id): each.section.title for each in found.sections}:
+        last = str(found.sections[-1].id)
+        blocks.append(forms.menu("after", "After which section?", places, last))
     return forms.modal(NEW, about, blocks, title="Add a section", submit="Add")
-
-
-def _modes(templates: Sequence[str]) -> Mapping[str, str]:
-    # Without a template of the group's own there is nothing to generate.
-    by_hand = SectionMode.HANDWRITTEN
-    return MODES if templates else {by_hand: MODES[by_hand]}
-
-
-def _template(templates: Sequence[str]) -> list[Block]:
-    if not templates:
-        return []
-    words = {name: name for name in templates}
-    label = "Template of its generated part"
-    return [forms.menu("template", label, words, None)]
 
 
 def settings(about: About, found: Settings) -> View:
     """Return the form about one section."""
     part, kept = found.kept.section, found.kept
-    clusters = {str(each.id): each.name for each in found.clusters}
-    cluster = str(kept.owner_cluster_id) if kept.owner_cluster_id else None
     blocks: list[Block] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Who writes it?", MODES, part.mode, required=True),
-        *_aside(kept),
-        *([forms.note(_LOST)] if kept.has_lost_owner else []),
-        forms.person("person", "Owner: a person", found.user_id),
-        *(
-            [
-                forms.menu(
-                    "cluster",
-                    "Or a cluster",
-                    clusters,
-                    cluster if cluster in clusters else None,
-                    hint="Leave the person empty then.",
-                )
-            ]
-            if clusters
-            else []
-        ),
-        forms.day("due", "Due", part.due_on),
-        forms.note(f"Its key `{part.key}` stays the same for ever."),
     ]
+    if part.is_protected and part.has_words:
+        words = {"yes": "Keep its text aside: it is not printed, and can come back"}
+        blocks.append(forms.menu("aside", "If it becomes generated", words, None))
+    if kept.has_lost_owner:
+        blocks.append(forms.note(_LOST))
+    blocks.append(forms.person("person", "Owner: a person", found.user_id))
+    if clusters := {str(each.id): each.name for each in found.clusters}:
+        theirs, hint = str(kept.owner_cluster_id), "Leave the person empty then."
+        chosen = theirs if theirs in clusters else None
+        blocks.append(
+            forms.menu("cluster", "Or a cluster", clusters, chosen, hint=hint)
+        )
+    blocks.append(forms.day("due", "Due", part.due_on))
+    blocks.append(forms.note(f"Its key `{part.key}` stays the same for ever."))
     return forms.modal(CHANGE, about, blocks, title="Change a section", submit="Save")
-
-
-_LOST = (
-    ":warning: Whoever had this section is not in the group any more. Please choose "
-    "who writes it now."
-)
-
-
-def _aside(kept: Kept) -> list[Block]:
-    """Ask about a text that would not be printed, where there is one."""
-    is_made = kept.section.mode is SectionMode.GENERATED
-    if is_made or not kept.body.strip():
-        return []
-    words = {"yes": "Keep its text aside: it is not printed, and can come back"}
-    return [forms.menu("aside", "If it becomes generated", words, None)]
 
 
 def out(kept: Kept) -> Post:
     """Say that a section is out of the paper, with the way back."""
-    text = (
-        f"*{mrkdwn(kept.section.title)}* is out of the paper. Its texts and comments "
-        "are kept."
-    )
-    back = button("Put it back", PUT_BACK, str(kept.id))
-    return paragraph(text, back)
+    text = f"{title_of(kept)} is out of the paper. Its texts and comments are kept."
+    return paragraph(text, button("Put it back", PUT_BACK, str(kept.id)))

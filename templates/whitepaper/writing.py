@@ -1,9 +1,10 @@
 """Writing a section: its form, its text with history, and what a revision changed."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator
 
 from slack_sdk.models.blocks import (
     Block,
+    ButtonElement,
     RichTextBlock,
     RichTextElementParts,
     RichTextSectionElement,
@@ -11,24 +12,27 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper.aligning import Change, Piece
-from bot.domain.whitepaper.desk import Difference, Editing, History, Saved
 from bot.domain.whitepaper.markers import protect
 from bot.domain.whitepaper.sections import (
     FORM_LIMIT,
     REASON_LIMIT,
     TITLE_LIMIT,
+    Difference,
+    Editing,
+    History,
     Kept,
     Revision,
+    Saved,
     Unsaved,
 )
 from templates import forms, pages
-from templates.documents.sentences import missing_lines
+from templates.documents import missing_lines
 from templates.forms import About
 from templates.messages import Post, button, paragraph, row, section
 from templates.reports import File, Upload
 from templates.text import cut, mrkdwn, pieces_of, size
 from templates.times import reader_time
-from templates.whitepaper.outlining import COMMENTS, STATES, WRITE, state_of
+from templates.whitepaper.outlining import COMMENTS, STATES, WRITE, state_of, title_of
 
 EDIT = "section_edit"
 DIFF = "section_diff"
@@ -71,15 +75,10 @@ def form(about: About, kept: Kept, *, unsaved: Unsaved | None, is_stale: bool) -
         blocks.append(section(_OWN))
         if unsaved.base_revision != kept.section.revision:
             blocks += _text(kept.body, "Somebody wrote since; the section says now:")
+    hint = "It stands in the history of the section."
     blocks += [
         forms.text("body", "Text", body, limit=FORM_LIMIT, lines=True, hint=_HINT),
-        forms.text(
-            "reason",
-            "Why?",
-            reason,
-            limit=REASON_LIMIT,
-            hint="It stands in the history of the section.",
-        ),
+        forms.text("reason", "Why?", reason, limit=REASON_LIMIT, hint=hint),
     ]
     return forms.modal(EDIT, about, blocks, title="Write a section", submit="Save")
 
@@ -101,7 +100,7 @@ def _part(
     return RichTextElementParts.Text(text=text, style=style if bold or strike else None)
 
 
-def _rich(parts: Sequence[RichTextElementParts.Text]) -> RichTextBlock:
+def _rich(parts: Iterable[RichTextElementParts.Text]) -> RichTextBlock:
     return RichTextBlock(elements=[RichTextSectionElement(elements=list(parts))])
 
 
@@ -113,13 +112,12 @@ def fits(editing: Editing) -> bool:
 
 def too_long(kept: Kept) -> Post:
     """Say that a text is too long for a form, and how to change it."""
-    text = (
-        f"*{mrkdwn(kept.section.title)}* has {size(kept.body)} characters; a form "
+    return paragraph(
+        f"{title_of(kept)} has {size(kept.body)} characters; a form "
         f"of Slack takes {FORM_LIMIT}. I send you its text as a file, for you alone. "
         "Change it there, between the two marks, and bring it back with "
         "`/whitepaper import`."
     )
-    return paragraph(text)
 
 
 def saved(result: Saved) -> Post:
@@ -146,9 +144,9 @@ def history(found: History, *, offset: int = 0) -> Post:
     part = found.kept.section
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(found.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
-    blocks: list[Block] = [section(head), *_body(found), *_acting(found)]
+    blocks: list[Block] = [section(head), *_body(found), *row(*_acting(found))]
     for each in found.revisions[offset : offset + pages.PAGE]:
-        blocks += [section(_revision(found, each)), *_revision_buttons(found, each)]
+        blocks += _revision(found, each)
     total = len(found.revisions)
     blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
     return Post(text=cut(head, 3500), blocks=blocks)
@@ -167,98 +165,72 @@ def _body(found: History) -> list[Block]:
     return blocks
 
 
-def _acting(found: History) -> list[Block]:
-    kept, value = found.kept, str(found.kept.id)
-    buttons = []
-    if found.may_write and kept.section.is_protected and not kept.section.locked:
-        buttons.append(button("Write", WRITE, value))
+def _acting(found: History) -> Iterator[ButtonElement]:
+    part, value = found.kept.section, str(found.kept.id)
+    if found.may_write and part.is_protected and not part.locked:
+        yield button("Write", WRITE, value)
     if found.unsaved is not None:
-        drop = "Drop my unsaved text"
-        buttons.append(button(drop, DISCARD, value))
-    buttons += [
-        button("As a file", FILE, value),
-        button("Comments", COMMENTS, value),
-    ]
-    return row(*buttons)
+        yield button("Drop my unsaved text", DISCARD, value)
+    yield button("As a file", FILE, value)
+    yield button("Comments", COMMENTS, value)
 
 
-def _revision(found: History, each: Revision) -> str:
-    by = found.authors.get(each.author_id or 0, "")
+def _revision(found: History, each: Revision) -> list[Block]:
+    by, newest = found.authors.get(each.author_id or 0, ""), found.kept.section.revision
     facts = [f"*Revision {each.number}*", reader_time(each.written_at), mrkdwn(by)]
-    line = " · ".join(filter(None, facts))
-    return f"{line}\n{mrkdwn(each.reason)}" if each.reason else line
-
-
-def _revision_buttons(found: History, each: Revision) -> list[Block]:
-    kept = found.kept
-    value = f"{kept.id}:{each.number}"
+    lines = [" · ".join(filter(None, facts)), mrkdwn(each.reason)]
+    value = f"{found.kept.id}:{each.number}"
     buttons = [button("What changed", DIFF, value)]
-    if found.may_write and each.number != kept.section.revision:
-        carried = f"{value}:{kept.section.revision}"
-        buttons.append(button("Restore", RESTORE, carried))
-    return row(*buttons)
+    if found.may_write and each.number != newest:
+        buttons.append(button("Restore", RESTORE, f"{value}:{newest}"))
+    return [section("\n".join(filter(None, lines))), *row(*buttons)]
 
 
 def difference(found: Difference) -> Post:
     """Show what a revision changed: taken out struck through, put in bold."""
-    title = mrkdwn(found.kept.section.title)
-    head = f"*{title}*: what revision {found.revision.number} changed"
-    parts = [part for each in found.pieces for part in _pieces(each)]
-    if not any(each.change is not Change.SAME for each in found.pieces):
+    head = f"{title_of(found.kept)}: what revision {found.revision.number} changed"
+    changes = [each for each in found.pieces if each.change is not Change.SAME]
+    if not changes:
         return paragraph(f"{head}: nothing.")
-    blocks: list[Block] = [section(head), forms.note("~taken out~   *put in*")]
-    blocks.append(_rich(_fitting(parts)))
-    return Post(text=cut(f"{head}\n{_words(found.pieces)}", 3500), blocks=blocks)
-
-
-def _pieces(piece: Piece) -> list[RichTextElementParts.Text]:
-    text = piece.text
-    if piece.change is Change.SAME:
-        if len(text) > _SAME:
-            half = _SAME // 2
-            text = f"{text[:half]} … {text[-half:]}"
-        return [_part(text)]
-    is_new = piece.change is Change.ADDED
-    return [_part(text, bold=is_new, strike=not is_new)]
-
-
-def _fitting(
-    parts: Sequence[RichTextElementParts.Text],
-) -> list[RichTextElementParts.Text]:
-    """Leave out what would make the message too long, and say so."""
-    room, chosen = _DIFF, list[RichTextElementParts.Text]()
-    for each in parts:
-        room -= len(each.text)
-        if room < 0:
-            return [*chosen, _part(" … and more: see the file of the section.")]
-        chosen.append(each)
-    return chosen
-
-
-def _words(pieces: Sequence[Piece]) -> str:
-    """Say the same for screen readers and notifications."""
+    # The same for screen readers and notifications.
     signs = {Change.ADDED: "Put in", Change.REMOVED: "Taken out"}
-    return "\n".join(
-        f"{signs[each.change]}: {mrkdwn(cut(each.text.strip(), 200))}"
-        for each in pieces
-        if each.change is not Change.SAME and each.text.strip()
+    words = "\n".join(
+        f"{signs[change]}: {mrkdwn(cut(text.strip(), 200))}"
+        for change, text in changes
+        if text.strip()
     )
+    blocks = [
+        section(head),
+        forms.note("~taken out~   *put in*"),
+        _rich(_shown(found.pieces)),
+    ]
+    return Post(text=cut(f"{head}\n{words}", 3500), blocks=blocks)
+
+
+def _shown(pieces: Iterable[Piece]) -> Iterator[RichTextElementParts.Text]:
+    """Shorten what is the same, and leave out what would make the message too long."""
+    room, half = _DIFF, _SAME // 2
+    for change, whole in pieces:
+        is_long = change is Change.SAME and len(whole) > _SAME
+        text = f"{whole[:half]} … {whole[-half:]}" if is_long else whole
+        if (room := room - len(text)) < 0:
+            yield _part(" … and more: see the file of the section.")
+            return
+        yield _part(text, bold=change is Change.ADDED, strike=change is Change.REMOVED)
 
 
 def restored(result: Saved, number: int) -> Post:
     """Say that an older text is the newest again."""
     part = result.kept.section
-    text = (
+    return paragraph(
         f"*{mrkdwn(part.title)}*: revision {number} is back, as revision "
         f"{part.revision}. The text that was there is in the history."
     )
-    return paragraph(text)
 
 
 def discarded(kept: Kept) -> Post:
     """Say that an unsaved text is gone."""
-    text = f"Your unsaved text of *{mrkdwn(kept.section.title)}* is gone."
-    return paragraph(text)
+    return paragraph(f"Your unsaved text of {title_of(kept)} is gone.")
 
 
 def file_of(kept: Kept) -> File:
@@ -274,7 +246,7 @@ def file_of(kept: Kept) -> File:
 
 def coming(kept: Kept) -> Post:
     """Say that the file is on its way."""
-    return paragraph(f"The text of *{mrkdwn(kept.section.title)}* comes as a file…")
+    return paragraph(f"The text of {title_of(kept)} comes as a file…")
 
 
 def delivered(kept: Kept, upload: Upload) -> Post:

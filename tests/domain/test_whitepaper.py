@@ -33,10 +33,8 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.whitepaper import (
     GapKind,
     Paper,
-    SectionMode,
     Withheld,
     assemble,
-    default_paper,
 )
 
 
@@ -523,21 +521,3 @@ def test_a_group_without_a_paper_gets_the_default_outline():
         "colophon",
         "executive_summary",
     ]
-
-
-def test_the_default_outline_dates_only_what_people_write():
-    due = date(2021, 6, 1)
-    paper = default_paper("A group", 2021, due_on=due)
-
-    assert {section.key for section in paper.sections if section.due_on == due} == {
-        "executive_summary",
-        "introduction",
-        "analysis",
-        "outlook",
-        "annex_glossary",
-    }
-    assert all(
-        section.mode is SectionMode.GENERATED
-        for section in paper.sections
-        if not section.is_protected
-    )

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.whitepaper.editions import Format, Request, read_request
+from bot.domain.whitepaper.editions import Format, read_request
 
 
 @pytest.mark.parametrize(
@@ -19,7 +19,7 @@ from bot.domain.whitepaper.editions import Format, Request, read_request
     ],
 )
 def test_people_say_it_as_they_like(typed, form, version):
-    assert read_request(typed) == Request(form=form, version=version)
+    assert read_request(typed) == (form, version)
 
 
 @pytest.mark.parametrize(

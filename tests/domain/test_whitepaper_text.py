@@ -18,7 +18,6 @@ from bot.domain.whitepaper import (
     next_version,
     stamp,
 )
-from bot.domain.whitepaper.handwriting import open_fence
 from bot.domain.whitepaper.markers import Region, protect, short_sha, split
 
 MARCH, MAY = date(2021, 3, 1), date(2021, 5, 1)
@@ -157,7 +156,6 @@ def test_a_heading_as_high_as_the_section_is_remarked(body):
     ],
 )
 def test_an_open_code_block_is_found(body, fence):
-    assert open_fence(body) == fence
     assert bool(remarks(body)) is bool(fence)
 
 

@@ -5,6 +5,7 @@ from datetime import UTC, date, datetime
 
 import pytest
 import sqlalchemy as sa
+from factories_paper import default_paper
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.clusters import Cluster, Theme
@@ -24,7 +25,7 @@ from bot.domain.practices import Practice, PracticeContent, Provenance
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.references import Kind
 from bot.domain.sigs import Membership, Person, Sig
-from bot.domain.whitepaper import Edition, Paper, Section, SectionMode, default_paper
+from bot.domain.whitepaper import Edition, Paper, Section, SectionMode
 from storage import (
     actions,
     clusters,

@@ -50,7 +50,7 @@ SIGNS = st.sampled_from(
 @given(st.lists(SIGNS, max_size=30).map("".join))
 @example('**a *b* `c` [d](e "f") ![g](h)** <i@j.k> &lt; \\*  \nl')
 def test_patterns_that_are_not_tried_would_match_nothing(text):
-    ours, theirs = extensions._parser(""), extensions._parser("")
+    ours, theirs = extensions._parser(), extensions._parser()
     for parser in (ours, theirs):
         parser.registerExtensions([FootnoteExtension()], {})
     theirs.treeprocessors.register(InlineProcessor(theirs), "inline", 20)

@@ -324,9 +324,9 @@ def test_awkward_sections_are_printed(body):
 @given(st.lists(st.sampled_from([*TEXTS, *MORE_TEXTS, *CODE]) | st.text(max_size=30)))
 def test_whatever_is_typed_only_texts_and_our_own_names_reach_the_typesetter(texts):
     content = render_content(paper(analysis="\n\n".join(texts)))
-    setter = Typesetter(read_tree(content.main), files={}, breaks=True)
+    setter = Typesetter(read_tree(content.main), breaks=True)
 
-    nodes = setter.body(read_tree(content.main))
+    nodes = setter.body()
 
     names = {
         *("par", "strong", "em", "sup", "code", "break", "link", "ref", "anchor"),

@@ -194,9 +194,9 @@ def test_addresses_that_word_would_choke_on_are_words_alone():
     writer = WordWriter(lambda _, __: "")
 
     assert "hyperlink" not in writer.line([["link", "http://[", ["x"]]])
-    assert writer.main.addresses == {}
+    assert writer.links == {}
     assert "hyperlink" in writer.line([["link", "https://a.example/ü b", ["x"]]])
-    assert list(writer.main.addresses) == ["https://a.example/%C3%BC%20b"]
+    assert list(writer.links) == ["https://a.example/%C3%BC%20b"]
 
 
 def test_without_the_extra_somebody_hears_how_to_add_it(monkeypatch):

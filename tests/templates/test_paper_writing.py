@@ -11,27 +11,31 @@ from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.aligning import compared
 from bot.domain.whitepaper.comments import (
     Answered,
+    Board,
     Comment,
     CommentKind,
     CommentState,
     Opened,
+    Overview,
+    Position,
     Said,
     Window,
 )
-from bot.domain.whitepaper.desk import (
+from bot.domain.whitepaper.outline import (
+    DEFAULT_SECTIONS,
     Additions,
-    Board,
     Card,
-    Difference,
-    History,
     Outline,
-    Overview,
-    Position,
-    Saved,
     Settings,
 )
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
-from bot.domain.whitepaper.sections import Kept, Revision, Unsaved
+from bot.domain.whitepaper.sections import (
+    Difference,
+    History,
+    Kept,
+    Revision,
+    Saved,
+    Unsaved,
+)
 from templates.forms import About
 from templates.whitepaper import commenting, outlining, writing
 

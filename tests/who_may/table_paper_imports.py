@@ -22,7 +22,6 @@ def chosen(s, _):
 
 
 PAPER_IMPORTS: Table = {
-    "whitepaper.importing.require_importable": (asks(ACT),),
     "whitepaper.importing.look": (
         asks(
             ACT,

@@ -11,10 +11,10 @@ from bot.domain.whitepaper.editions import (
     stamp,
 )
 from bot.domain.whitepaper.markers import holds_marker, is_section_key
-from bot.domain.whitepaper.outline import default_paper
 from bot.domain.whitepaper.values import (
     DRAFTING,
     PUBLISHED,
+    TITLE_PAGE,
     Edition,
     EditionState,
     Paper,

@@ -9,11 +9,11 @@ import re
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence
-from dataclasses import dataclass
 from difflib import SequenceMatcher
 from enum import StrEnum
 from typing import NamedTuple
 
+Items = Sequence[Hashable]
 # As many pairs are compared in well under a second; longer pieces without anything
 # that stands there once are told apart as a whole.
 _PAIRS = 100_000
@@ -33,7 +33,7 @@ class Span(NamedTuple):
         return self.start == self.end or self.new_start == self.new_end
 
 
-def changed(old: Sequence[Hashable], new: Sequence[Hashable]) -> Iterator[Span]:
+def changed(old: Items, new: Items) -> Iterator[Span]:
     """Yield where the lists differ, in their order; between is the same."""
     at, new_at = 0, 0
     end = Span(len(old), len(old), len(new), len(new))
@@ -43,61 +43,35 @@ def changed(old: Sequence[Hashable], new: Sequence[Hashable]) -> Iterator[Span]:
         at, new_at = same.end, same.new_end
 
 
-def unchanged(old: Sequence[Hashable], new: Sequence[Hashable]) -> list[Span]:
+def unchanged(old: Items, new: Items) -> list[Span]:
     """Return where the lists are the same, in their order."""
     found, left = list[Span](), [Span(0, len(old), 0, len(new))]
     while left:
-        span = left.pop()
-        head = _same_from_start(old, new, span)
-        span = Span(head.end, span.end, head.new_end, span.new_end)
-        tail = _same_to_end(old, new, span)
-        span = Span(span.start, tail.start, span.new_start, tail.new_start)
-        found += [each for each in (head, tail) if not each.is_empty]
-        if span.is_empty:
-            continue
-        if (span.end - span.start) * (span.new_end - span.new_start) <= _PAIRS:
-            found += _compared(old, new, span)
-        else:
+        first, last, new_first, new_last = start, end, new_start, new_end = left.pop()
+        while start < end and new_start < new_end and old[start] == new[new_start]:
+            start, new_start = start + 1, new_start + 1
+        while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
+            end, new_end = end - 1, new_end - 1
+        found += [
+            Span(first, start, new_first, new_start),
+            Span(end, last, new_end, new_last),
+        ]
+        span = Span(start, end, new_start, new_end)
+        if (end - start) * (new_end - new_start) > _PAIRS:
             left += _parted(old, new, span)
-    return sorted(found)
+        elif not span.is_empty:
+            found += _compared(old, new, span)
+    return sorted(each for each in found if not each.is_empty)
 
 
-def _same_from_start(
-    old: Sequence[Hashable], new: Sequence[Hashable], span: Span
-) -> Span:
-    end, new_end = span.start, span.new_start
-    while end < span.end and new_end < span.new_end and old[end] == new[new_end]:
-        end, new_end = end + 1, new_end + 1
-    return Span(span.start, end, span.new_start, new_end)
+def _compared(old: Items, new: Items, span: Span) -> Iterator[Span]:
+    parts = old[span.start : span.end], new[span.new_start : span.new_end]
+    for same in SequenceMatcher(None, *parts, autojunk=False).get_matching_blocks():
+        at, new_at = span.start + same.a, span.new_start + same.b
+        yield Span(at, at + same.size, new_at, new_at + same.size)
 
 
-def _same_to_end(old: Sequence[Hashable], new: Sequence[Hashable], span: Span) -> Span:
-    length, most = 0, min(span.end - span.start, span.new_end - span.new_start)
-    while (
-        length < most and old[span.end - 1 - length] == new[span.new_end - 1 - length]
-    ):
-        length += 1
-    return Span(span.end - length, span.end, span.new_end - length, span.new_end)
-
-
-def _compared(
-    old: Sequence[Hashable], new: Sequence[Hashable], span: Span
-) -> Iterator[Span]:
-    matcher = SequenceMatcher(
-        None,
-        old[span.start : span.end],
-        new[span.new_start : span.new_end],
-        autojunk=False,
-    )
-    for start, new_start, length in matcher.get_matching_blocks():
-        at, new_at = span.start + start, span.new_start + new_start
-        if length:
-            yield Span(at, at + length, new_at, new_at + length)
-
-
-def _parted(
-    old: Sequence[Hashable], new: Sequence[Hashable], span: Span
-) -> Iterator[Span]:
+def _parted(old: Items, new: Items, span: Span) -> Iterator[Span]:
     """Yield the pieces that begin with something that stands in both just once."""
     anchors = _rising(_pairs(old, new, span))
     ends = [*anchors[1:], (span.end, span.new_end)]
@@ -107,9 +81,7 @@ def _parted(
         yield Span(at, end, new_at, new_end)
 
 
-def _pairs(
-    old: Sequence[Hashable], new: Sequence[Hashable], span: Span
-) -> list[tuple[int, int]]:
+def _pairs(old: Items, new: Items, span: Span) -> list[tuple[int, int]]:
     """Return the places of what both have once, in the order of the old list."""
     once = Counter(old[span.start : span.end])
     new_once = Counter(new[span.new_start : span.new_end])
@@ -141,19 +113,6 @@ def _rising(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int]]:
     return found[::-1]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Hunk:
-    """Lines ``start`` to ``end`` of the base are replaced by ``lines``."""
-
-    start: int
-    end: int
-    lines: tuple[str, ...]
-
-    def touches(self, other: "_Hunk") -> bool:
-        """Whether both change the same line or lines next to each other."""
-        return self.start <= other.end and other.start <= self.end
-
-
 def merge(base: str, ours: str, theirs: str) -> str | None:
     """Return the base with the changes of both, or None where they collide.
 
@@ -166,10 +125,18 @@ def merge(base: str, ours: str, theirs: str) -> str | None:
     if ours == base:
         return theirs
     lines = _lines(base)
-    mine, yours = _hunks(lines, _lines(ours)), _hunks(lines, _lines(theirs))
-    if any(a.touches(b) and a != b for a in mine for b in yours):
-        return None
-    return "".join(_applied(lines, sorted({*mine, *yours}, key=_place)))
+    changes = {
+        (start, end, tuple(text[new_start:new_end]))
+        for text in (_lines(ours), _lines(theirs))
+        for start, end, new_start, new_end in changed(lines, text)
+    }
+    merged, done = list[str](), -1
+    for start, end, new in sorted(changes):
+        if start <= done:
+            return None
+        merged += [*lines[max(done, 0) : start], *new]
+        done = end
+    return "".join(merged + lines[done:])
 
 
 def _lines(text: str) -> list[str]:
@@ -177,27 +144,7 @@ def _lines(text: str) -> list[str]:
     return text.replace("\n", "\n\0").split("\0")
 
 
-def _place(hunk: _Hunk) -> tuple[int, int]:
-    return hunk.start, hunk.end
-
-
-def _hunks(base: Sequence[str], text: Sequence[str]) -> list[_Hunk]:
-    return [
-        _Hunk(start=start, end=end, lines=tuple(text[new_start:new_end]))
-        for start, end, new_start, new_end in changed(base, text)
-    ]
-
-
-def _applied(base: Sequence[str], hunks: Sequence[_Hunk]) -> Iterator[str]:
-    done = 0
-    for hunk in hunks:
-        yield from base[done : hunk.start]
-        yield from hunk.lines
-        done = hunk.end
-    yield from base[done:]
-
-
-_WORD = re.compile(r"\s+|\w+|[^\w\s]")
+WORD = re.compile(r"\s+|\w+|[^\w\s]")
 # Longer texts are compared line by line: word by word would take minutes.
 _MOST_WORDS = 6000
 
@@ -210,8 +157,7 @@ class Change(StrEnum):
     REMOVED = "removed"
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Piece:
+class Piece(NamedTuple):
     """A piece of one of the two texts, and whether the other has it too."""
 
     change: Change
@@ -224,24 +170,18 @@ def compared(before: str, after: str) -> tuple[Piece, ...]:
     Those that are not added are ``before``, those not removed ``after``, byte for
     byte.
     """
-    old, new = _parts(before, after)
-    found: list[Piece] = []
-    at = 0
-    for i, j, k, m in changed(old, new):
-        found += _pieces(Change.SAME, old[at:i])
-        found += _pieces(Change.REMOVED, old[i:j])
-        found += _pieces(Change.ADDED, new[k:m])
-        at = j
-    return (*found, *_pieces(Change.SAME, old[at:]))
+    old, new = WORD.findall(before), WORD.findall(after)
+    if len(old) + len(new) > _MOST_WORDS:
+        old, new = before.splitlines(keepends=True), after.splitlines(keepends=True)
+    return pieces(old, new)
 
 
-def _parts(before: str, after: str) -> tuple[list[str], list[str]]:
-    old, new = _WORD.findall(before), _WORD.findall(after)
-    if len(old) + len(new) <= _MOST_WORDS:
-        return old, new
-    return before.splitlines(keepends=True), after.splitlines(keepends=True)
-
-
-def _pieces(change: Change, words: Sequence[str]) -> Iterator[Piece]:
-    if words:
-        yield Piece(change=change, text="".join(words))
+def pieces(old: Sequence[str], new: Sequence[str]) -> tuple[Piece, ...]:
+    """Return the same for texts that are taken apart already."""
+    found, at = [], 0
+    for start, end, new_start, new_end in changed(old, new):
+        found += [(Change.SAME, old[at:start]), (Change.REMOVED, old[start:end])]
+        found.append((Change.ADDED, new[new_start:new_end]))
+        at = end
+    found.append((Change.SAME, old[at:]))
+    return tuple(Piece(change, "".join(words)) for change, words in found if words)

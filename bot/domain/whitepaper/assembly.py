@@ -1,78 +1,65 @@
 """Assembly: from a snapshot to a document. Pure: the same data give the same paper."""
 
-from collections.abc import Iterable
-from dataclasses import replace
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence, Sized
+from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import chain
 
+from bot.domain.clusters import OrganisationStatus, Source
+from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import MeetingStatus
-from bot.domain.practices import Practice
-from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.whitepaper.boxes import (
-    Numbering,
-    addressee_groups,
-    adopted,
-    offer_entries,
-    overview,
-    theme_groups,
-    with_annex,
-)
-from bot.domain.whitepaper.coverage import contributions, credit_entries, missing
+from bot.domain.practices import Practice, Provenance, is_slack_message
+from bot.domain.recommendations import ADDRESSEES, Recommendation, RecommendationStatus
+from bot.domain.whitepaper import group
+from bot.domain.whitepaper.coverage import missing
 from bot.domain.whitepaper.document import (
+    AddresseeGroup,
+    Advice,
     CaseBox,
     Counts,
     DecisionEntry,
     Document,
+    OfferEntry,
+    Overview,
+    OverviewRow,
+    Reference,
     ThemeGroup,
 )
-from bot.domain.whitepaper.group import (
-    cluster_profiles,
-    decision_log,
-    former_clusters,
-    held,
-    meeting_log,
-    network_entries,
-)
-from bot.domain.whitepaper.history import current, with_remarks
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from bot.domain.whitepaper.selection import (
+    cluster_remark,
     contributors,
+    distinct,
     is_accepted,
     printable,
+    submitted_by,
+    with_remarks,
     withheld,
 )
-from bot.domain.whitepaper.values import Section, Snapshot
+from bot.domain.whitepaper.values import Section, SectionMode, Snapshot
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
 _OPEN = {RecommendationStatus.PROPOSED, RecommendationStatus.DISCUSSED}
+_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
+_NOBODY = ""
 
 
 def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return what the paper says. ``as_of`` is only the day printed on it."""
-    snapshot = _until(snapshot, as_of)
-    printed = printable(snapshot.practices, snapshot.paper.licence)
-    recommendations = adopted(snapshot)
+    snapshot, paper = _until(snapshot, as_of), snapshot.paper
+    printed = printable(snapshot.practices, paper.licence)
+    named = [*with_remarks(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
+    shown = {"P": numbers, "R": {item.number for item in snapshot.adopted}}
     numbering = Numbering({source.key: source for source in snapshot.sources})
-    named = with_remarks(snapshot, printed)
-    groups = theme_groups(snapshot, named, numbering, advice=recommendations)
-    shown = {"P": numbers, "R": {item.number for item in recommendations}}
-    decisions = decision_log(snapshot, printed=shown)
-    addressees = addressee_groups(
-        recommendations,
-        printed=numbers,
-        decisions={entry.decision.number: entry.meeting for entry in decisions},
-        names={each.key: each.name for each in snapshot.clusters},
-        numbering=numbering,
-    )
-    counts = _counts(
-        snapshot, groups, printed=printed, advice=recommendations, decisions=decisions
-    )
+    groups = theme_groups(snapshot, named, numbering)
+    decisions = group.decision_log(snapshot, shown)
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
-    sections = with_annex(_sections(snapshot), "annex_offers", offers)
-    sections = with_annex(sections, "annex_schemes", snapshot.schemes)
-    clusters = cluster_profiles(snapshot, printed)
-    paper = snapshot.paper
-    return Document(
+    clusters = group.cluster_profiles(snapshot, printed)
+    sections = with_annex(_sections(snapshot), "offers", "needs and offers", offers)
+    document = Document(
         title=paper.title,
         subtitle=paper.subtitle,
         group_name=snapshot.group_name,
@@ -81,36 +68,25 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         licence=paper.licence,
         status=paper.status,
         as_of=as_of,
-        sections=sections,
-        counts=counts,
+        sections=with_annex(sections, "schemes", "funding schemes", snapshot.schemes),
+        counts=_counts(snapshot, groups, printed, len(decisions)),
         overview=overview(groups),
         clusters=clusters,
         themes=groups,
-        register=_register(groups),
-        addressees=addressees,
-        networks=network_entries(snapshot, printed),
+        register=_in_order(each.boxes for each in groups),
+        addressees=addressee_groups(snapshot, numbers, decisions, numbering),
+        networks=group.network_entries(snapshot, printed),
         contributors=contributors(snapshot, named),
-        meetings=meeting_log(snapshot, decisions, printed=shown),
+        meetings=tuple(group.meeting_log(snapshot, decisions, shown)),
         decisions=decisions,
         references=numbering.references(),
-        missing=missing(
-            sections,
-            counts=counts,
-            groups=groups,
-            recommendations=recommendations,
-            as_of=as_of,
-        ),
-        former_clusters=former_clusters(snapshot, printed),
+        former_clusters=group.former_clusters(snapshot, printed),
         offers=offers,
         schemes=snapshot.schemes,
-        contributions=contributions(snapshot, clusters, recommendations),
-        credits=credit_entries(snapshot, clusters),
+        contributions=group.contributions(snapshot, clusters),
+        credits=group.credit_entries(snapshot, clusters),
     )
-
-
-def _register(groups: tuple[ThemeGroup, ...]) -> tuple[CaseBox, ...]:
-    boxes = (box for group in groups for box in group.boxes)
-    return tuple(sorted(boxes, key=lambda box: box.number))
+    return replace(document, missing=missing(document, snapshot.adopted))
 
 
 def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
@@ -130,60 +106,249 @@ def _until(snapshot: Snapshot, as_of: date) -> Snapshot:
 
 
 def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
-    sections = snapshot.paper.sections or DEFAULT_SECTIONS
-    ordered = sorted(sections, key=lambda item: (item.position, item.id))
-    return tuple(
-        replace(section, owner_name=_owner(section, snapshot))
-        for section in ordered
-        if not section.is_left_out
-    )
-
-
-def _owner(section: Section, snapshot: Snapshot) -> str | None:
-    """Name the owner: as recorded, else by role or cluster, else not at all."""
-    if section.owner_name or not section.owner:
-        return section.owner_name
-    names = {cluster.key: cluster.name for cluster in snapshot.clusters}
+    """Return the outline; an owner is named as recorded, else by role or cluster."""
+    names = _ROLES | {cluster.key: cluster.name for cluster in snapshot.clusters}
     names |= {external.key: external.role for external in snapshot.externals}
-    return (_ROLES | names).get(section.owner)
+    sections = snapshot.paper.sections or DEFAULT_SECTIONS
+    return tuple(
+        replace(each, owner_name=each.owner_name or names.get(each.owner or ""))
+        for each in sorted(sections, key=lambda each: (each.position, each.id))
+        if not each.is_left_out
+    )
 
 
 def _counts(
     snapshot: Snapshot,
-    groups: tuple[ThemeGroup, ...],
-    *,
-    printed: tuple[Practice, ...],
-    advice: tuple[Recommendation, ...],
-    decisions: tuple[DecisionEntry, ...],
+    groups: Sequence[ThemeGroup],
+    printed: Sequence[Practice],
+    decisions: int,
 ) -> Counts:
-    clusters = current(snapshot)
     submitted = [practice for practice in snapshot.practices if practice.number]
-    dates = [meeting.starts_local.date() for meeting in held(snapshot)]
+    dates = [meeting.starts_local.date() for meeting in snapshot.held]
     in_meetings = sum(len(meeting.decisions) for meeting in snapshot.meetings)
-    all_decisions = in_meetings + len(snapshot.decisions)
     return Counts(
-        clusters=len(clusters),
-        cluster_countries=_distinct(item.country for item in clusters),
+        clusters=len(snapshot.current),
+        cluster_countries=len(distinct(each.country for each in snapshot.current)),
         externals=len(snapshot.externals),
-        countries=_distinct(practice.content.country for practice in printed),
+        countries=len(distinct(each.content.country for each in printed)),
         meetings_held=len(dates),
         first_meeting=min(dates, default=None),
         last_meeting=max(dates, default=None),
         practices=len(printed),
         practices_submitted=len(submitted),
-        practices_accepted=sum(is_accepted(practice) for practice in submitted),
+        practices_accepted=sum(map(is_accepted, submitted)),
         withheld=withheld(submitted, printed),
-        recommendations=len(advice),
-        recommendations_open=sum(
-            item.status in _OPEN for item in snapshot.recommendations
-        ),
-        decisions=len(decisions),
-        decisions_unprinted=all_decisions - len(decisions),
+        recommendations=len(snapshot.adopted),
+        recommendations_open=sum(e.status in _OPEN for e in snapshot.recommendations),
+        decisions=decisions,
+        decisions_unprinted=in_meetings + len(snapshot.decisions) - decisions,
         themes=len(snapshot.themes),
-        themes_empty=sum(bool(group.theme) and group.is_gap for group in groups),
+        themes_empty=sum(each.is_gap for each in groups),
         networks=len(snapshot.networks),
     )
 
 
-def _distinct(countries: Iterable[str | None]) -> int:
-    return len(set(filter(None, countries)))
+@dataclass(slots=True)
+class Numbering:
+    """Gives every link and every source one number, in the order of the paper."""
+
+    sources: Mapping[str, Source]
+    # By link or source: its number, and what cites it.
+    cited: dict[tuple[str, str], tuple[int, set[str]]] = field(default_factory=dict)
+
+    def cite(
+        self, ref: str, links: Iterable[str], provenance: Iterable[Provenance]
+    ) -> tuple[int, ...]:
+        """Return the numbers of what ``ref`` cites; new ones go to the end."""
+        keys = [(link, "") for link in links if link and not is_slack_message(link)]
+        keys += [("", e.source or "") for e in provenance if e.source in self.sources]
+        for key in keys:
+            self.cited.setdefault(key, (len(self.cited) + 1, set()))[1].add(ref)
+        return tuple(sorted({self.cited[key][0] for key in keys}))
+
+    def references(self) -> tuple[Reference, ...]:
+        """Return the list for the end of the paper."""
+        return tuple(
+            Reference(
+                number=number,
+                url=url or None,
+                source=source or None,
+                where=self.sources[source].where if source else "",
+                cited_by=tuple(sorted(refs, key=_by_number)),
+            )
+            for (url, source), (number, refs) in self.cited.items()
+        )
+
+
+def _by_number(ref: str) -> tuple[str, int]:
+    kind, _, number = ref.partition("-")
+    return kind, int(number)
+
+
+def theme_groups(
+    snapshot: Snapshot, printed: Iterable[Practice], numbering: Numbering
+) -> tuple[ThemeGroup, ...]:
+    """Put every practice under its first known theme; the others only point to it."""
+    known = {e.slug: e for e in sorted(snapshot.themes, key=lambda e: e.position)}
+    names = {network.slug: network.name for network in snapshot.networks}
+    carried, homes = defaultdict(list), defaultdict(list)
+    for item in snapshot.adopted:
+        for number in set(item.evidence):
+            carried[number].append(item)
+    for practice in printed:
+        slugs = (slug for slug in practice.content.themes if slug in known)
+        homes[next(slugs, "")].append(practice)
+
+    def box(practice: Practice) -> CaseBox:
+        content, number = practice.content, practice.number or 0
+        return CaseBox(
+            number=number,
+            content=replace(content, submitter_role="", provenance=()),
+            themes=tuple(known[slug] for slug in content.themes if slug in known),
+            networks=tuple(names[slug] for slug in content.networks if slug in names),
+            submitted_by=submitted_by(practice),
+            references=numbering.cite(practice.ref, content.links, content.provenance),
+            cluster=cluster_remark(practice, snapshot),
+            label=practice.label,
+            carries=tuple(carried[number]),
+            accepted_at=practice.accepted_at,
+        )
+
+    boxes = {slug: tuple(map(box, homes[slug])) for slug in (*known, "")}
+    every = _in_order(boxes.values())
+    return tuple(
+        ThemeGroup(
+            theme=known.get(slug),
+            boxes=here,
+            elsewhere=tuple(
+                box
+                for box in every
+                if slug and slug in box.content.themes and box.themes[0].slug != slug
+            ),
+        )
+        for slug, here in boxes.items()
+        if slug or here
+    )
+
+
+def _in_order(groups: Iterable[Iterable[CaseBox]]) -> tuple[CaseBox, ...]:
+    return tuple(sorted(chain(*groups), key=lambda box: box.number))
+
+
+def overview(groups: Sequence[ThemeGroup]) -> Overview:
+    """Count practices per theme and country; a theme without any stays in."""
+    found = [[box.content.country for box in e.boxes + e.elsewhere] for e in groups]
+    countries = distinct(chain(*found))
+    rows = (
+        OverviewRow(
+            theme=each.theme, cells=tuple(map(codes.count, countries)), total=len(codes)
+        )
+        for each, codes in zip(groups, found, strict=True)
+        if each.theme
+    )
+    return Overview(countries=countries, rows=tuple(rows))
+
+
+def addressee_groups(
+    snapshot: Snapshot,
+    printed: set[int],
+    decisions: Iterable[DecisionEntry],
+    numbering: Numbering,
+) -> tuple[AddresseeGroup, ...]:
+    """Print each recommendation under its first addressee; others point to it."""
+    items = [(item, item.addressees or (_NOBODY,)) for item in snapshot.adopted]
+    named = {slug for _, slugs in items for slug in slugs}
+    order = [e for e in ADDRESSEES if e in named] + sorted(named - set(ADDRESSEES))
+    meetings = {entry.decision.number: entry.meeting for entry in decisions}
+    names = {each.key: each.name for each in snapshot.clusters}
+    made: dict[int, Advice] = {}
+
+    def advice(item: Recommendation) -> Advice:
+        made[item.number] = Advice(
+            recommendation=item,
+            evidence=tuple(sorted(printed.intersection(item.evidence))),
+            decision=item.decision if item.decision in meetings else None,
+            references=numbering.cite(item.ref, (), item.provenance),
+            meeting=meetings.get(item.decision or 0),
+            endorsed_by=tuple(sorted(names[e] for e in item.endorsed_by if e in names)),
+        )
+        return made[item.number]
+
+    def addressed(slug: str) -> AddresseeGroup:
+        theirs = [item for item, slugs in items if slug in slugs]
+        above = tuple(made[item.number] for item in theirs if item.number in made)
+        here = tuple(advice(item) for item in theirs if item.number not in made)
+        return AddresseeGroup(addressee=slug, advice=here, elsewhere=above)
+
+    return tuple(map(addressed, order))
+
+
+def offer_entries(
+    snapshot: Snapshot, *, printed: set[int], as_of: date
+) -> tuple[OfferEntry, ...]:
+    """Return what may be listed on the paper's day: needs first, then by theme.
+
+    The organisation is named as it was, with what became of it, never a person. A
+    practice is named only where the paper has it.
+    """
+    lineage = snapshot.lineage
+    names = {
+        cluster.id: lineage.historic_name(cluster.key)
+        for cluster in snapshot.clusters
+        if cluster.status is not OrganisationStatus.DISSOLVED
+        or lineage.has_ended(cluster.key)
+    }
+    places = {theme.slug: theme.position for theme in snapshot.themes}
+    shown = (
+        offer
+        for offer in snapshot.offers
+        if offer.may_print
+        and offer.is_open(as_of)
+        and offer.stated_on <= as_of
+        and offer.cluster_id in names
+    )
+
+    def place(offer: Offer) -> tuple[bool, int, str, date, str, int]:
+        return (
+            offer.kind is not OfferKind.NEED,
+            places.get(offer.theme or "", len(places) + 1),
+            names[offer.cluster_id].casefold(),
+            offer.until,
+            offer.text,
+            offer.id,
+        )
+
+    return tuple(
+        OfferEntry(
+            kind=offer.kind,
+            cluster=names[offer.cluster_id],
+            theme=offer.theme_label,
+            text=offer.text,
+            until=offer.until,
+            practice=offer.practice_number
+            if offer.practice_number in printed
+            else None,
+        )
+        for offer in sorted(shown, key=place)
+    )
+
+
+def with_annex(
+    sections: tuple[Section, ...], kind: str, title: str, entries: Sized
+) -> tuple[Section, ...]:
+    """Return the outline with a place for entries of a kind, where there are any.
+
+    It comes last, with the letter after those of the other annexes; an outline that
+    has the section already keeps it where it stands.
+    """
+    key = f"annex_{kind}"
+    if not entries or any(section.key == key for section in sections):
+        return sections
+    letters = [found[1].upper() for e in sections if (found := _LETTER.match(e.title))]
+    name = f"Annex {chr(ord(max(letters)) + 1)}" if letters else "Annex"
+    place = max((section.position for section in sections), default=0) + 1
+    made = SectionMode.GENERATED
+    return (
+        *sections,
+        Section(key=key, title=f"{name}: {title}", position=place, mode=made),
+    )

@@ -7,15 +7,13 @@ people wrote has its marks.
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, replace
 from enum import StrEnum
+from html import unescape
 
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
-_FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
-_REFERENCE = re.compile(r"&#(?P<code>\d+);")
-_ENTITIES = {"&lt;": "<", "&gt;": ">", "&amp;": "&"}
 # Number and date of the edition stand there: they differ always and say nothing.
 _STAMPED = {"title-page", "sec-colophon"}
 # Where a reference came or went, the numbers of all that follow are others.
@@ -84,7 +82,7 @@ class Changes:
 
     old: str
     new: str
-    changes: tuple[Change, ...] = field(default=())
+    changes: tuple[Change, ...] = ()
 
     def of(self, *kinds: PartKind) -> tuple[Change, ...]:
         """Return the changes of parts of these kinds."""
@@ -115,29 +113,23 @@ class Changes:
 def between(old: str, new: str, *, names: tuple[str, str] = ("", "")) -> Changes:
     """Return what changed from one edition's Markdown to another's."""
     before, after = parts(old), parts(new)
-    changes = [
-        Change(part=each, before=_text(before, each.id), after=_text(after, each.id))
-        for each in _in_order(before, after)
-        if each.id not in _STAMPED
-        and _compared(before, each.id) != _compared(after, each.id)
-    ]
+    changes = []
+    for part in _in_order(before, after):
+        was, now = (e[part.id].text if part.id in e else "" for e in (before, after))
+        if part.id not in _STAMPED and _compared(was) != _compared(now):
+            changes.append(Change(part=part, before=was, after=now))
     return Changes(old=names[0], new=names[1], changes=tuple(changes))
 
 
-def first_summary(practices: int, recommendations: int) -> str:
-    """Return what is said of an edition that has none before it."""
-    return (
-        f"The first draft: {_count(practices, 'practice')}, "
-        f"{_count(recommendations, 'recommendation')}."
-    )
+def _compared(text: str) -> str:
+    return _CARRIES.sub("", _CITED.sub("[cited]", text))
 
 
 def parts(markdown: str) -> dict[str, Part]:
     """Return the parts of an edition by id, in the order of the paper."""
     found: dict[str, Part] = {}
-    above = Part(id="top", title="", text="")
-    section = above
-    for piece in split(_FRONT_MATTER.sub("", markdown, count=1)):
+    section = above = Part(id="top", title="", text="")
+    for piece in split(FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
             found[key] = Part(id=key, title=section.title, text=piece.body.strip())
@@ -145,8 +137,7 @@ def parts(markdown: str) -> dict[str, Part]:
         for part in _below_headings(piece, above):
             known = found.get(part.id)
             text = f"{known.text}\n\n{part.text}" if known and known.text else part.text
-            above = Part(id=part.id, title=part.title, text=text)
-            found[part.id] = above
+            found[part.id] = above = replace(part, text=text)
             if part.id.startswith("sec-"):
                 section = above
     found.pop("top", None)
@@ -158,24 +149,12 @@ def _below_headings(text: str, above: Part) -> Iterator[Part]:
     heading, lines = above, list[str]()
     for line in text.split("\n"):
         if match := _HEADING.match(line):
-            yield Part(id=heading.id, title=heading.title, text=_joined(lines))
-            title = _plain(match["title"])
+            yield replace(heading, text="\n".join(lines).strip("\n"))
+            title = unescape(match["title"])  # as it was typed
             heading, lines = Part(id=match["id"], title=title, text=""), [title]
         else:
             lines.append(line)
-    yield Part(id=heading.id, title=heading.title, text=_joined(lines))
-
-
-def _joined(lines: Sequence[str]) -> str:
-    return "\n".join(lines).strip("\n")
-
-
-def _plain(text: str) -> str:
-    """Return a title as it was typed: without the references that protect it."""
-    text = _REFERENCE.sub(lambda found: chr(int(found["code"])), text)
-    for entity, sign in _ENTITIES.items():
-        text = text.replace(entity, sign)
-    return text
+    yield replace(heading, text="\n".join(lines).strip("\n"))
 
 
 def _in_order(before: Mapping[str, Part], after: Mapping[str, Part]) -> list[Part]:
@@ -189,21 +168,8 @@ def _in_order(before: Mapping[str, Part], after: Mapping[str, Part]) -> list[Par
     return [after.get(key) or before[key] for key in order]
 
 
-def _text(found: Mapping[str, Part], key: str) -> str:
-    part = found.get(key)
-    return part.text if part else ""
-
-
-def _compared(found: Mapping[str, Part], key: str) -> str:
-    return _CARRIES.sub("", _CITED.sub("[cited]", _text(found, key)))
-
-
 def _listed(changes: Sequence[Change]) -> str:
     names = [each.part.name for each in changes[:_NAMED]]
     if more := len(changes) - len(names):
         names.append(f"{more} more")
     return ", ".join(names)
-
-
-def _count(number: int, word: str) -> str:
-    return f"{number} {word if number == 1 else word + 's'}"

@@ -12,11 +12,12 @@
 """
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from enum import StrEnum
+from typing import Self
 
-from bot.domain.errors import InvalidInputError
+from bot.domain.whitepaper.sections import Kept
 
 COMMENT_LIMIT = 3000
 ANSWER_LIMIT = 500
@@ -88,9 +89,14 @@ class Comment:
     said_at: datetime | None = None
 
     @property
-    def ref(self) -> str:
-        """How people speak of it."""
-        return f"#{self.id}"
+    def is_position(self) -> bool:
+        """Whether a cluster says it with one voice."""
+        return self.kind is CommentKind.POSITION
+
+    def said(self, *, is_late: bool) -> Self:
+        """Return it as it begins: a late one waits for the next edition."""
+        state = CommentState.KEPT if is_late else CommentState.OPEN
+        return replace(self, is_late=is_late, state=state)
 
 
 def window_for(
@@ -105,21 +111,6 @@ def window_for(
         return None, False
     newest = max(fitting, key=lambda each: (each.closes_at, each.id))
     return newest, not newest.is_open(now)
-
-
-def state_of_new(*, is_late: bool) -> CommentState:
-    """Return where a comment begins: a late one waits for the next edition."""
-    return CommentState.KEPT if is_late else CommentState.OPEN
-
-
-def require_later(closes_at: datetime, now: datetime) -> None:
-    """Let a window pass that is open for some time.
-
-    Raises:
-        InvalidInputError: it would be over already.
-    """
-    if closes_at <= now:
-        raise InvalidInputError({"until": "This day is over. Choose a later one."})
 
 
 def position_nonce(section_id: int, cluster_id: int, window: Window | None) -> str:
@@ -159,3 +150,43 @@ class Opened:
     titles: tuple[str, ...]
     zone: str
     comments: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Board:
+    """The comments on a section that the reader may see, and what they may do.
+
+    ``is_late``: what is said now comes too late for this edition.
+    """
+
+    kept: Kept
+    said: tuple[Said, ...]
+    window: Window | None
+    is_late: bool
+    may_comment: bool
+    may_answer: bool
+    has_cluster: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Overview:
+    """How many comments each section has: all, and those that wait for an answer."""
+
+    sections: tuple[tuple[Kept, int, int], ...]
+    windows: tuple[Window, ...]
+    may_open: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Position:
+    """What a cluster says of a section, and the comments of its people.
+
+    ``refused`` is a text that was not saved, because a colleague saved meanwhile.
+    """
+
+    kept: Kept
+    cluster: str
+    comment: Comment
+    colleagues: tuple[Said, ...]
+    is_late: bool
+    refused: Comment | None = None

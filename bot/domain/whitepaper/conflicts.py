@@ -1,16 +1,15 @@
 """What an edited draft leaves over: a wait for a yes, two texts, remarks."""
 
-import hashlib
 import re
 from dataclasses import dataclass
 from enum import StrEnum
-from hashlib import sha256
 from typing import Annotated
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Column, Records
 from bot.domain.text import normalise
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
+from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import Kept
 
@@ -44,12 +43,12 @@ class PaperImport:
     tracked changes and comments.
     """
 
-    id: int
-    person_id: int | None
+    id: int = 0
+    person_id: int | None = None
     name: str
     text: str
     preview: str
-    state: ImportState
+    state: ImportState = ImportState.PENDING
     notes: Annotated[tuple[GeneratedEdit, ...], Records(GeneratedEdit)] = ()
 
 
@@ -126,16 +125,17 @@ class Chosen:
     base_revision: int
     body: str = ""
 
-    def require_nothing_lost(self, choice: Choice) -> None:
-        """Let pass unless a text of their own would be dropped without a word.
+    def text_of(self, choice: Choice) -> str:
+        """Return the text that was chosen.
 
         Raises:
-            InvalidInputError: they wrote one and chose another.
+            InvalidInputError: they wrote one and chose another; it would be lost.
         """
-        known = ("", choice.conflict.edited, choice.current)
-        if self.pick is Pick.MINE or self.body.strip() in map(str.strip, known):
-            return
-        raise InvalidInputError({"choice": _WOULD_BE_LOST})
+        texts = {Pick.STORED: choice.current, Pick.FROM_FILE: choice.conflict.edited}
+        is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
+        if is_own and self.pick in texts:
+            raise InvalidInputError({"choice": _WOULD_BE_LOST})
+        return texts.get(self.pick, self.body)
 
 
 def preview_of(plan: Plan) -> str:
@@ -145,7 +145,7 @@ def preview_of(plan: Plan) -> str:
         for edit in plan.bodies
     ]
     text = "\0".join([plan.version, *said, plan.unplaced])
-    return hashlib.sha256(text.encode()).hexdigest()
+    return digest(text)
 
 
 # More in one file is a search and replace; that is done in the records themselves.
@@ -176,7 +176,7 @@ def nonce(edit: GeneratedEdit, *, version: str) -> str:
     """Return what makes the same edit of the same edition one comment."""
     said = [version, edit.section, edit.anchor, edit.before, edit.after]
     said += filter(None, [edit.by, edit.said])
-    return f"edit:{sha256(repr(tuple(said)).encode()).hexdigest()}"
+    return f"edit:{digest(repr(tuple(said)))}"
 
 
 def _fitting(text: str) -> str:

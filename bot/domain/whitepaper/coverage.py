@@ -1,42 +1,32 @@
 """What the paper covers and lacks, and what stands in the way of publishing it."""
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.dates import first_day
-from bot.domain.errors import InvalidTransitionError
-from bot.domain.permissions import Permission, Role
+from bot.domain.permissions import Permission
+from bot.domain.pictures import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.credit import OF_A_PRACTICE, CreditRole, in_order
 from bot.domain.whitepaper.document import (
     CaseBox,
-    ClusterProfile,
-    Contribution,
     Counts,
-    CreditEntry,
+    Document,
     Gap,
     GapKind,
-    ThemeGroup,
 )
-from bot.domain.whitepaper.editions import is_final
-from bot.domain.whitepaper.group import held
-from bot.domain.whitepaper.handwriting import remarks
-from bot.domain.whitepaper.history import lineage_of
+from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.roundtrip import UNPLACED
 from bot.domain.whitepaper.sections import Kept
+from bot.domain.whitepaper.selection import distinct
 from bot.domain.whitepaper.values import (
     Edition,
-    EditionState,
     Section,
     SectionState,
-    Snapshot,
 )
-
-_EXTERNAL = "external stakeholders"  # with spaces, so never a cluster's key
 
 _TO_WRITE = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
 
@@ -87,76 +77,8 @@ class Readiness:
         return bool(self.conflicts) or self.unplaced or not self.practices
 
     def is_overdue(self, kept: Kept) -> bool:
-        """Whether a section's day is over and the group has not agreed to it."""
-        due = kept.section.due_on
-        is_open = kept.section.state is not SectionState.AGREED
-        return due is not None and due < self.today and is_open
-
-
-def contributions(
-    snapshot: Snapshot,
-    clusters: Iterable[ClusterProfile],
-    recommendations: Iterable[Recommendation],
-) -> tuple[Contribution, ...]:
-    """Count for each cluster, in the order of the clusters.
-
-    A cluster that ended counts for the one that speaks for it now. What its members
-    want to leave anonymous is not in a profile, so it is not counted here either.
-    """
-    attended = _attended(snapshot)
-    evidence = [frozenset(item.evidence) for item in recommendations]
-    return tuple(
-        Contribution(
-            name=profile.cluster.name,
-            short=profile.cluster.acronym or profile.cluster.name,
-            key=profile.cluster.key,
-            practices=len(profile.practices),
-            meetings=attended[profile.cluster.key],
-            recommendations=sum(
-                not each.isdisjoint(profile.practices) for each in evidence
-            ),
-        )
-        for profile in clusters
-    )
-
-
-def credit_entries(
-    snapshot: Snapshot, clusters: Iterable[ClusterProfile]
-) -> tuple[CreditEntry, ...]:
-    """Return the roles by cluster, then of those who belong to none.
-
-    Practices of people who are not in the group any more count for their cluster.
-    """
-    profiles = tuple(clusters)
-    traced = {number for profile in profiles for number in profile.practices}
-    lineage = lineage_of(snapshot)
-    own = {number for each in snapshot.contributors for number in each.practices}
-    found: defaultdict[str | None, set[CreditRole]] = defaultdict(set)
-    for profile in profiles:
-        if set(profile.practices) - own:
-            found[profile.cluster.key] |= OF_A_PRACTICE
-    for each in snapshot.contributors:
-        place = lineage.voice(each.cluster) if each.cluster else None
-        if each.role is Role.EXTERNAL:
-            place = _EXTERNAL
-        found[place] |= each.roles(traced)
-    names = {profile.cluster.key: profile.cluster.name for profile in profiles}
-    rest = {None: snapshot.group_name, _EXTERNAL: "External stakeholders"}
-    return tuple(
-        CreditEntry(organisation=name, roles=in_order(found[key]))
-        for key, name in (*names.items(), *rest.items())
-        if found.get(key)
-    )
-
-
-def _attended(snapshot: Snapshot) -> Counter[str]:
-    """Count the meetings at which a cluster, or one that became it, was present."""
-    lineage = lineage_of(snapshot)
-    return Counter(
-        key
-        for meeting in held(snapshot)
-        for key in lineage.voices(meeting.attendance.present)
-    )
+        """Whether a section is late on this day."""
+        return kept.section.is_overdue(self.today)
 
 
 # A recommendation should rest on so many practices, of so many countries.
@@ -168,29 +90,25 @@ YEARS_OF_FACTS = 2
 _NEEDED = ("practices", "recommendations")
 
 
-def missing(
-    sections: tuple[Section, ...],
-    *,
-    counts: Counts,
-    groups: tuple[ThemeGroup, ...],
-    recommendations: tuple[Recommendation, ...],
-    as_of: date,
-) -> tuple[Gap, ...]:
+def missing(paper: Document, advice: Sequence[Recommendation]) -> tuple[Gap, ...]:
     """Return everything that is missing, the most pressing first.
 
     Where many have the same hole, it is one gap with their names.
     """
-    boxes = {box.number: box for group in groups for box in group.boxes}
+    empty = (each.theme.label for each in paper.themes if each.theme and each.is_gap)
+    limit = paper.as_of - relativedelta(years=YEARS_OF_FACTS)
+    old = (box.ref for box in paper.register if _is_old(box, limit))
+    # Before the first recommendation it would only be all of them.
+    never = (box.ref for box in paper.register if advice and not box.carries)
     found = [
-        *_of_sections(sections, counts),
-        *_named(GapKind.THEME_EMPTY, _empty_themes(groups)),
-        *_of_advice(recommendations, boxes),
-        *_of_practices(recommendations, boxes, as_of),
-        *(
-            Gap(kind=GapKind.WITHHELD, detail=reason, count=number)
-            for reason, number in counts.withheld
-        ),
+        *_of_sections(paper.sections, paper.counts),
+        *_named(GapKind.THEME_EMPTY, empty),
+        *_of_advice(advice, {box.number: box for box in paper.register}),
+        *_named(GapKind.OLD_FACTS, old, count=YEARS_OF_FACTS),
+        *_named(GapKind.NEVER_CITED, never),
     ]
+    for reason, number in paper.counts.withheld:
+        found.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
     order = list(GapKind)
     return tuple(sorted(found, key=lambda gap: order.index(gap.kind)))
 
@@ -198,33 +116,6 @@ def missing(
 def has_unplaced(sections: Iterable[Kept]) -> bool:
     """Whether text of an import still waits to be put where it belongs."""
     return any(each.section.key == UNPLACED and each.body.strip() for each in sections)
-
-
-def next_publication(editions: tuple[Edition, ...]) -> str:
-    """Return the number of the next edition that is published: 1.0, then 2.0."""
-    numbers = [
-        int(each.version.partition(".")[0])
-        for each in editions
-        if is_final(each.version) and each.state is not EditionState.DRAFT
-    ]
-    return f"{max(numbers, default=0) + 1}.0"
-
-
-def require_withdrawable(edition: Edition) -> None:
-    """Let a published edition pass.
-
-    Raises:
-        InvalidTransitionError: it is a draft, or withdrawn already.
-    """
-    if edition.state is EditionState.WITHDRAWN:
-        message = f"Edition {edition.version} is withdrawn already."
-        raise InvalidTransitionError(message)
-    if not edition.is_published:
-        message = (
-            f"Edition {edition.version} is a draft. Only what was published can be "
-            "withdrawn; a draft is followed by the next one."
-        )
-        raise InvalidTransitionError(message)
 
 
 def _named(kind: GapKind, names: Iterable[str], *, count: int = 0) -> Iterator[Gap]:
@@ -247,64 +138,135 @@ def _of_sections(sections: tuple[Section, ...], counts: Counts) -> Iterator[Gap]
                 detail=section.owner_name or "",
                 due_on=section.due_on,
             )
-        yield from remarks(section, counts)
-
-
-def _empty_themes(groups: tuple[ThemeGroup, ...]) -> Iterator[str]:
-    for group in groups:
-        if group.theme and group.is_gap:
-            yield group.theme.label
+        yield from structure_remarks(section)
+        yield from _contradictions(section.title, section.body or "", counts)
 
 
 def _of_advice(
-    recommendations: tuple[Recommendation, ...], boxes: dict[int, CaseBox]
+    advice: Sequence[Recommendation], boxes: Mapping[int, CaseBox]
 ) -> Iterator[Gap]:
-    printed = {
-        item.ref: [boxes[number] for number in set(item.evidence) if number in boxes]
-        for item in recommendations
-    }
-    few = {ref for ref, found in printed.items() if len(found) < FEWEST_PRACTICES}
-    none = [ref for ref, found in printed.items() if not found]
-    yield from _named(GapKind.NO_EVIDENCE, none)
-    yield from _named(
-        GapKind.FEW_PRACTICES,
-        (ref for ref in printed if ref in few and ref not in none),
-        count=FEWEST_PRACTICES,
-    )
-    yield from _named(
-        GapKind.FEW_COUNTRIES,
-        # Whoever rests on one practice hears that already.
-        (ref for ref in printed if ref not in few and _is_narrow(printed[ref])),
-        count=FEWEST_COUNTRIES,
-    )
-    homeless = (item.ref for item in recommendations if not item.addressees)
-    yield from _named(GapKind.NO_ADDRESSEE, homeless)
-    for item in recommendations:
-        if unprinted := len(set(item.evidence)) - len(printed[item.ref]):
+    none, few, narrow = [], [], []
+    for item in advice:
+        found = [boxes[number] for number in set(item.evidence) if number in boxes]
+        if not found:
+            none.append(item.ref)
+        elif len(found) < FEWEST_PRACTICES:
+            few.append(item.ref)
+        elif len(distinct(box.content.country for box in found)) < FEWEST_COUNTRIES:
+            narrow.append(item.ref)
+        if unprinted := len(set(item.evidence)) - len(found):
             yield Gap(kind=GapKind.EVIDENCE_WITHHELD, subject=item.ref, count=unprinted)
-
-
-def _is_narrow(boxes: list[CaseBox]) -> bool:
-    countries = {box.content.country for box in boxes} - {None, ""}
-    return len(countries) < FEWEST_COUNTRIES
-
-
-def _of_practices(
-    recommendations: tuple[Recommendation, ...],
-    boxes: dict[int, CaseBox],
-    as_of: date,
-) -> Iterator[Gap]:
-    ordered = [boxes[number] for number in sorted(boxes)]
-    limit = as_of - relativedelta(years=YEARS_OF_FACTS)
-    old = (box.ref for box in ordered if _is_old(box, limit))
-    yield from _named(GapKind.OLD_FACTS, old, count=YEARS_OF_FACTS)
-    cited = {number for item in recommendations for number in item.evidence}
-    if recommendations:  # before the first one, it would only be all of them
-        never = (box.ref for box in ordered if box.number not in cited)
-        yield from _named(GapKind.NEVER_CITED, never)
+    yield from _named(GapKind.NO_EVIDENCE, none)
+    yield from _named(GapKind.FEW_PRACTICES, few, count=FEWEST_PRACTICES)
+    yield from _named(GapKind.FEW_COUNTRIES, narrow, count=FEWEST_COUNTRIES)
+    yield from _named(GapKind.NO_ADDRESSEE, (e.ref for e in advice if not e.addressees))
 
 
 def _is_old(box: CaseBox, limit: date) -> bool:
     """Whether its facts are, a month or a year to its end, from before a day."""
     said = box.content.valid_as_of or ""
     return bool(first_day(said)) and f"{said}-99-99"[:10] < limit.isoformat()
+
+
+_FENCE = re.compile(r" {0,3}(?P<fence>`{3,}|~{3,})(?P<info>.*)")
+# Sections are headings of level two, so those inside must be lower.
+_HIGH_HEADING = re.compile(r" {0,3}#{1,2}(?:\s|$)")
+_UNDERLINE = re.compile(r" {0,3}(?:=+|-+)\s*")
+_PICTURE = re.compile(r"!\[(?P<words>[^\]\n]*)\](?:\(<?(?P<source>[^\s)>]+))?")
+_ONES = ("one", "two", "three", "four", "five", "six", "seven", "eight", "nine")
+_TENS = ("twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety")
+_WORDS = (
+    *(*_ONES, "ten", "eleven", "twelve", "thirteen", "fourteen", "fifteen"),
+    *("sixteen", "seventeen", "eighteen", "nineteen"),
+)
+_NUMBERS = {word: number for number, word in enumerate(_WORDS, start=1)}
+_NUMBERS |= {word: 10 * number for number, word in enumerate(_TENS, start=2)}
+_NUMBERS |= {
+    f"{ten}-{one}": _NUMBERS[ten] + _NUMBERS[one] for ten in _TENS for one in _ONES
+}
+_SPELLED = "|".join(sorted(_NUMBERS, key=len, reverse=True)).replace("-", "[- ]")
+# What may stand between the number and the word, as in "eleven online meetings".
+_BETWEEN = (
+    *("member", "good", "adopted", "accepted", "printed", "collected", "different"),
+    *("online", "regular", "national", "plenary", "policy", "European"),
+)
+_CLAIM = re.compile(
+    # Not the second half of 2021-10, 3.10 or 1 000.
+    rf"(?<![\w.,\u2013-])(?<!\d[ \u00a0])(?P<number>\d{{1,4}}|{_SPELLED})\W{{1,4}}"
+    rf"(?:(?:{'|'.join(_BETWEEN)})\W+){{0,2}}"
+    r"(?P<what>times|meetings|clusters|practices|recommendations|countries|themes)\b"
+    # "three times more" speaks of no meeting.
+    r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)",
+    re.IGNORECASE,
+)
+# "one practice a year" or "two clusters merged" seldom speak of the whole paper.
+_SMALLEST_CLAIM = 3
+
+
+def structure_remarks(section: Section) -> Iterator[Gap]:
+    """Yield what readers will not see as it is meant: headings, fences, pictures.
+
+    Of hand-written text the machine only warns; it never rewrites.
+    """
+    body, title = section.body or "", section.title
+    is_too_high, before = False, ""
+    fence: str | None = None
+    for line in body.split("\n"):
+        was_open, fence = fence, _fence_after(line, fence)
+        if not was_open and not fence:
+            is_title = (
+                before.strip() and "|" not in before and _UNDERLINE.fullmatch(line)
+            )
+            is_too_high |= bool(is_title or _HIGH_HEADING.match(line))
+        before = line
+    if is_too_high:
+        yield Gap(kind=GapKind.HEADING_TOO_HIGH, subject=title)
+    if fence:
+        yield Gap(kind=GapKind.OPEN_FENCE, subject=title)
+    linked = tuple(
+        match["words"] or match["source"] or "?"
+        for match in _PICTURE.finditer(body)
+        if match["source"] not in OWN_PICTURES
+        and not PASTED.fullmatch(match["source"] or "")
+    )
+    if linked:
+        yield Gap(kind=GapKind.PICTURE_LINKED, subject=title, names=linked)
+
+
+def _fence_after(line: str, fence: str | None) -> str | None:
+    match = _FENCE.fullmatch(line)
+    if match is None:
+        return fence
+    if fence is None:
+        is_code_span = match["fence"][0] == "`" and "`" in match["info"]
+        return None if is_code_span else match["fence"]
+    closes = match["fence"].startswith(fence) and not match["info"].strip()
+    return None if closes else fence
+
+
+def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:
+    known = {
+        "times": counts.meetings_held,
+        "meetings": counts.meetings_held,
+        "clusters": counts.clusters,
+        "practices": counts.practices,
+        "recommendations": counts.recommendations,
+        "countries": counts.countries,
+        "themes": counts.themes,
+    }
+    # The clusters and the practices come from countries; either may be meant.
+    also = {
+        "countries": counts.cluster_countries,
+        "practices": counts.practices_accepted,
+    }
+    for match in _CLAIM.finditer(body):
+        word, what = match["number"].lower().replace(" ", "-"), match["what"].lower()
+        number = _NUMBERS.get(word) or int(word)
+        counted = known[what]
+        if number >= _SMALLEST_CLAIM and number not in {counted, also.get(what)}:
+            yield Gap(
+                kind=GapKind.CONTRADICTION,
+                subject=title,
+                detail=re.sub(r"\W+", " ", match[0]),
+                count=counted,
+            )

@@ -6,28 +6,28 @@ needs that person's consent. See https://credit.niso.org.
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from enum import StrEnum
 
 from bot.domain.permissions import Role
+from bot.domain.records import Worded
 
 
-class CreditRole(StrEnum):
-    """The fourteen roles, in the order of the standard."""
+class CreditRole(Worded):
+    """The fourteen roles, in the order of the standard and as it spells them."""
 
-    CONCEPTUALIZATION = "conceptualization"
-    DATA_CURATION = "data_curation"
-    FORMAL_ANALYSIS = "formal_analysis"
-    FUNDING_ACQUISITION = "funding_acquisition"
-    INVESTIGATION = "investigation"
-    METHODOLOGY = "methodology"
-    PROJECT_ADMINISTRATION = "project_administration"
-    RESOURCES = "resources"
-    SOFTWARE = "software"
-    SUPERVISION = "supervision"
-    VALIDATION = "validation"
-    VISUALIZATION = "visualization"
-    WRITING_DRAFT = "writing_draft"
-    WRITING_EDITING = "writing_editing"
+    CONCEPTUALIZATION = "conceptualization", "Conceptualization"
+    DATA_CURATION = "data_curation", "Data curation"
+    FORMAL_ANALYSIS = "formal_analysis", "Formal analysis"
+    FUNDING_ACQUISITION = "funding_acquisition", "Funding acquisition"
+    INVESTIGATION = "investigation", "Investigation"
+    METHODOLOGY = "methodology", "Methodology"
+    PROJECT_ADMINISTRATION = "project_administration", "Project administration"
+    RESOURCES = "resources", "Resources"
+    SOFTWARE = "software", "Software"
+    SUPERVISION = "supervision", "Supervision"
+    VALIDATION = "validation", "Validation"
+    VISUALIZATION = "visualization", "Visualization"
+    WRITING_DRAFT = "writing_draft", "Writing \u2013 original draft"
+    WRITING_EDITING = "writing_editing", "Writing \u2013 review & editing"
 
 
 # Whoever submits a practice found it worth telling, and found out about it.
@@ -82,7 +82,7 @@ class Contributor:
         return self.counted(traced) if self.corrected is None else self.corrected
 
 
-def in_order(roles: Collection[CreditRole]) -> tuple[CreditRole, ...]:
+def in_order(roles: Collection[str]) -> tuple[CreditRole, ...]:
     """Return roles in the order of the standard."""
     return tuple(role for role in CreditRole if role in roles)
 

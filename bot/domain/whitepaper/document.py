@@ -12,21 +12,22 @@ from bot.domain.matching import OfferKind
 from bot.domain.meetings import Decision, Meeting
 from bot.domain.practices import Label, PracticeContent
 from bot.domain.recommendations import Recommendation
+from bot.domain.records import Worded
 from bot.domain.references import Kind, label
 from bot.domain.schemes import Scheme
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.values import Section
 
 
-class Withheld(StrEnum):
+class Withheld(Worded):
     """Why a practice is not printed, in the order in which it is told."""
 
-    IN_REVIEW = "in_review"
-    REJECTED = "rejected"
-    WITHDRAWN = "withdrawn"
-    SUPERSEDED = "superseded"
-    GROUP_ONLY = "group_only"
-    NO_CONSENT = "no_consent"
+    IN_REVIEW = "in_review", "still in review"
+    REJECTED = "rejected", "not accepted"
+    WITHDRAWN = "withdrawn", "withdrawn"
+    SUPERSEDED = "superseded", "replaced by a newer one"
+    GROUP_ONLY = "group_only", "for the group only"
+    NO_CONSENT = "no_consent", "without consent to publish"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -178,6 +179,11 @@ class Advice:
     references: tuple[int, ...]
     meeting: int | None = None
     endorsed_by: tuple[str, ...] = ()
+
+    @property
+    def ref(self) -> str:
+        """The name people say, for example ``R-5``."""
+        return self.recommendation.ref
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -332,7 +338,7 @@ class Document:
     meetings: tuple[MeetingEntry, ...]
     decisions: tuple[DecisionEntry, ...]
     references: tuple[Reference, ...]
-    missing: tuple[Gap, ...]
+    missing: tuple[Gap, ...] = ()
     former_clusters: tuple[FormerCluster, ...] = ()
     offers: tuple[OfferEntry, ...] = ()
     schemes: tuple[Scheme, ...] = ()

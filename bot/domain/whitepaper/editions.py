@@ -5,17 +5,21 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from enum import StrEnum
 
-from bot.domain.errors import InvalidInputError
+from bot.domain.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.records import Worded
 from bot.domain.text import normalise_line
-from bot.domain.whitepaper.values import Edition, EditionState
+from bot.domain.whitepaper.values import (
+    Edition,
+    EditionState,
+)
 
 # What the paper draws itself, by the names that its Markdown has for them.
 OWN_PICTURES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"
 
 
 SNAPSHOT_DIGITS = 16
+_LONGEST_VERSION = 20
 _NUMBERED = re.compile(r"(\d+)\.(\d+)", re.ASCII)
 
 
@@ -52,23 +56,15 @@ def stamp(
     highest, or ``first`` where that is higher (a paper that becomes 1.0), dated
     ``as_of``.
     """
+    version, history = first, tuple(editions)
+    if editions:
+        newest, highest = editions[-1], max((e.version for e in editions), key=_rank)
+        version = max(next_version(highest), first, key=_rank)
+        is_withdrawn = newest.state is EditionState.WITHDRAWN
+        if newest.fingerprint == fingerprint and not is_withdrawn:
+            version, as_of, history = newest.version, newest.as_of, history[:-1]
     snapshot = fingerprint[:SNAPSHOT_DIGITS]
-    if not editions:
-        return Stamp(version=first, as_of=as_of, snapshot=snapshot)
-    newest, earlier = editions[-1], tuple(editions[:-1])
-    is_withdrawn = newest.state is EditionState.WITHDRAWN
-    if newest.fingerprint == fingerprint and not is_withdrawn:
-        return Stamp(
-            version=newest.version,
-            as_of=newest.as_of,
-            history=earlier,
-            snapshot=snapshot,
-        )
-    highest = max((item.version for item in editions), key=_rank)
-    version = max(next_version(highest), first, key=_rank)
-    return Stamp(
-        version=version, as_of=as_of, history=(*earlier, newest), snapshot=snapshot
-    )
+    return Stamp(version=version, as_of=as_of, history=history, snapshot=snapshot)
 
 
 def before(editions: Sequence[Edition], version: str) -> tuple[Edition, ...]:
@@ -82,11 +78,6 @@ def _rank(version: str) -> tuple[int, ...]:
     return (int(match[1]), int(match[2])) if match else (-1,)
 
 
-def is_final(version: str) -> bool:
-    """Whether an edition is a publication and no draft: 1.0 or later."""
-    return _rank(version) >= (1, 0)
-
-
 def next_version(version: str) -> str:
     """Return the number after it: 0.9 is followed by 0.10, 1.0 by 1.1."""
     match = _NUMBERED.fullmatch(version)
@@ -95,20 +86,17 @@ def next_version(version: str) -> str:
     return f"{match[1]}.{int(match[2]) + 1}"
 
 
-_LONGEST_VERSION = 20
-
-
-class Format(StrEnum):
+class Format(Worded):
     """A form that an edition can be given in; the value is what people type."""
 
-    MARKDOWN = "md"
-    HTML = "html"
-    PDF = "pdf"
-    DOCX = "docx"
-    CANVAS = "canvas"
+    MARKDOWN = "md", "Markdown"
+    HTML = "html", "HTML"
+    PDF = "pdf", "PDF"
+    DOCX = "docx", "a Word document"
+    CANVAS = "canvas", "a canvas"
 
 
-_ALSO = {
+_FORMATS = {str(each): each for each in Format} | {
     "markdown": Format.MARKDOWN,
     "htm": Format.HTML,
     "web": Format.HTML,
@@ -117,38 +105,43 @@ _ALSO = {
 }
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Request:
-    """What somebody asked for; version "" is the newest edition."""
-
-    form: Format
-    version: str = ""
-
-
-def read_request(text: str) -> Request:
-    """Read `pdf`, `pdf 0.3` or `0.3 as pdf`.
+def read_request(text: str) -> tuple[Format, str]:
+    """Read `pdf`, `pdf 0.3` or `0.3 as pdf`: a format, and perhaps an edition.
 
     Raises:
         InvalidInputError: there is no format in it, or more than one or two words.
     """
-    words = [
-        word
-        for word in normalise_line(text).lower().replace(",", " ").split()
-        if word not in {"as", "edition", "version", "the", "newest"}
-    ]
-    forms = [form for word in words if (form := _form(word))]
-    others = [word.removeprefix("v") for word in words if _form(word) is None]
+    said = normalise_line(text).lower().replace(",", " ").split()
+    words = [e for e in said if e not in {"as", "edition", "version", "the", "newest"}]
+    forms = [form for word in words if (form := _FORMATS.get(word.removeprefix(".")))]
+    others = [e.removeprefix("v") for e in words if e.removeprefix(".") not in _FORMATS]
     if len(forms) != 1 or len(others) > 1 or len("".join(others)) > _LONGEST_VERSION:
-        known = ", ".join(form.value for form in Format)
-        raise InvalidInputError(
-            {
-                "form": f"Say one format: {known}; and an edition if it is not the "
-                "newest. For example: /whitepaper export pdf 0.3"
-            }
+        message = (
+            f"Say one format: {', '.join(Format)}; and an edition if it is not the "
+            "newest. For example: /whitepaper export pdf 0.3"
         )
-    return Request(form=forms[0], version=others[0] if others else "")
+        raise InvalidInputError({"form": message})
+    return forms[0], "".join(others)
 
 
-def _form(word: str) -> Format | None:
-    word = word.removeprefix(".")
-    return Format(word) if word in set(Format) else _ALSO.get(word)
+def next_publication(editions: Sequence[Edition]) -> str:
+    """Return the number of the next edition that is published: 1.0, then 2.0."""
+    ranks = (_rank(e.version) for e in editions if e.state is not EditionState.DRAFT)
+    return f"{max([(0, 0), *ranks])[0] + 1}.0"
+
+
+def require_withdrawable(edition: Edition) -> None:
+    """Let a published edition pass.
+
+    Raises:
+        InvalidTransitionError: it is a draft, or withdrawn already.
+    """
+    if edition.state is EditionState.WITHDRAWN:
+        message = f"Edition {edition.version} is withdrawn already."
+        raise InvalidTransitionError(message)
+    if not edition.is_published:
+        message = (
+            f"Edition {edition.version} is a draft. Only what was published can be "
+            "withdrawn; a draft is followed by the next one."
+        )
+        raise InvalidTransitionError(message)

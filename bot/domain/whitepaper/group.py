@@ -1,23 +1,33 @@
 """What the group did: clusters, networks, meetings and decisions for the paper."""
 
 import re
-from collections.abc import Mapping
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from operator import attrgetter
 
-from bot.domain.meetings import Decision, DecisionStatus, Meeting, MeetingStatus
-from bot.domain.practices import Attribution, Practice
+from bot.domain.meetings import Decision, DecisionStatus
+from bot.domain.permissions import Role
+from bot.domain.practices import Practice
+from bot.domain.whitepaper.credit import OF_A_PRACTICE, CreditRole, in_order
 from bot.domain.whitepaper.document import (
     ClusterProfile,
+    Contribution,
+    CreditEntry,
     DecisionEntry,
     FormerCluster,
     MeetingEntry,
     NetworkEntry,
 )
-from bot.domain.whitepaper.history import cluster_of, current, lineage_of
-from bot.domain.whitepaper.selection import attribution
-from bot.domain.whitepaper.values import Snapshot
+from bot.domain.whitepaper.selection import cluster_of
+from bot.domain.whitepaper.values import (
+    Snapshot,
+)
 
+# The numbers of what is printed, by the letter of its kind.
+Shown = Mapping[str, Collection[int]]
 _IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
+_EXTERNAL = "external stakeholders"  # with spaces, so never a cluster's key
 # However people write it: P-7, p 07, practice 7, and with hyphens that do not break.
 _NAMED = re.compile(
     r"\b(P|R)(?:ractice|ecommendation)?[-\u2010-\u2013\s]?(?:\d{4}-)?0*([1-9]\d*)\b",
@@ -26,39 +36,33 @@ _NAMED = re.compile(
 
 
 def cluster_profiles(
-    snapshot: Snapshot, printed: tuple[Practice, ...]
+    snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[ClusterProfile, ...]:
-    """Return the clusters by country; an anonymous practice is never traced to one.
+    """Return the clusters by country.
 
     A practice of a cluster that ended counts for the one that speaks for it now.
     """
     names = {network.slug: network.name for network in snapshot.networks}
-    lineage, numbers = lineage_of(snapshot), _by_cluster(snapshot, printed)
-    clusters = sorted(
-        current(snapshot), key=lambda item: (item.country, item.name, item.key)
-    )
+    numbers = defaultdict[str | None, list[int]](list)
+    for key, found in _by_cluster(snapshot, printed).items():
+        numbers[snapshot.lineage.voice(key)] += found
     return tuple(
         ClusterProfile(
             cluster=cluster,
             networks=tuple(names[slug] for slug in cluster.networks if slug in names),
-            practices=tuple(
-                sorted(
-                    number
-                    for key, found in numbers.items()
-                    if lineage.voice(key) == cluster.key
-                    for number in found
-                )
-            ),
+            practices=tuple(sorted(numbers[cluster.key])),
         )
-        for cluster in clusters
+        for cluster in sorted(
+            snapshot.current, key=attrgetter("country", "name", "key")
+        )
     )
 
 
 def former_clusters(
-    snapshot: Snapshot, printed: tuple[Practice, ...]
+    snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[FormerCluster, ...]:
     """Return the clusters that ended, by name, with what became of each."""
-    lineage, numbers = lineage_of(snapshot), _by_cluster(snapshot, printed)
+    lineage, numbers = snapshot.lineage, _by_cluster(snapshot, printed)
     ended = [each for each in snapshot.clusters if lineage.has_ended(each.key)]
     return tuple(
         FormerCluster(
@@ -71,33 +75,27 @@ def former_clusters(
 
 
 def _by_cluster(
-    snapshot: Snapshot, printed: tuple[Practice, ...]
+    snapshot: Snapshot, printed: Sequence[Practice]
 ) -> dict[str, list[int]]:
     """Return the numbers of the practices that may be traced to each cluster."""
     found: dict[str, list[int]] = {}
     for practice in printed:
-        cluster = cluster_of(practice, snapshot)
-        if cluster and attribution(practice) is not Attribution.ANONYMOUS:
+        if cluster := cluster_of(practice, snapshot):
             found.setdefault(cluster.key, []).append(practice.number or 0)
     return found
 
 
 def network_entries(
-    snapshot: Snapshot, printed: tuple[Practice, ...]
+    snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[NetworkEntry, ...]:
     """Return the networks in the group's order, with who and what belongs to them."""
+    clusters = sorted(snapshot.current, key=lambda each: each.country)
     return tuple(
         NetworkEntry(
             network=network,
-            clusters=tuple(
-                cluster
-                for cluster in sorted(current(snapshot), key=lambda item: item.country)
-                if network.slug in cluster.networks
-            ),
+            clusters=tuple(each for each in clusters if network.slug in each.networks),
             practices=tuple(
-                practice.number or 0
-                for practice in printed
-                if network.slug in practice.content.networks
+                e.number or 0 for e in printed if network.slug in e.content.networks
             ),
         )
         for network in sorted(snapshot.networks, key=lambda item: item.position)
@@ -105,57 +103,29 @@ def network_entries(
 
 
 def meeting_log(
-    snapshot: Snapshot,
-    decisions: tuple[DecisionEntry, ...],
-    *,
-    printed: Mapping[str, set[int]],
-) -> tuple[MeetingEntry, ...]:
-    """Return the meetings by number; people appear as numbers only."""
-    return tuple(
-        MeetingEntry(
-            meeting=_without_names(meeting, printed),
-            clusters_present=_voices_present(meeting, snapshot),
-            externals_present=len(meeting.attendance.external_present),
+    snapshot: Snapshot, decisions: Sequence[DecisionEntry], shown: Shown
+) -> Iterator[MeetingEntry]:
+    """Yield the meetings by number; people appear as numbers only.
+
+    Clusters count as they were on that day. A title goes that tells of something the
+    paper does not print.
+    """
+    for meeting in sorted(snapshot.meetings, key=lambda each: each.number):
+        day, attendance = meeting.starts_local.date(), meeting.attendance
+        tells = _names_more_than(meeting.title, shown)
+        yield MeetingEntry(
+            meeting=replace(meeting, title="Meeting of the group")
+            if tells
+            else meeting,
+            clusters_present=len(snapshot.lineage.voices_on(attendance.present, day)),
+            externals_present=len(attendance.external_present),
             decisions=tuple(
-                entry.decision.number
-                for entry in decisions
-                if entry.meeting == meeting.number
+                e.decision.number for e in decisions if e.meeting == meeting.number
             ),
         )
-        for meeting in meetings(snapshot)
-    )
 
 
-def _voices_present(meeting: Meeting, snapshot: Snapshot) -> int:
-    """Count the clusters as they were on that day: those that were one count once."""
-    day = meeting.starts_local.date()
-    return len(lineage_of(snapshot).voices_on(meeting.attendance.present, day))
-
-
-def _without_names(meeting: Meeting, printed: Mapping[str, set[int]]) -> Meeting:
-    """Take away a title that tells of something the paper does not print."""
-    if _names_more_than(meeting.title, printed):
-        return replace(meeting, title="Meeting of the group")
-    return meeting
-
-
-def meetings(snapshot: Snapshot) -> list[Meeting]:
-    """Return all meetings by number."""
-    return sorted(snapshot.meetings, key=lambda meeting: meeting.number)
-
-
-def held(snapshot: Snapshot) -> list[Meeting]:
-    """Return the meetings that took place, by number."""
-    return [
-        meeting
-        for meeting in meetings(snapshot)
-        if meeting.status is MeetingStatus.HELD
-    ]
-
-
-def decision_log(
-    snapshot: Snapshot, *, printed: Mapping[str, set[int]]
-) -> tuple[DecisionEntry, ...]:
+def decision_log(snapshot: Snapshot, shown: Shown) -> tuple[DecisionEntry, ...]:
     """Return the adopted decisions that speak of nothing unprinted.
 
     A decision such as "P-21 goes back to its author" would tell the public what the
@@ -163,7 +133,7 @@ def decision_log(
     """
     recorded: list[tuple[int | None, Decision]] = [
         (meeting.number, decision)
-        for meeting in meetings(snapshot)
+        for meeting in snapshot.meetings
         for decision in meeting.decisions
     ]
     recorded += [(None, decision) for decision in snapshot.decisions]
@@ -176,13 +146,63 @@ def decision_log(
             superseded_by=later.get(decision.number),
         )
         for meeting, decision in sorted(adopted, key=lambda pair: pair[1].number)
-        if not _names_more_than(decision.text, printed)
+        if not _names_more_than(decision.text, shown)
     )
 
 
-def _names_more_than(text: str, printed: Mapping[str, set[int]]) -> bool:
+def _names_more_than(text: str, shown: Shown) -> bool:
     """Whether the text names a practice or recommendation that is not printed."""
     return any(
-        int(number) not in printed[kind.upper()]
-        for kind, number in _NAMED.findall(text)
+        int(number) not in shown[kind.upper()] for kind, number in _NAMED.findall(text)
+    )
+
+
+def contributions(
+    snapshot: Snapshot, clusters: Iterable[ClusterProfile]
+) -> tuple[Contribution, ...]:
+    """Count for each cluster, in the order of the clusters.
+
+    A cluster that ended counts for the one that speaks for it now. What its members
+    want to leave anonymous is not in a profile, so it is not counted here either.
+    """
+    present = (snapshot.lineage.voices(e.attendance.present) for e in snapshot.held)
+    attended = Counter(key for keys in present for key in keys)
+    evidence = [frozenset(item.evidence) for item in snapshot.adopted]
+    return tuple(
+        Contribution(
+            name=profile.cluster.name,
+            short=profile.cluster.acronym or profile.cluster.name,
+            key=profile.cluster.key,
+            practices=len(profile.practices),
+            meetings=attended[profile.cluster.key],
+            recommendations=sum(not e.isdisjoint(profile.practices) for e in evidence),
+        )
+        for profile in clusters
+    )
+
+
+def credit_entries(
+    snapshot: Snapshot, profiles: Sequence[ClusterProfile]
+) -> tuple[CreditEntry, ...]:
+    """Return the roles by cluster, then of those who belong to none.
+
+    Practices of people who are not in the group any more count for their cluster.
+    """
+    traced = {number for profile in profiles for number in profile.practices}
+    own = {number for each in snapshot.contributors for number in each.practices}
+    found: defaultdict[str | None, set[CreditRole]] = defaultdict(set)
+    for profile in profiles:
+        if set(profile.practices) - own:
+            found[profile.cluster.key] |= OF_A_PRACTICE
+    for each in snapshot.contributors:
+        place = snapshot.lineage.voice(each.cluster) if each.cluster else None
+        if each.role is Role.EXTERNAL:
+            place = _EXTERNAL
+        found[place] |= each.roles(traced)
+    names = {profile.cluster.key: profile.cluster.name for profile in profiles}
+    rest = {None: snapshot.group_name, _EXTERNAL: "External stakeholders"}
+    return tuple(
+        CreditEntry(organisation=name, roles=in_order(found[key]))
+        for key, name in (*names.items(), *rest.items())
+        if found.get(key)
     )

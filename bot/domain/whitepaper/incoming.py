@@ -6,12 +6,13 @@ two lines.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from bot.domain.encodings import text_of
 from bot.domain.errors import ImportRejectedError, InvalidInputError
-from bot.domain.whitepaper.markers import KEY
+from bot.domain.whitepaper.markers import FRONT_MATTER, KEY, Region, region_of
 
 # The sample paper of 21 practices has 70 kB; some two thousand practices fit.
 MAX_BYTES = 8_000_000
@@ -25,26 +26,13 @@ _BEGIN = re.compile(
 )
 _END = re.compile(rf"end\s+(?P<key>{KEY})")
 _FRONT = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
-_FRONT_MATTER = re.compile(r"\A---\n(?P<facts>.*?)\n---\n", re.DOTALL)
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Text:
+class Text(NamedTuple):
     """What stands outside of the regions, from line ``line`` of the file on."""
 
     line: int
     text: str
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Body:
-    """One protected region; ``sha`` and ``revision`` are those of the export."""
-
-    key: str
-    revision: int
-    sha: str
-    body: str
-    line: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,16 +42,15 @@ class Incoming:
     version: str
     snapshot: str
     texts: tuple[Text, ...]
-    bodies: tuple[Body, ...]
+    bodies: tuple[Region, ...]
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Marker:
-    """A marker; ``start`` and ``end`` are its place, without the line break after."""
+class _Marker(NamedTuple):
+    """A marker at ``start``; the line after it begins at ``after``."""
 
     said: str
     start: int
-    end: int
+    after: int
     line: int
 
 
@@ -115,23 +102,24 @@ def read(data: bytes) -> Incoming:
             each reason names the line.
     """
     text = decoded(data)
-    facts = _facts(text)
-    markers = list(_markers(text))
-    texts, bodies = _parts(text, markers)
+    front = FRONT_MATTER.match(text.lstrip("\n"))
+    facts = dict(_FRONT.findall(front["facts"])) if front else {}
+    texts, bodies, at, line = [], [], 0, 1
+    for begin, said, end in _pairs(_markers(text)):
+        texts.append(Text(line, text[at : begin.start]))
+        # Without the line breaks that part it from its markers.
+        stop = max(begin.after, text.rfind("\n", begin.after, end.start))
+        bodies.append(region_of(said, text[begin.after : stop], begin.line))
+        at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
     return Incoming(
         version=facts.get("version", ""),
         snapshot=facts.get("snapshot", ""),
-        texts=tuple(texts),
+        texts=(*texts, Text(line, text[at:])),
         bodies=tuple(bodies),
     )
 
 
-def _facts(text: str) -> dict[str, str]:
-    match = _FRONT_MATTER.match(text.lstrip("\n"))
-    return dict(_FRONT.findall(match["facts"])) if match else {}
-
-
-def _markers(text: str) -> Iterator[_Marker]:
+def _markers(text: str) -> list[_Marker]:
     whole = {match.start(): match for match in _ANY_MARKER.finditer(text)}
     problems, markers, line, seen = [], [], 1, 0
     for opened in _OPENED.finditer(text):
@@ -140,112 +128,52 @@ def _markers(text: str) -> Iterator[_Marker]:
         match = whole.get(start)
         if match is None:
             problems.append(f"Line {line}: a marker has no end (-->).")
-        elif not _stands_alone(text, start, match.end()):
+            continue
+        after = text.find("\n", match.end()) + 1 or len(text)
+        before = text[text.rfind("\n", 0, start) + 1 : start]
+        if before.strip() or text[match.end() : after].strip():
             problems.append(f"Line {line}: a marker needs a line of its own.")
-        else:
-            said = " ".join(match["said"].split())
-            markers.append(_Marker(said=said, start=start, end=match.end(), line=line))
+        markers.append(_Marker(" ".join(match["said"].split()), start, after, line))
     if problems:
         raise rejected(*problems)
-    yield from markers
+    return markers
 
 
-def _stands_alone(text: str, start: int, end: int) -> bool:
-    before = text[text.rfind("\n", 0, start) + 1 : start]
-    after = text[end : _line_end(text, end)]
-    return not before.strip() and not after.strip()
-
-
-def _parts(text: str, markers: Sequence[_Marker]) -> tuple[list[Text], list[Body]]:
-    """Take the file apart at its markers, or tell all that is wrong with them."""
-    problems: list[str] = []
-    texts: list[Text] = []
-    bodies: list[Body] = []
+def _pairs(markers: Sequence[_Marker]) -> list[tuple[_Marker, re.Match[str], _Marker]]:
+    """Return each begin, what it says, and its end; or tell all that is wrong."""
+    problems, pairs = [], list[tuple[_Marker, re.Match[str], _Marker]]()
     opened: tuple[_Marker, re.Match[str]] | None = None
-    outside = _Place(text, 0, 1)
     for marker in markers:
         begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
-        if begin and opened is None:
-            texts.append(outside.until(marker))
-            opened = (marker, begin)
-        elif end and opened and opened[1]["key"] == end["key"]:
-            bodies.append(_body(text, *opened, end=marker))
-            outside, opened = _after(text, marker), None
-        else:
-            problems.append(_misplaced(marker, begin or end, opened))
-            # Go on as if it were meant so: one mistake is then told once.
-            opened = (marker, begin) if begin else None if end else opened
+        where, said = f"Line {marker.line}:", f"“{marker.said[:60]}”"
+        if not begin and not end:
+            problems.append(f"{where} the marker was changed: {said}.")
+            continue
+        if opened and end and opened[1]["key"] == end["key"]:
+            pairs.append((*opened, marker))
+        elif opened:
+            problems.append(
+                f"{where} {said} stands inside of the section {opened[1]['key']} that "
+                f"begins in line {opened[0].line}."
+            )
+        elif end:
+            problems.append(f"{where} the begin marker of {end['key']} is missing.")
+        # After a mistake it goes on as if it were meant so: then each is told once.
+        opened = (marker, begin) if begin else None
     if opened:
         lacking = f"its end marker (sig:end {opened[1]['key']}) is missing"
         problems.append(f"Line {opened[0].line}: {lacking}.")
     if not markers:
         problems.append("It has no markers (<!-- sig:begin ...). Is it another file?")
-    problems += _doubled(bodies)
+    problems += _doubled((said["key"], begin.line) for begin, said, _ in pairs)
     if problems:
         raise rejected(*problems)
-    return [*texts, outside.until(None)], bodies
+    return pairs
 
 
-def _misplaced(
-    marker: _Marker,
-    match: re.Match[str] | None,
-    opened: tuple[_Marker, re.Match[str]] | None,
-) -> str:
-    where = f"Line {marker.line}:"
-    if match is None:
-        return f"{where} the marker was changed: “{marker.said[:60]}”."
-    if opened:
-        return (
-            f"{where} “{marker.said[:60]}” stands inside of the section "
-            f"{opened[1]['key']} that begins in line {opened[0].line}."
-        )
-    return f"{where} the begin marker of {match['key']} is missing."
-
-
-def _doubled(bodies: Sequence[Body]) -> Iterator[str]:
+def _doubled(begins: Iterable[tuple[str, int]]) -> Iterator[str]:
     first: dict[str, int] = {}
-    for body in bodies:
-        if body.key in first:
-            yield (
-                f"Line {body.line}: the section {body.key} is there twice, first in "
-                f"line {first[body.key]}."
-            )
-        first.setdefault(body.key, body.line)
-
-
-def _body(text: str, begin: _Marker, match: re.Match[str], *, end: _Marker) -> Body:
-    """Take what stands between two markers, without the line breaks that part them."""
-    start = _next_line(text, begin.end)
-    stop = text.rfind("\n", start, end.start)
-    return Body(
-        key=match["key"],
-        revision=int(match["revision"]),
-        sha=match["sha"],
-        body=text[start : max(start, stop)],
-        line=begin.line,
-    )
-
-
-def _line_end(text: str, position: int) -> int:
-    found = text.find("\n", position)
-    return len(text) if found < 0 else found
-
-
-def _next_line(text: str, position: int) -> int:
-    return min(_line_end(text, position) + 1, len(text))
-
-
-@dataclass(frozen=True, slots=True)
-class _Place:
-    text: str
-    position: int
-    line: int
-
-    def until(self, marker: _Marker | None) -> Text:
-        end = len(self.text) if marker is None else marker.start
-        return Text(line=self.line, text=self.text[self.position : end])
-
-
-def _after(text: str, marker: _Marker) -> _Place:
-    lines = text.count("\n", marker.start, marker.end)
-    return _Place(text, _next_line(text, marker.end), marker.line + lines + 1)
+    for key, line in begins:
+        if first.setdefault(key, line) != line:
+            said = f"the section {key} is there twice, first in line {first[key]}"
+            yield f"Line {line}: {said}."

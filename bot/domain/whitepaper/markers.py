@@ -16,6 +16,7 @@ from bot.domain.whitepaper.values import Section
 
 _SHOWN_DIGITS = 8
 KEY = r"[A-Za-z0-9][A-Za-z0-9_.-]*"
+FRONT_MATTER = re.compile(r"\A---\n(?P<facts>.*?)\n---\n", re.DOTALL)
 _REGION = re.compile(
     rf"^<!-- sig:begin (?P<key>{KEY}) "
     r"rev=(?P<revision>\d+) sha=(?P<sha>[0-9a-f]+) -->\n"
@@ -27,12 +28,16 @@ _MARKER = re.compile(r"^\s*<!-- sig:(?:begin|end) .*-->\s*$", re.MULTILINE)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Region:
-    """A protected region as it stands in a file; ``sha`` is that of the export."""
+    """A protected region as it stands in a file; ``sha`` is that of the export.
+
+    ``line`` is where it begins, in a file that came back.
+    """
 
     key: str
     revision: int
     sha: str
     body: str
+    line: int = 0
 
 
 def short_sha(body: str) -> str:
@@ -70,18 +75,16 @@ def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
 
 def split(markdown: str) -> tuple[str | Region, ...]:
     """Return the file as generated text and protected regions, in order."""
-    parts: list[str | Region] = []
-    end = 0
+    parts, end = list[str | Region](), 0
     for match in _REGION.finditer(markdown):
-        parts.append(markdown[end : match.start()])
-        parts.append(
-            Region(
-                key=match["key"],
-                revision=int(match["revision"]),
-                sha=match["sha"],
-                body=match["body"],
-            )
-        )
+        parts += [markdown[end : match.start()], region_of(match, match["body"])]
         end = match.end()
-    parts.append(markdown[end:])
-    return tuple(parts)
+    return (*parts, markdown[end:])
+
+
+def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
+    """Return a body with what its begin marker says."""
+    revision = int(begin["revision"])
+    return Region(
+        key=begin["key"], revision=revision, sha=begin["sha"], body=body, line=line
+    )

@@ -1,11 +1,13 @@
 """Outlines to start from, and how a paper takes one without losing a word."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
-from datetime import date
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from bot.domain import names
+from bot.domain.clusters import Cluster
+from bot.domain.sigs import Sig
+from bot.domain.whitepaper.sections import Kept
 from bot.domain.whitepaper.values import Paper, Section, SectionMode
 
 _CHAIR, _SECRETARIAT = "chair", "secretariat"
@@ -90,19 +92,6 @@ _GIVEN_TITLES = {
 }
 
 
-def default_paper(sig_name: str, year: int, *, due_on: date | None = None) -> Paper:
-    """Return the outline for a new paper; what people write is due that day."""
-    return Paper(
-        key=f"WP-{year}",
-        title=f"{sig_name}: white paper {year}",
-        subtitle="Practices and recommendations",
-        sections=tuple(
-            replace(section, due_on=due_on) if section.is_unwritten else section
-            for section in DEFAULT_SECTIONS
-        ),
-    )
-
-
 def arranged(
     template: Template, sections: Sequence[Section]
 ) -> tuple[tuple[Section, ...], tuple[Section, ...]]:
@@ -118,7 +107,7 @@ def arranged(
     keys = {section.key for section in wanted}
     ours = [_taken(section, held.get(section.key)) for section in wanted]
     rest = [each for each in sections if each.key not in keys and not each.is_removed]
-    extra = [each for each in rest if has_words(each) or each.locked]
+    extra = [each for each in rest if each.has_words or each.locked]
     numbered = tuple(
         replace(section, position=position)
         for position, section in enumerate((*ours, *extra), start=1)
@@ -126,17 +115,12 @@ def arranged(
     return numbered, tuple(each for each in rest if each not in extra)
 
 
-def has_words(section: Section) -> bool:
-    """Whether people wrote something in it."""
-    return bool((section.body or "").strip())
-
-
 def _taken(wanted: Section, held: Section | None) -> Section:
     if held is None:
         return wanted
     is_ours = (held.key, held.title) in _GIVEN_TITLES
     mode = wanted.mode
-    if mode is SectionMode.GENERATED and has_words(held):
+    if mode is SectionMode.GENERATED and held.has_words:
         mode = SectionMode.MIXED
     title = wanted.title if is_ours else held.title
     return replace(held, title=title, mode=mode, is_removed=False)
@@ -154,3 +138,48 @@ def moved(order: Sequence[int], section_id: int, step: int) -> tuple[int, ...]:
     changed = list(order)
     changed.insert(other, changed.pop(place))
     return tuple(changed)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Card:
+    """A section in the outline: who writes it, in words, and what the reader may do.
+
+    ``is_overdue``: its day is over and it is not agreed.
+    """
+
+    kept: Kept
+    owner: str
+    may_write: bool
+    is_overdue: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Outline:
+    """The sections in order, those taken out, and whether the reader may change it."""
+
+    cards: tuple[Card, ...]
+    removed: tuple[Kept, ...]
+    may_change: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Settings:
+    """A section with what the form about it offers; ``user_id`` is its owner's."""
+
+    kept: Kept
+    clusters: tuple[Cluster, ...]
+    user_id: str | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Additions:
+    """What the form of a new section offers: known ones, and places."""
+
+    known: tuple[Section, ...]
+    sections: tuple[Kept, ...]
+
+
+def first_paper(sig: Sig) -> Paper:
+    """Return the paper of a group that has not said anything about it yet."""
+    title = f"White paper of the {sig.name}"
+    return Paper(title=title, licence=sig.licence, language=sig.language)

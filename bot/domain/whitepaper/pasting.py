@@ -6,12 +6,11 @@ What is Markdown already says the same afterwards. Only what readers are shown p
 through here; the text itself stays as it was written.
 """
 
+import itertools
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-
-from bot.domain.whitepaper import pasted_tables
 
 _TAB = 4
 _CODE = 4  # columns from which on a line is code, where no list is open
@@ -39,6 +38,13 @@ _LABEL = re.compile(
     r"(?:\(\w{1,4}\)|(?:[^\W\d_]|[ivx]{1,5}|[IVX]{1,5})[.)]"
     r"|\d{1,2}:\d\d|\d+°|\d+(?:\.\d+)+[.)]?)\s"
 )
+# The cells of a table.
+Rows = list[list[str]]
+_GRID = re.compile(r"\+(?:[-=:]+\+)+")
+# Pandoc's simple tables: the dashes say how wide each column is.
+_COLUMNS = re.compile(r" {0,3}-{2,}(?: +-{2,})+ *")
+_PIPES = re.compile(r"\|.*\|")
+_DELIMITER = re.compile(r"\|[\s:|-]+\|")
 # What stands in code and seldom in a sentence; and what ends one.
 _PROGRAM = re.compile(r"[{}<>=$\\|]|;$|\w\(|^\W*[-/.#]", re.MULTILINE)
 _SENTENCE = re.compile(r"[.!?…:,;»”\u2019\"]$|(?:\S+\s+){6}", re.MULTILINE)
@@ -85,7 +91,7 @@ class _Reading:
             return self._fenced(at, column)
         if text[0] == ">" and self.depth < _DEEPEST_QUOTE:
             return self._quoted(at, column)
-        rows, end = pasted_tables.table_at(self.source, at, _is_text)
+        rows, end = _table_at(self.source, at)
         if rows:
             self._table(rows)
             return end
@@ -96,7 +102,7 @@ class _Reading:
                 self.items.clear()
             self.made.append(line)
         elif self._is_apart(at, text):
-            self._paragraph(text)
+            self.made += ["", text] if self._runs_on() else [text]
         elif self._is_code(line, column):
             self.made.append(line)
         else:
@@ -121,18 +127,15 @@ class _Reading:
             self.made.append("")  # or it would belong to the sentence above
         words = text[match.end() :]
         start = column + len(text) - len(words)
-        self._add(column, start, match, words=words, is_pasted=is_pasted)
+        self.made.append(
+            self._opened(match, column, start, is_pasted=is_pasted) + words
+        )
         return True
 
-    def _add(
-        self,
-        column: int,
-        start: int,
-        match: re.Match[str],
-        *,
-        words: str,
-        is_pasted: bool,
-    ) -> None:
+    def _opened(
+        self, match: re.Match[str], column: int, start: int, *, is_pasted: bool
+    ) -> str:
+        """Open an item, and return what stands before its words."""
         sign = match["dot"] or match[0].strip()[:1]
         sibling = self._sibling(column, sign, is_pasted=is_pasted)
         marker = f"{int(match['number'])}{match['dot']}" if match["number"] else sign
@@ -143,7 +146,7 @@ class _Reading:
         margin = self.items[-1].inside if self.items else 0
         inside = margin + len(marker) + 1
         self.items.append(_Item(column, start, inside, sign, marker, is_pasted))
-        self.made.append(f"{' ' * margin}{marker} {words}")
+        return f"{' ' * margin}{marker} "
 
     def _sibling(self, column: int, sign: str, *, is_pasted: bool) -> _Item | None:
         """Close the items that end here, and return the one that this one follows."""
@@ -160,17 +163,19 @@ class _Reading:
         return last
 
     def _is_open(self, sign: str, column: int) -> bool:
-        return any(
-            each.sign == sign and abs(each.column - column) < _DEEPER
-            for each in self.items
-        )
+        beside = (each for each in self.items if abs(each.column - column) < _DEEPER)
+        return any(each.sign == sign for each in beside)
+
+    def _close(self, column: int) -> None:
+        """Close the items that a block in this column does not belong to."""
+        while self.items and column < self.items[-1].column + _DEEPER:
+            self.items.pop()
 
     def _has_sibling(self, at: int, match: re.Match[str]) -> bool:
         """Whether a line beside this one is an item of the same kind."""
-        kind = match.re
         for beside in (at - 1, at + 1):
             if 0 <= beside < len(self.source):
-                other = kind.match(self.source[beside].strip())
+                other = match.re.match(self.source[beside].strip())
                 if other and _follow(match, other, beside - at):
                     return True
         return False
@@ -186,8 +191,7 @@ class _Reading:
             self.made.append("")
             is_new = True
         if is_new:
-            while self.items and column < self.items[-1].column + _DEEPER:
-                self.items.pop()
+            self._close(column)
         elif self._is_labelled(at):
             self.made[-1] = self.made[-1].rstrip().removesuffix("\\") + "\\"
         margin = 0
@@ -196,11 +200,9 @@ class _Reading:
             margin = last.inside + (max(0, column - last.text) if is_new else 0)
         elif is_new:
             margin = min(column, _CODE - 1)
-        self.made.append(" " * margin + self._with_end(at, text))
-
-    def _with_end(self, at: int, text: str) -> str:
-        """Return the line with the two spaces that make it end where it does."""
-        return f"{text}  " if self.source[at].endswith("  ") else text
+        # Two spaces make the line end where it does.
+        end = "  " if self.source[at].endswith("  ") else ""
+        self.made.append(" " * margin + text + end)
 
     def _ends_list(self, text: str, column: int) -> bool:
         """Whether a line is the next paragraph: in other programs each has one line."""
@@ -224,11 +226,6 @@ class _Reading:
         is_indented = self.source[at][0] == "\t" and not self.items
         return is_indented and _is_prose(text)
 
-    def _paragraph(self, text: str) -> None:
-        if self._runs_on():
-            self.made.append("")
-        self.made.append(text)
-
     def _is_code(self, line: str, column: int) -> bool:
         """Whether an indented line is code; a sentence of a mail is none."""
         if self.items or column < _CODE:
@@ -239,8 +236,7 @@ class _Reading:
     # --- Blocks of several lines ---
 
     def _fenced(self, at: int, column: int) -> int:
-        while self.items and column < self.items[-1].column + _DEEPER:
-            self.items.pop()
+        self._close(column)
         margin = " " * (self.items[-1].inside if self.items else min(column, 3))
         opened = _FENCE.match(self.source[at].strip())
         fence = opened["fence"] if opened else ""
@@ -253,22 +249,21 @@ class _Reading:
         return len(self.source)
 
     def _quoted(self, at: int, column: int) -> int:
-        end = at
-        while end < len(self.source) and self.source[end].lstrip()[:1] == ">":
-            end += 1
-        while self.items and column < self.items[-1].column + _DEEPER:
-            self.items.pop()
+        end = _while(self.source, at, lambda line: line.lstrip()[:1] == ">")
+        self._close(column)
         margin = " " * (self.items[-1].inside if self.items else 0)
         inner = [re.sub(r"^\s*> ?", "", line) for line in self.source[at:end]]
-        for line in _Reading(inner, self.depth + 1).lines():
-            self.made.append(f"{margin}> {line}")
+        self.made += [f"{margin}> {e}" for e in _Reading(inner, self.depth + 1).lines()]
         return end
 
-    def _table(self, rows: pasted_tables.Rows) -> None:
+    def _table(self, rows: Rows) -> None:
+        """Add a table in the way that every reader of Markdown knows."""
         self.items.clear()
         if self._runs_on():
             self.made.append("")
-        self.made += [*pasted_tables.markdown(rows), ""]
+        cells = [[cell.strip().replace("|", "\\|") for cell in row] for row in rows]
+        cells.insert(1, ["---"] * len(rows[0]))
+        self.made += [*(f"| {' | '.join(row)} |" for row in cells), ""]
 
 
 def _follow(one: re.Match[str], other: re.Match[str], step: int) -> bool:
@@ -294,3 +289,86 @@ def _is_prose(text: str) -> bool:
 def _is_text(text: str) -> bool:
     """Whether a line with tabs is an item, and no row of a table."""
     return any(kind.match(text) for kind in (_ITEM, _LABEL, _BLOCK))
+
+
+# --- Tables that other programs write into plain text ---
+
+
+def _table_at(lines: Sequence[str], at: int) -> tuple[Rows, int]:
+    """Return the rows of a table that begins in a line, and the line after it."""
+    found = (read(lines, at) for read in (_grid, _simple, _piped, _tabbed))
+    return next((each for each in found if each[0]), ([], at))
+
+
+def _while(lines: Sequence[str], at: int, holds: Callable[[str], object]) -> int:
+    while at < len(lines) and holds(lines[at]):
+        at += 1
+    return at
+
+
+def _tabbed(lines: Sequence[str], at: int) -> tuple[Rows, int]:
+    def is_row(line: str) -> bool:
+        return "\t" in line.strip(" ").lstrip("\t") and not _is_text(line.strip())
+
+    if at and is_row(lines[at - 1]):
+        return [], at  # what it is was found out at its first line
+    end = _while(lines, at, is_row)
+    rows = [line.split("\t") for line in lines[at:end]]
+    widest = max(map(len, rows), default=0)
+    is_table = len(rows) > 1 and len(rows[0]) == widest and any(row[0] for row in rows)
+    return (rows, end) if is_table else ([], at)
+
+
+def _piped(lines: Sequence[str], at: int) -> tuple[Rows, int]:
+    """Read rows between pipes that lack the line of dashes below their head."""
+
+    def is_row(line: str) -> bool:
+        return _PIPES.fullmatch(line.strip()) is not None
+
+    if at and is_row(lines[at - 1]):
+        return [], at
+    end = _while(lines, at, is_row)
+    rows = [line.strip()[1:-1].split("|") for line in lines[at:end]]
+    is_whole = len(rows) > 1 and len({len(row) for row in rows}) == 1
+    has_dashes = any(_DELIMITER.fullmatch(line.strip()) for line in lines[at:end])
+    is_table = is_whole and not has_dashes and "\\|" not in "".join(lines[at:end])
+    return (rows, end) if is_table else ([], at)
+
+
+def _grid(lines: Sequence[str], at: int) -> tuple[Rows, int]:
+    """Read a table drawn with + and -; a cell may go over several lines."""
+    if not _GRID.fullmatch(lines[at].strip()):
+        return [], at
+    end = _while(lines, at, lambda line: line.strip()[:1] in {"+", "|"})
+    rows: Rows = []
+    is_new = True
+    for line in lines[at:end]:
+        if line.strip()[0] == "+":
+            is_new = True
+            continue
+        cells = [cell.strip() for cell in line.strip().strip("|").split("|")]
+        if is_new or len(cells) != len(rows[-1]):
+            rows.append(cells)
+        else:
+            pairs = zip(rows[-1], cells, strict=True)
+            rows[-1] = [" ".join(filter(None, pair)) for pair in pairs]
+        is_new = False
+    return rows, end
+
+
+def _simple(lines: Sequence[str], at: int) -> tuple[Rows, int]:
+    """Read a table whose columns stand below each other."""
+    ruled = lines[at + 1] if at + 1 < len(lines) else ""
+    if not _COLUMNS.fullmatch(ruled) or not lines[at].strip():
+        return [], at
+    starts = [match.start() for match in re.finditer("-+", ruled)]
+    end = _while(lines, at + 2, str.strip)
+    rows = [lines[at], *lines[at + 2 : end]]
+    if len(rows) > 1 and _COLUMNS.fullmatch(rows[-1]):
+        rows.pop()
+    edges = [0, *starts[1:], None]
+    cells = [
+        [row[begin:stop].strip() for begin, stop in itertools.pairwise(edges)]
+        for row in rows
+    ]
+    return cells, end

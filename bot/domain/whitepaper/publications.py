@@ -40,7 +40,7 @@ def asked_for(text: str) -> tuple[Publication, tuple[int, ...]]:
 
 def messages(paper: Document) -> Sequence[Section]:
     """Return where the editors wrote down what the group has to say."""
-    return [s for s in paper.sections if s.key in _MESSAGES and (s.body or "").strip()]
+    return [each for each in paper.sections if each.key in _MESSAGES and each.has_words]
 
 
 def advice(paper: Document) -> Sequence[Advice]:

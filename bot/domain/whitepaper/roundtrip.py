@@ -5,14 +5,16 @@ are the common ancestor of what stands in the file and of what is stored today.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from enum import StrEnum
+from itertools import groupby
+from typing import Self
 
 from bot.domain.whitepaper.aligning import changed, merge, unchanged
 from bot.domain.whitepaper.incoming import Incoming, Text, rejected
 from bot.domain.whitepaper.markers import Region, split
-from bot.domain.whitepaper.values import Edition, Section
+from bot.domain.whitepaper.values import TITLE_PAGE, Edition, Section
 
 UNPLACED = "unplaced"
 _ANCHOR = re.compile(r"\{#(?P<id>[A-Za-z0-9_-]+)\}")
@@ -69,13 +71,21 @@ class GeneratedEdit:
     tracked the change or wrote the comment ``said``, in any part of the paper.
     """
 
-    line: int
-    before: str
-    after: str
-    anchor: str
-    section: str
+    line: int = 0
+    before: str = ""
+    after: str = ""
+    anchor: str = ""
+    section: str = TITLE_PAGE
     by: str = ""
     said: str = ""
+
+    def below(self, anchors: Iterable[str]) -> Self:
+        """Return the same further down, after headings with these ids."""
+        anchor, section = self.anchor, self.section
+        for anchor in anchors:
+            if anchor.startswith(_SECTION):
+                section = anchor.removeprefix(_SECTION)
+        return replace(self, anchor=anchor, section=section)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,15 +169,20 @@ def plan(
         for body, region in pairs
         if not habits.same(region.body, body.body)
     ]
-    outside = list(_outside(incoming.texts, texts, habits))
-    if not is_exact:
-        outside = [_told(each) for each in outside]
-    unplaced = today.get(UNPLACED)
+    generated, added = [], []
+    known = (today[UNPLACED].body or "") if UNPLACED in today else ""
+    for each in _outside(incoming.texts, texts, habits):
+        if isinstance(each, GeneratedEdit):
+            generated.append(each)
+        elif not is_exact:
+            generated.append(GeneratedEdit(line=each.line, after=each.text))
+        elif each.text not in known:
+            added.append(each.text)
     return Plan(
         version=edition.version,
         bodies=tuple(edit for edit in edits if edit.edited != edit.current),
-        generated=tuple(each for each in outside if isinstance(each, GeneratedEdit)),
-        unplaced=_new(outside, (unplaced.body or "") if unplaced else ""),
+        generated=tuple(generated),
+        unplaced="\n\n".join(added),
     )
 
 
@@ -254,97 +269,50 @@ def _fate(base: str, current: str, merged: str | None, section: Section | None) 
     return Fate.CHANGED if current == base else Fate.MERGED
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Block:
-    """Lines between blank ones, from line ``line`` on."""
-
-    line: int
-    text: str
-
-    @property
-    def words(self) -> tuple[str, ...]:
-        return tuple(self.text.split())
-
-
-def _blocks(text: str, line: int) -> list[_Block]:
-    found, lines = [], []
-    for number, each in enumerate([*text.split("\n"), ""], start=line):
-        if each.strip():
-            lines.append(each)
-        elif lines:
-            found.append(_Block(line=number - len(lines), text="\n".join(lines)))
-            lines = []
+def _blocks(text: str, line: int) -> list[Text]:
+    """Return the lines between blank ones."""
+    found = []
+    for is_text, group in groupby(text.split("\n"), lambda each: bool(each.strip())):
+        lines = [*group]
+        found += [Text(line, "\n".join(lines))] if is_text else []
+        line += len(lines)
     return found
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class _Above:
-    """The id of the last heading above a block, and the section it is in."""
-
-    anchor: str = ""
-    section: str = "title_page"
-
-    def after(self, blocks: Sequence[_Block]) -> "_Above":
-        """Return the same for what follows these blocks."""
-        found = [name for block in blocks for name in _ANCHOR.findall(block.text)]
-        sections = [name for name in found if name.startswith(_SECTION)]
-        return _Above(
-            anchor=found[-1] if found else self.anchor,
-            section=sections[-1][len(_SECTION) :] if sections else self.section,
-        )
 
 
 def _outside(
     now: Sequence[Text], before: Sequence[str], habits: _Habits
-) -> Iterator[GeneratedEdit | _Block]:
+) -> Iterator[GeneratedEdit | Text]:
     """Yield what was changed, and blocks that were added, where nobody writes."""
-    above = _Above()
+    place = GeneratedEdit()
     for text, exported in zip(now, before, strict=True):
-        old = _blocks(exported, 1)
         if not habits.same(exported, text.text):
-            yield from _changes(old, _blocks(text.text, text.line), above)
-        above = above.after(old)
-
-
-def _told(found: GeneratedEdit | _Block) -> GeneratedEdit | _Block:
-    if isinstance(found, GeneratedEdit):
-        return found
-    return GeneratedEdit(
-        line=found.line, before="", after=found.text, anchor="", section="title_page"
-    )
+            yield from _changes(
+                _blocks(exported, 1), _blocks(text.text, text.line), place
+            )
+        place = place.below(_ANCHOR.findall(exported))
 
 
 def _changes(
-    old: Sequence[_Block], new: Sequence[_Block], above: _Above
-) -> Iterator[GeneratedEdit | _Block]:
-    spans = changed([block.words for block in old], [block.words for block in new])
-    end_line, seen = new[-1].line if new else 0, 0
-    for start, end, new_start, new_end in spans:
+    old: Sequence[Text], new: Sequence[Text], place: GeneratedEdit
+) -> Iterator[GeneratedEdit | Text]:
+    words = ([tuple(block.text.split()) for block in each] for each in (old, new))
+    seen = 0
+    for start, end, new_start, new_end in changed(*words):
         if start == end:
             yield from new[new_start:new_end]
-        else:
-            line = new[new_start].line if new_start < len(new) else end_line
-            above, seen = above.after(old[seen : start + 1]), start + 1
-            yield GeneratedEdit(
-                line=line,
-                anchor=above.anchor,
-                section=above.section,
-                **_difference(old[start:end], new[new_start:new_end]),
-            )
+            continue
+        place = place.below(_ANCHOR.findall("\n".join(_lines(old[seen : start + 1]))))
+        seen = start + 1
+        # Without the lines that stayed at both ends.
+        before, after = _lines(old[start:end]), _lines(new[new_start:new_end])
+        for edge in (0, -1):
+            while before and after and before[edge] == after[edge]:
+                del before[edge], after[edge]
+        line = new[min(new_start, len(new) - 1)].line if new else 0
+        yield replace(
+            place, line=line, before="\n".join(before), after="\n".join(after)
+        )
 
 
-def _difference(old: Sequence[_Block], new: Sequence[_Block]) -> dict[str, str]:
-    """Return the lines that differ, without those that stayed at both ends."""
-    before = [line for block in old for line in block.text.split("\n")]
-    after = [line for block in new for line in block.text.split("\n")]
-    while before and after and before[0] == after[0]:
-        del before[0], after[0]
-    while before and after and before[-1] == after[-1]:
-        del before[-1], after[-1]
-    return {"before": "\n".join(before), "after": "\n".join(after)}
-
-
-def _new(outside: Sequence[GeneratedEdit | _Block], known: str) -> str:
-    """Return the blocks that were added and are not kept already."""
-    blocks = [each.text for each in outside if isinstance(each, _Block)]
-    return "\n\n".join(text for text in blocks if text not in known)
+def _lines(blocks: Sequence[Text]) -> list[str]:
+    return [line for block in blocks for line in block.text.split("\n")]

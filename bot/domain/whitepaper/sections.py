@@ -13,7 +13,7 @@
         draft --> empty: the text was taken out
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Annotated
@@ -27,6 +27,8 @@ from bot.domain.errors import (
 )
 from bot.domain.permissions import Actor, Role
 from bot.domain.records import Column
+from bot.domain.whitepaper.aligning import Piece
+from bot.domain.whitepaper.document import Gap
 from bot.domain.whitepaper.markers import holds_marker
 from bot.domain.whitepaper.values import Section, SectionMode, SectionState
 
@@ -52,10 +54,9 @@ _NEXT = {
 
 
 class StaleTextError(StaleVersionError):
-    """A section was written by somebody else since; both texts are here."""
+    """A section was written by somebody else since."""
 
-    def __init__(self, title: str, *, mine: str, theirs: str, revision: int) -> None:
-        self.mine, self.theirs, self.revision = mine, theirs, revision
+    def __init__(self, title: str) -> None:
         super().__init__(
             f"Somebody else saved {title} while you were writing. Nothing is "
             "overwritten: both texts are kept. Put them together and save again."
@@ -157,19 +158,18 @@ def require_step(kept: Kept, state: SectionState) -> None:
     Raises:
         InvalidTransitionError: there is no such step.
     """
+    part = kept.section
     if state in next_states(kept):
         return
-    title = kept.section.title
-    if kept.section.state is SectionState.EMPTY:
-        message = f"{title} has no text yet: /whitepaper edit {kept.section.key}"
-        raise InvalidTransitionError(message)
-    now, then = _words(kept.section.state), _words(state)
-    message = f"{title} is {now}; it cannot become {then} from there."
-    raise InvalidTransitionError(message)
+    said = f"is {part.state}; it cannot become {state} from there.".replace("_", " ")
+    if part.state is SectionState.EMPTY:
+        said = f"has no text yet: /whitepaper edit {part.key}"
+    raise InvalidTransitionError(f"{part.title} {said}")
 
 
-def _words(state: SectionState) -> str:
-    return state.value.replace("_", " ")
+def is_storable(body: str) -> bool:
+    """Whether both a database and UTF-8 can keep a text."""
+    return not any(sign == "\x00" or "\ud800" <= sign <= "\udfff" for sign in body)
 
 
 def require_writable(section: Section, *, leads: bool = False) -> None:
@@ -199,16 +199,10 @@ def require_storable(body: str) -> None:
         InvalidInputError: it holds what neither a database nor UTF-8 can keep, or a
             line that would break the regions of the exported file.
     """
-    if "\x00" in body or any("\ud800" <= sign <= "\udfff" for sign in body):
+    if not is_storable(body):
         raise InvalidInputError({"body": _UNSTORABLE})
     if holds_marker(body):
         raise InvalidInputError({"body": _MARKER})
-
-
-def lost_by(mode: SectionMode, section: Section) -> bool:
-    """Whether a text would be out of the paper with this mode."""
-    has_text = bool((section.body or "").strip())
-    return mode is SectionMode.GENERATED and has_text
 
 
 def named(typed: str, sections: Sequence[Kept]) -> Kept:
@@ -222,38 +216,73 @@ def named(typed: str, sections: Sequence[Kept]) -> Kept:
     if not wanted:
         message = "Which section? Write its key, number or title: /whitepaper outline"
         raise InvalidInputError({"section": message})
-    for each in sections:
-        if each.section.key == wanted:
-            return each
-    found = _by_place(wanted, sections) or names.matches(wanted, _known(sections))
+    keys = {each.section.key: each for each in sections}
+    places = {str(place): each for place, each in enumerate(sections, start=1)}
+    if exact := keys.get(wanted) or places.get(wanted.rstrip(".").lstrip("0")):
+        return exact
+    known = [*keys.items(), *((each.section.title, each) for each in sections)]
+    found = names.matches(wanted, known)
     if len(found) > 1:
         message = f"Several sections are called that: {_listed(found)}."
         raise InvalidInputError({"section": message})
-    if not found:
-        raise NotFoundError(_nearly(wanted, sections))
-    return found[0]
-
-
-def _by_place(wanted: str, sections: Sequence[Kept]) -> Sequence[Kept]:
-    digits = wanted.rstrip(".").lstrip("0")
-    places = {str(place): each for place, each in enumerate(sections, start=1)}
-    return (places[digits],) if digits in places else ()
-
-
-def _known(sections: Sequence[Kept]) -> list[tuple[str, Kept]]:
-    keys = [(each.section.key, each) for each in sections]
-    return keys + [(each.section.title, each) for each in sections]
-
-
-def _nearly(wanted: str, sections: Sequence[Kept]) -> str:
-    known = dict(_known(sections))
-    close = dict.fromkeys(known[name] for name in names.close(wanted, known))
-    message = f"There is no section {wanted} in this paper."
-    if close:
-        return f"{message} Did you mean {_listed(list(close))}?"
-    return f"{message} All of them: /whitepaper outline"
+    if found:
+        return found[0]
+    by_name = dict(known)
+    close = [*dict.fromkeys(by_name[name] for name in names.close(wanted, by_name))]
+    hint = (
+        f"Did you mean {_listed(close)}?"
+        if close
+        else "All of them: /whitepaper outline"
+    )
+    raise NotFoundError(f"There is no section {wanted} in this paper. {hint}")
 
 
 def _listed(sections: Sequence[Kept]) -> str:
     shown = sections[:5]
     return ", ".join(f"{each.section.title} ({each.section.key})" for each in shown)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Editing:
+    """A section to write: its text, or the reader's own that was not saved yet."""
+
+    kept: Kept
+    unsaved: Unsaved | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Saved:
+    """What became of a text; ``refused`` is set where a newer one was there.
+
+    ``was_agreed``: the group had agreed to the text before. ``remarks`` are what an
+    editor should look at.
+    """
+
+    kept: Kept
+    refused: Unsaved | None = None
+    was_agreed: bool = False
+    remarks: tuple[Gap, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class History:
+    """A section with its texts, the newest first, and who wrote them, by role.
+
+    ``unsaved`` is a text of the reader that waits to be saved.
+    """
+
+    kept: Kept
+    owner: str
+    revisions: tuple[Revision, ...]
+    authors: Mapping[int, str]
+    may_write: bool
+    unsaved: Unsaved | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Difference:
+    """What is different between a text and the one before it."""
+
+    kept: Kept
+    revision: Revision
+    pieces: tuple[Piece, ...]

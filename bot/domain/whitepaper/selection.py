@@ -1,8 +1,10 @@
 """Which practices are printed, why others are not, and whom the paper names."""
 
-from collections import Counter
-from collections.abc import Collection, Iterable
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 
+from bot.domain.clusters import Cluster
 from bot.domain.practices import Attribution, Practice, PracticeStatus, Visibility
 from bot.domain.whitepaper.document import Contributors, Organisation, Withheld
 from bot.domain.whitepaper.values import Snapshot
@@ -25,15 +27,9 @@ def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ..
 
     Consent is given for one licence; under another the author would have to be asked.
     """
-    chosen = (
-        item
-        for item in practices
-        if item.is_printable
-        and item.number
-        and item.consent
-        and item.consent.licence == licence
-    )
-    return tuple(sorted(chosen, key=lambda item: item.number or 0))
+    allowed = (each for each in practices if each.is_printable and each.number)
+    chosen = (e for e in allowed if e.consent and e.consent.licence == licence)
+    return tuple(sorted(chosen, key=lambda each: each.number or 0))
 
 
 def withheld(
@@ -80,29 +76,81 @@ def submitted_by(practice: Practice) -> tuple[str, ...]:
     return tuple(name for name in names if name)
 
 
-def contributors(snapshot: Snapshot, printed: tuple[Practice, ...]) -> Contributors:
+def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributors:
     """Group the printed practices by the organisation that is named for them."""
-    known: dict[str, list[Practice]] = {}
-    for practice in printed:
-        if submitted_by(practice):
-            known.setdefault(practice.content.organisation, []).append(practice)
+    named = [each for each in printed if submitted_by(each)]
+    known = defaultdict(list)
+    for practice in named:
+        known[practice.content.organisation].append(practice)
+    organisations = (
+        Organisation(
+            name=name,
+            countries=distinct(each.content.country for each in known[name]),
+            names=distinct(map(person_named, known[name])),
+            practices=tuple(each.number or 0 for each in known[name]),
+        )
+        for name in sorted(known, key=lambda name: (name.casefold(), name))
+    )
     kinds = Counter(external.kind for external in snapshot.externals)
     return Contributors(
-        organisations=tuple(
-            _organisation(name, known[name])
-            for name in sorted(known, key=lambda name: (name.casefold(), name))
-        ),
+        organisations=tuple(organisations),
         externals=tuple(sorted(kinds.items())),
-        anonymous=sum(not submitted_by(practice) for practice in printed),
+        anonymous=len(printed) - len(named),
     )
 
 
-def _organisation(name: str, practices: list[Practice]) -> Organisation:
-    countries = {item.content.country for item in practices if item.content.country}
-    names = {person_named(item) for item in practices} - {""}
-    return Organisation(
-        name=name,
-        countries=tuple(sorted(countries)),
-        names=tuple(sorted(names)),
-        practices=tuple(item.number for item in practices if item.number),
-    )
+def distinct(names: Iterable[str | None]) -> tuple[str, ...]:
+    """Return those that are given, each once, in alphabetical order."""
+    return tuple(sorted({name for name in names if name}))
+
+
+def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
+    """Return the cluster a practice was submitted for, whatever became of it.
+
+    An anonymous practice is never traced to one.
+    """
+    if attribution(practice) is Attribution.ANONYMOUS:
+        return None
+    if practice.cluster_key:
+        return next(
+            (e for e in snapshot.clusters if e.key == practice.cluster_key), None
+        )
+    return next((e for e in snapshot.clusters if e.id == practice.cluster_id), None)
+
+
+def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:
+    """Yield practices whose organisation says what became of it since.
+
+    Only where the organisation is a cluster that ended: other texts are the author's.
+    """
+    remarks = {
+        known.casefold(): snapshot.lineage.remark(cluster.key)
+        for cluster in snapshot.clusters
+        for known in (cluster.name, cluster.name_original, cluster.acronym)
+        if known and snapshot.lineage.has_ended(cluster.key)
+    }
+    # A name that is in use again speaks of the cluster that has it now.
+    for cluster in snapshot.current:
+        remarks.pop(cluster.name.casefold(), None)
+    for practice in printed:
+        name = practice.content.organisation
+        if remark := remarks.get(name.casefold()):
+            content = replace(practice.content, organisation=f"{name} {remark}")
+            yield replace(practice, content=content)
+        else:
+            yield practice
+
+
+def cluster_remark(practice: Practice, snapshot: Snapshot) -> str:
+    """Return the name of a practice's cluster with what became of it, or nothing.
+
+    Nothing while the cluster goes on, and where the organisation says it already.
+    """
+    lineage, cluster = snapshot.lineage, cluster_of(practice, snapshot)
+    if cluster is None or not lineage.has_ended(cluster.key):
+        return ""
+    organisation = practice.content.organisation.casefold()
+    followers = lineage.followers(cluster.key)
+    if any(lineage.name(key).casefold() in organisation for key in followers):
+        return ""
+    return lineage.historic_name(cluster.key)

@@ -1,17 +1,26 @@
 """The paper's own records, and the snapshot a document is assembled from."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
+from functools import cached_property
 from typing import Annotated
 
 from bot.domain.actions import ActionItem
-from bot.domain.clusters import Cluster, ExternalStakeholder, Network, Source, Theme
+from bot.domain.clusters import (
+    Cluster,
+    ExternalStakeholder,
+    Network,
+    OrganisationStatus,
+    Source,
+    Theme,
+)
 from bot.domain.matching import Offer
-from bot.domain.meetings import Decision, Meeting
+from bot.domain.meetings import Decision, Meeting, MeetingStatus
 from bot.domain.pictures import Picture
 from bot.domain.practices import Practice
-from bot.domain.recommendations import Recommendation
+from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.records import (
     KEY,
     LANGUAGE,
@@ -29,7 +38,7 @@ from bot.domain.records import (
     Verbatim,
 )
 from bot.domain.schemes import Scheme
-from bot.domain.successions import Succession
+from bot.domain.successions import Lineage, Succession
 from bot.domain.whitepaper.credit import Contributor
 
 
@@ -52,6 +61,7 @@ class SectionState(StrEnum):
 
 # What a paper's status says where the program looks at it; the others are the chair's.
 DRAFTING, PUBLISHED = "drafting", "published"
+TITLE_PAGE = "title_page"
 # Mixed sections that say nothing without words of their own.
 _NEEDS_WORDS = {"executive_summary"}
 # These are in the paper once somebody has written them.
@@ -90,19 +100,28 @@ class Section:
         return self.mode is not SectionMode.GENERATED
 
     @property
+    def has_words(self) -> bool:
+        """Whether people wrote something in it."""
+        return bool((self.body or "").strip())
+
+    @property
     def is_unwritten(self) -> bool:
         """Whether people should write it and have not begun."""
         is_theirs = self.mode is SectionMode.HANDWRITTEN or (
             self.mode is SectionMode.MIXED and self.key in _NEEDS_WORDS
         )
-        has_words = bool((self.body or "").strip())
-        return is_theirs and not has_words and self.key not in _OPTIONAL
+        return is_theirs and not self.has_words and self.key not in _OPTIONAL
 
     @property
     def is_left_out(self) -> bool:
         """Whether the paper goes without it: taken out, or optional and not begun."""
-        is_begun = self.mode is not SectionMode.HANDWRITTEN or (self.body or "").strip()
+        is_begun = self.mode is not SectionMode.HANDWRITTEN or self.has_words
         return self.is_removed or (self.key in _OPTIONAL and not is_begun)
+
+    def is_overdue(self, today: date) -> bool:
+        """Whether its day is over and the group has not agreed to it."""
+        is_late = self.due_on is not None and self.due_on < today
+        return is_late and self.state is not SectionState.AGREED
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -159,7 +178,7 @@ class Edition:
         return self.state is EditionState.PUBLISHED
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Snapshot:
     """Everything the paper is made of, read in one transaction.
 
@@ -188,3 +207,30 @@ class Snapshot:
     decisions: tuple[Decision, ...] = ()
     contributors: tuple[Contributor, ...] = ()
     pictures: tuple[Picture, ...] = ()
+
+    @cached_property
+    def lineage(self) -> Lineage:
+        """Who follows whom, with the names as the group has them now."""
+        return Lineage(self.successions, {e.key: e.name for e in self.clusters})
+
+    @cached_property
+    def current(self) -> Sequence[Cluster]:
+        """The clusters of the group as it is now; five that became one are one."""
+        active = (e for e in self.clusters if e.status is OrganisationStatus.ACTIVE)
+        return [each for each in active if not self.lineage.has_ended(each.key)]
+
+    @property
+    def held(self) -> Sequence[Meeting]:
+        """The meetings that took place."""
+        return [each for each in self.meetings if each.status is MeetingStatus.HELD]
+
+    @property
+    def adopted(self) -> Sequence[Recommendation]:
+        """The adopted recommendations by number."""
+        known = sorted(self.recommendations, key=lambda each: each.number)
+        return [each for each in known if each.status is RecommendationStatus.ADOPTED]
+
+    @property
+    def newest(self) -> Edition | None:
+        """The last edition so far."""
+        return self.editions[-1] if self.editions else None

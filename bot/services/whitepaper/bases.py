@@ -1,16 +1,14 @@
 """What an edited draft was made from: an edition, a file's own draft, or sections."""
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from datetime import date
 
 from sqlmodel import Session
 
-from bot.domain.errors import ImportRejectedError
 from bot.domain.whitepaper import Edition, Section, Snapshot
 from bot.domain.whitepaper.editions import before
 from bot.domain.whitepaper.incoming import Incoming, rejected
 from bot.domain.whitepaper.markers import protect, short_sha
-from bot.domain.whitepaper.sections import Kept
 from storage import whitepaper as papers
 from storage.database import Database
 from storage.whitepaper import editions, sections
@@ -22,23 +20,21 @@ _UNKNOWN = (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Base:
-    """``is_exact`` is False where assembled parts have changed since."""
-
-    edition: Edition
-    is_exact: bool = True
-
-
-def find(session: Session, sig_id: int, incoming: Incoming) -> Base:
-    """Return what the file was made from.
+def find(session: Session, sig_id: int, incoming: Incoming) -> tuple[Edition, bool]:
+    """Return what the file was made from, and if its assembled parts are the same.
 
     Raises:
         ImportRejectedError: nobody knows.
     """
-    if not incoming.snapshot:
-        return Base(edition=_given_out(session, sig_id, incoming))
-    found = _known(session, sig_id, incoming)
+    found = None
+    if incoming.snapshot:
+        found = _known(session, sig_id, incoming.snapshot, incoming.version)
+    # Of a whole draft without its number nobody can tell what was edited in it.
+    elif not any(part.text.strip() for part in incoming.texts):
+        then = _sections(session, sig_id, incoming)
+        found = (
+            None if then is None else (_edition("\n".join(map(protect, then))), True)
+        )
     if found is None:
         raise rejected(_UNKNOWN)
     return found
@@ -51,12 +47,9 @@ def went_out(db: Database, sig_id: int, snapshot: str) -> str:
         ImportRejectedError: the group has none with this snapshot.
     """
     with db.read() as session:
-        if found := editions.of_snapshot(session, sig_id, snapshot=snapshot):
-            return found.markdown
-        kept = rows.base(session, sig_id, snapshot=snapshot)
-    if kept is None:
-        raise rejected(_UNKNOWN)
-    return kept[0]
+        if found := _known(session, sig_id, snapshot):
+            return found[0].markdown
+    raise rejected(_UNKNOWN)
 
 
 def keep(
@@ -68,15 +61,8 @@ def keep(
         NotSavedError: the database takes nothing now.
     """
     with db.begin() as session:
-        if _known(session, sig_id, of) is None:
-            rows.add_base(
-                session,
-                sig_id,
-                version=of.version,
-                snapshot=of.snapshot,
-                text=markdown,
-                is_exact=is_exact,
-            )
+        if _known(session, sig_id, of.snapshot, of.version) is None:
+            rows.add_base(session, sig_id, markdown, of, is_exact=is_exact)
 
 
 def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
@@ -85,39 +71,28 @@ def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
     That is today's records with the texts that people had written when the file was
     made. None: the base is known, or the file is of another group.
     """
+    version, snapshot = incoming.version, incoming.snapshot
     with db.read() as session:
-        if not incoming.snapshot or _known(session, sig_id, incoming):
+        if not snapshot or _known(session, sig_id, snapshot, version):
             return None
-        try:
-            then = {each.key: each for each in _sections(session, sig_id, incoming)}
-        except ImportRejectedError:
+        if (found := _sections(session, sig_id, incoming)) is None:
             return None
         today = papers.snapshot(session, sig_id)
+    then = {each.key: each for each in found}
     written = tuple(then.get(each.key, each) for each in today.paper.sections)
-    return replace(
-        today,
-        paper=replace(today.paper, sections=written),
-        editions=before(today.editions, incoming.version),
-    )
+    paper = replace(today.paper, sections=written)
+    return replace(today, paper=paper, editions=before(today.editions, version))
 
 
-def _known(session: Session, sig_id: int, incoming: Incoming) -> Base | None:
-    version, snapshot = incoming.version, incoming.snapshot
-    edition = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
-    if edition is not None:
-        return Base(edition=edition)
+def _known(
+    session: Session, sig_id: int, snapshot: str, version: str = ""
+) -> tuple[Edition, bool] | None:
+    if edition := editions.of_snapshot(
+        session, sig_id, version=version, snapshot=snapshot
+    ):
+        return edition, True
     kept = rows.base(session, sig_id, version=version, snapshot=snapshot)
-    if kept is None:
-        return None
-    markdown, is_exact = kept
-    return Base(edition=_edition(markdown, version), is_exact=is_exact)
-
-
-def _given_out(session: Session, sig_id: int, incoming: Incoming) -> Edition:
-    # A whole draft without its number: nobody can tell what was edited in it.
-    if any(part.text.strip() for part in incoming.texts):
-        raise rejected(_UNKNOWN)
-    return _edition("\n".join(map(protect, _sections(session, sig_id, incoming))))
+    return (_edition(kept[0], version), kept[1]) if kept else None
 
 
 def _edition(markdown: str, version: str = "") -> Edition:
@@ -126,28 +101,26 @@ def _edition(markdown: str, version: str = "") -> Edition:
     )
 
 
-def _sections(session: Session, sig_id: int, incoming: Incoming) -> list[Section]:
-    """Return the file's sections with the texts that they had when it was made."""
+def _sections(
+    session: Session, sig_id: int, incoming: Incoming
+) -> list[Section] | None:
+    """Return the file's sections with their texts of that time, if they are ours."""
     there = {
-        kept.section.key: kept
+        kept.section.key: kept.section
         for is_removed in (True, False)
         for kept in sections.listed(session, sig_id, is_removed=is_removed)
     }
     found = []
     for body in incoming.bodies:
-        kept = there.get(body.key)
-        if kept is None:
-            raise rejected(_UNKNOWN)
-        text = _text(session, kept, body.revision)
-        if short_sha(text) != body.sha:
-            raise rejected(_UNKNOWN)
-        found.append(replace(kept.section, revision=body.revision, body=text))
+        if (part := there.get(body.key)) is None:
+            return None
+        texts = {
+            each.number: each.body for each in sections.revisions(session, part.id)
+        }
+        # Before anybody wrote in it, it had no revision.
+        is_early = body.revision <= min(texts, default=body.revision)
+        text = texts.get(body.revision, "" if is_early else None)
+        if text is None or short_sha(text) != body.sha:
+            return None
+        found.append(replace(part, revision=body.revision, body=text))
     return found
-
-
-def _text(session: Session, kept: Kept, number: int) -> str:
-    """Return what a section said; one that nobody wrote in has no revision yet."""
-    texts = {each.number: each.body for each in sections.revisions(session, kept.id)}
-    if number not in texts and number > min(texts, default=number):
-        raise rejected(_UNKNOWN)
-    return texts.get(number, "")

@@ -1,6 +1,6 @@
 """What the group says about sections: comments, positions of clusters, answers."""
 
-from collections.abc import Iterable
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.errors import InvalidInputError
@@ -10,43 +10,35 @@ from bot.domain.whitepaper import comments as rules
 from bot.domain.whitepaper.comments import (
     ANSWER_LIMIT,
     COMMENT_LIMIT,
+    Board,
     Comment,
     CommentKind,
     CommentState,
+    Overview,
+    Position,
     Said,
     Window,
 )
-from bot.domain.whitepaper.desk import Board, Overview, Position
 from bot.domain.whitepaper.sections import Kept, may_write
 from bot.services.whitepaper import windows
-from bot.services.whitepaper.common import SOMEBODY, find, people, reads_outline
+from bot.services.whitepaper.common import SOMEBODY, find, listed, people, reads_outline
 from bot.services.work import Asked, reads, saves
 from storage import clusters as cluster_rows
 from storage.whitepaper import comments as rows
-from storage.whitepaper import sections as section_rows
 
 
 @reads_outline(Permission.READ_WHITEPAPER)
 def overview(work: Asked) -> Overview:
     """Return where comments are, and the times for comments that are open."""
-    sections = section_rows.listed(work.session, work.sig.id)
-    shown = [each.comment for kept in sections for each in seen(work, kept)]
+    counted = []
+    for kept in listed(work):
+        states = [each.comment.state for each in seen(work, kept)]
+        counted.append((kept, len(states), states.count(CommentState.OPEN)))
     found = rows.windows(work.session, work.sig.id)
     return Overview(
-        sections=tuple(
-            (kept, _count(shown, kept), _count(shown, kept, CommentState.OPEN))
-            for kept in sections
-        ),
+        sections=tuple(counted),
         windows=tuple(each for each in found if each.is_open(work.now)),
         may_open=work.may(Permission.OUTLINE_WHITEPAPER),
-    )
-
-
-def _count(
-    comments: Iterable[Comment], kept: Kept, state: CommentState | None = None
-) -> int:
-    return sum(
-        each.section_id == kept.id and state in {None, each.state} for each in comments
     )
 
 
@@ -94,61 +86,37 @@ def window_of(work: Asked, kept: Kept) -> tuple[Window | None, bool]:
 def seen(work: Asked, kept: Kept) -> tuple[Said, ...]:
     """Return the comments on a section that the caller may see."""
     found = rows.listed(work.session, work.sig.id, section_id=kept.id)
-    if not found:
-        return ()
-    by = _names(work)
-    consolidated = {
-        number
-        for each in found
-        if each.kind is CommentKind.POSITION
-        for number in each.consolidates
-    }
-    said = tuple(_said(work, each, by, consolidated) for each in found)
-    if work.may(Permission.ANSWER_COMMENTS) or may_write(work.caller.actor, kept):
-        return said
+    sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(
+        work.caller.actor, kept
+    )
     return tuple(
         each
-        for each in said
-        if each.is_mine or each.is_ours or each.comment.kind is CommentKind.POSITION
+        for each in (_said(work, found) if found else ())
+        if sees_all or each.is_mine or each.is_ours or each.comment.is_position
     )
 
 
-def _names(work: Asked) -> dict[tuple[str, int | None], str]:
-    clusters = cluster_rows.clusters(work.session, work.sig.id)
-    named: dict[tuple[str, int | None], str] = {
-        ("cluster", each.id): each.name for each in clusters
-    }
-    return named | {("person", each): words for each, words in people(work).items()}
-
-
-def _said(
-    work: Asked,
-    comment: Comment,
-    by: dict[tuple[str, int | None], str],
-    consolidated: set[int],
-) -> Said:
-    is_position = comment.kind is CommentKind.POSITION
-    who = (
-        ("cluster", comment.cluster_id)
-        if is_position
-        else ("person", comment.person_id)
-    )
-    ours = work.caller.actor.cluster_id
-    return Said(
-        comment=comment,
-        by=by.get(who, SOMEBODY),
-        is_mine=not is_position and comment.person_id == work.actor_id,
-        is_ours=ours is not None and comment.cluster_id == ours,
-        taken_up=comment.id in consolidated,
-    )
+def _said(work: Asked, found: Sequence[Comment]) -> Iterator[Said]:
+    """Yield comments as the caller sees them."""
+    clusters = {e.id: e.name for e in cluster_rows.clusters(work.session, work.sig.id)}
+    persons, ours = people(work), work.caller.actor.cluster_id
+    taken_up = {number for e in found if e.is_position for number in e.consolidates}
+    for each in found:
+        by = persons.get(each.person_id or 0, SOMEBODY)
+        yield Said(
+            comment=each,
+            by=clusters.get(each.cluster_id or 0, SOMEBODY) if each.is_position else by,
+            is_mine=not each.is_position and each.person_id == work.actor_id,
+            is_ours=ours is not None and each.cluster_id == ours,
+            taken_up=each.id in taken_up,
+        )
 
 
 @reads(Permission.ANSWER_COMMENTS)
 def to_answer(work: Asked, *, comment_id: int) -> tuple[Kept, Said]:
     """Return a comment with its section, for the form that answers it."""
     found = rows.find(work.session, work.sig.id, comment_id)
-    kept = section_rows.find(work.session, work.sig.id, found.section_id)
-    return kept, _said(work, found, _names(work), set())
+    return find(work, found.section_id), next(_said(work, [found]))
 
 
 _NO_CLUSTER = (
@@ -167,27 +135,29 @@ def comment(work: Asked, *, section_id: int, nonce: str, typed: Values) -> Comme
     The same nonce is the same comment.
     """
     said = _read(Typed(typed))
-    kept = section_rows.find(work.session, work.sig.id, section_id)
-    return say(work, kept, said=said, nonce=nonce)
+    return say(work, find(work, section_id), said=said, nonce=nonce)
 
 
 def say(work: Asked, kept: Kept, *, said: tuple[str, str], nonce: str) -> Comment:
     """Store a comment on a section: its text and what it proposes."""
     window, is_late = window_of(work, kept)
-    text, proposal = said
     new = Comment(
         section_id=kept.id,
         window_id=window.id if window else None,
         person_id=work.actor_id,
         cluster_id=work.caller.actor.cluster_id,
-        text=text,
-        proposal=proposal,
-        is_late=is_late,
-        state=rules.state_of_new(is_late=is_late),
+        text=said[0],
+        proposal=said[1],
     )
-    added = rows.add(work.session, work.sig.id, new, nonce=nonce)
+    added = rows.add(work.session, work.sig.id, new.said(is_late=is_late), nonce=nonce)
     work.log("said", "comment", added.id)
     return added
+
+
+def _cluster_of(work: Asked) -> int:
+    if work.caller.actor.cluster_id is None:
+        raise InvalidInputError({"text": _NO_CLUSTER})
+    return work.caller.actor.cluster_id
 
 
 def _read(form: Typed) -> tuple[str, str]:
@@ -203,17 +173,11 @@ def _read(form: Typed) -> tuple[str, str]:
 def position(work: Asked, *, name: str | int) -> Position:
     """Return what the caller's cluster says of a section so far, for the form."""
     cluster_id = _cluster_of(work)
-    return _position(work, find(work, name), cluster_id)
+    return _position(work, find(work, name), cluster_id)[0]
 
 
-def _cluster_of(work: Asked) -> int:
-    cluster_id = work.caller.actor.cluster_id
-    if cluster_id is None:
-        raise InvalidInputError({"text": _NO_CLUSTER})
-    return cluster_id
-
-
-def _position(work: Asked, kept: Kept, cluster_id: int) -> Position:
+def _position(work: Asked, kept: Kept, cluster_id: int) -> tuple[Position, str]:
+    """Return the position of a cluster, and what makes it one."""
     window, is_late = window_of(work, kept)
     nonce = rules.position_nonce(kept.id, cluster_id, window)
     blank = Comment(
@@ -223,17 +187,16 @@ def _position(work: Asked, kept: Kept, cluster_id: int) -> Position:
         cluster_id=cluster_id,
         text="",
     )
-    return Position(
+    found = Position(
         kept=kept,
         cluster=cluster_rows.cluster(work.session, work.sig.id, cluster_id).name,
         comment=rows.by_nonce(work.session, work.sig.id, nonce) or blank,
         colleagues=tuple(
-            each
-            for each in seen(work, kept)
-            if each.is_ours and each.comment.kind is CommentKind.COMMENT
+            e for e in seen(work, kept) if e.is_ours and not e.comment.is_position
         ),
         is_late=is_late,
     )
+    return found, nonce
 
 
 @saves(Permission.COMMENT_WHITEPAPER)
@@ -247,40 +210,25 @@ def save_position(
     cluster_id, form = _cluster_of(work), Typed(typed)
     text, proposal = _read(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
-    kept = section_rows.find(work.session, work.sig.id, section_id)
-    known = _position(work, kept, cluster_id)
-    taken = {str(each.comment.id): each.comment.id for each in known.colleagues}
-    wanted = replace(
-        known.comment,
-        person_id=work.actor_id,
-        text=text,
-        proposal=proposal,
-        consolidates=tuple(taken[each] for each in form.choices("consolidates", taken)),
-        is_late=known.is_late,
-        state=rules.state_of_new(is_late=known.is_late),
-    )
+    known, nonce = _position(work, find(work, section_id), cluster_id)
+    taken = {str(each.comment.id) for each in known.colleagues}
+    chosen = form.choices("consolidates", taken)
     form.require()
-    if _is_same(wanted, known.comment):
+    numbers = tuple(map(int, chosen))
+    wanted = replace(known.comment, text=text, proposal=proposal, consolidates=numbers)
+    if wanted == known.comment:
         return known
+    wanted = replace(wanted.said(is_late=known.is_late), person_id=work.actor_id)
     if known.comment.version != version:
         return replace(known, refused=wanted)
-    saved = _store(work, kept, wanted)
+    if wanted.id:
+        saved = rows.save(work.session, wanted)
+    else:
+        saved = rows.add(
+            work.session, work.sig.id, replace(wanted, version=_FIRST), nonce=nonce
+        )
     work.log("stated", "comment", saved.id)
     return replace(known, comment=saved)
-
-
-def _is_same(wanted: Comment, known: Comment) -> bool:
-    said = (known.text, known.proposal, known.consolidates)
-    return said == (wanted.text, wanted.proposal, wanted.consolidates)
-
-
-def _store(work: Asked, kept: Kept, wanted: Comment) -> Comment:
-    if wanted.id:
-        return rows.save(work.session, wanted)
-    window, _ = window_of(work, kept)
-    nonce = rules.position_nonce(kept.id, wanted.cluster_id or 0, window)
-    new = replace(wanted, version=_FIRST)
-    return rows.add(work.session, work.sig.id, new, nonce=nonce)
 
 
 @saves(Permission.ANSWER_COMMENTS)

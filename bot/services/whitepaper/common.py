@@ -1,22 +1,18 @@
 """What all steps of writing the paper share: its sections, and who is who."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
+from dataclasses import replace
 
 from sqlmodel import Session
 
-from bot.domain import names
 from bot.domain.clock import Clock
-from bot.domain.clusters import Cluster
 from bot.domain.errors import NotAllowedError
-from bot.domain.members import Member
 from bot.domain.permissions import Permission
-from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper import Paper
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
+from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, first_paper
 from bot.domain.whitepaper.sections import Kept, may_write, named
 from bot.services.callers import Caller, require_permission
-from bot.services.work import Asked, Does, P, T, UseCase, reads
+from bot.services.work import Asked, Does, P, T, UseCase, Work, reads
 from bot.services.work import named as called
 from storage import clusters as cluster_rows
 from storage import members as member_rows
@@ -35,22 +31,15 @@ def ensure(session: Session, sig: Sig) -> int:
     rows.lock_outline(session, sig.id)
     known = paper_rows.paper(session, sig.id)
     if known is None:
-        known = Paper(
-            title=f"White paper of the {sig.name}",
-            licence=sig.licence,
-            language=sig.language,
-            sections=DEFAULT_SECTIONS,
-        )
-        known = paper_rows.add_paper(session, sig.id, known)
+        new = replace(first_paper(sig), sections=DEFAULT_SECTIONS)
+        known = paper_rows.add_paper(session, sig.id, new)
     elif not known.sections and not rows.listed(session, sig.id, is_removed=True):
         for section in DEFAULT_SECTIONS:
             rows.add(session, known.id, section)
     return known.id
 
 
-def reads_outline(
-    permission: Permission,
-) -> Callable[[Does[P, T]], UseCase[P, T]]:
+def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T]]:
     """Do as ``reads``; a group that has no outline yet gets the default one first."""
 
     def make(does: Does[P, T]) -> UseCase[P, T]:
@@ -85,7 +74,30 @@ def find(work: Asked, name: str | int) -> Kept:
     """
     if isinstance(name, int):
         return rows.find(work.session, work.sig.id, name)
-    return named(name, rows.listed(work.session, work.sig.id))
+    return named(name, listed(work))
+
+
+def listed(work: Work, *, is_removed: bool = False) -> tuple[Kept, ...]:
+    """Return the sections of the paper in order, or those taken out of it."""
+    return rows.listed(work.session, work.sig.id, is_removed=is_removed)
+
+
+def write(work: Work, kept: Kept, body: str, base: int, reason: str) -> int:
+    """Store a text that was made from the revision ``base``, and return its number."""
+    return rows.write(
+        work.session,
+        kept.id,
+        body,
+        author_id=work.actor_id,
+        reason=reason,
+        base_revision=base,
+        now=work.now,
+    )
+
+
+def is_writer(work: Asked, kept: Kept) -> bool:
+    """Whether the caller may write this section today."""
+    return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, kept)
 
 
 def require_writer(work: Asked, kept: Kept) -> None:
@@ -103,20 +115,6 @@ def require_writer(work: Asked, kept: Kept) -> None:
     )
 
 
-def check_title(form: Typed, title: str, others: Sequence[Kept]) -> None:
-    """Complain about a title that reads the same as that of another section."""
-    pairs = [(each.section.title, each) for each in others]
-    if found := names.same_as(title, pairs):
-        said = f"This reads the same as {found.section.title}; choose another title."
-        form.complain("title", said)
-
-
-def everything(work: Asked) -> tuple[Kept, ...]:
-    """Return all sections of the paper, those taken out last."""
-    here = rows.listed(work.session, work.sig.id)
-    return here + rows.listed(work.session, work.sig.id, is_removed=True)
-
-
 def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
     """Return who should write a section, by role or cluster and never by name."""
     if kept.owner_person_id is not None and not kept.has_lost_owner:
@@ -126,16 +124,12 @@ def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
 
 def people(work: Asked) -> Mapping[int, str]:
     """Return what everybody of the group is, by cluster and role."""
-    found = cluster_rows.clusters(work.session, work.sig.id)
-    clusters = {each.id: each for each in found}
-    return {
-        each.person.id: _words(each, clusters)
-        for each in member_rows.roster(work.session, work.sig.id)
-    }
-
-
-def _words(member: Member, clusters: Mapping[int, Cluster]) -> str:
-    place = member.place
-    role = place.role.replace("_", " ")
-    cluster = clusters.get(place.cluster_id or 0)
-    return f"{cluster.name} ({role})" if cluster else f"the {role}"
+    names = {e.id: e.name for e in cluster_rows.clusters(work.session, work.sig.id)}
+    found = {}
+    for each in member_rows.roster(work.session, work.sig.id):
+        role, name = (
+            each.place.role.replace("_", " "),
+            names.get(each.place.cluster_id or 0),
+        )
+        found[each.person.id] = f"{name} ({role})" if name else f"the {role}"
+    return found

@@ -3,15 +3,16 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import StaleVersionError
 from bot.domain.members import account_in
 from bot.domain.permissions import Permission
 from bot.domain.practices import Attribution
-from bot.domain.whitepaper.credit import Contributor, Crediting, CreditRole, in_order
+from bot.domain.whitepaper.credit import Crediting, in_order
 from bot.domain.whitepaper.selection import attribution, printable
 from bot.services.work import Asked, reads, saves
 from storage import members as member_rows
 from storage.practices.outlines import outlines
+from storage.queries import only
 from storage.whitepaper import credit as rows
 
 _NOBODY = "I do not know this person in this group. Name them like this: @name"
@@ -20,9 +21,11 @@ _NOBODY = "I do not know this person in this group. Name them like this: @name"
 @reads(Permission.READ_WHITEPAPER)
 def to_correct(work: Asked, *, text: str = "") -> Crediting:
     """Return somebody's roles for the form; without a name the caller's own."""
-    named = text.strip()
-    person_id = _person(work, named) if named else work.caller.person.id
-    return _theirs(work, person_id)
+    if not text.strip():
+        return _theirs(work, work.caller.person.id)
+    account = account_in(text.strip()) or ""
+    found = member_rows.in_group(work.session, work.sig.id, user_id=account)
+    return _theirs(work, only(found, _NOBODY).id)
 
 
 @saves(Permission.READ_WHITEPAPER)
@@ -35,7 +38,7 @@ def correct(
     both.
     """
     known = _theirs(work, person_id)
-    roles = in_order([role for role in CreditRole if role in chosen])
+    roles = in_order(chosen)
     try:
         rows.correct(
             work.session,
@@ -61,16 +64,15 @@ def _theirs(work: Asked, person_id: int) -> Crediting:
     return _crediting(work, person_id)
 
 
-def _person(work: Asked, text: str) -> int:
-    account = account_in(text) or ""
-    found = member_rows.in_group(work.session, work.sig.id, user_id=account)
-    if not found:
-        raise NotFoundError(_NOBODY)
-    return found[0].id
-
-
 def _crediting(work: Asked, person_id: int) -> Crediting:
-    found, traced = _contributor(work, person_id), _traced(work)
+    everybody = rows.contributors(work.session, work.sig.id)
+    found = only([each for each in everybody if each.person_id == person_id], _NOBODY)
+    known = (each.practice for each in outlines(work.session, work.sig.id))
+    traced = {
+        practice.number or 0
+        for practice in printable(known, work.sig.licence)
+        if practice.cluster_id and attribution(practice) is not Attribution.ANONYMOUS
+    }
     return Crediting(
         person_id=person_id,
         user_id=member_rows.person(work.session, person_id).user_id or "",
@@ -78,21 +80,4 @@ def _crediting(work: Asked, person_id: int) -> Crediting:
         roles=in_order(found.roles(traced)),
         is_own=person_id == work.caller.person.id,
         version=found.version,
-    )
-
-
-def _contributor(work: Asked, person_id: int) -> Contributor:
-    for each in rows.contributors(work.session, work.sig.id):
-        if each.person_id == person_id:
-            return each
-    raise NotFoundError(_NOBODY)
-
-
-def _traced(work: Asked) -> frozenset[int]:
-    """Return the practices that are printed and not anonymous."""
-    known = (each.practice for each in outlines(work.session, work.sig.id))
-    return frozenset(
-        practice.number or 0
-        for practice in printable(known, work.sig.licence)
-        if practice.cluster_id and attribution(practice) is not Attribution.ANONYMOUS
     )

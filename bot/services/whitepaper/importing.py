@@ -19,7 +19,6 @@ from bot.domain.whitepaper.conflicts import (
     ConflictState,
     ImportState,
     PaperImport,
-    Pick,
     nonce,
     preview_of,
     remark,
@@ -32,10 +31,11 @@ from bot.domain.whitepaper.roundtrip import (
     plan,
 )
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
+from bot.domain.whitepaper.values import TITLE_PAGE
 from bot.services.callers import Caller, require_permission
 from bot.services.whitepaper import bases, proposing
 from bot.services.whitepaper.commenting import say
-from bot.services.whitepaper.common import ensure
+from bot.services.whitepaper.common import ensure, listed, write
 from bot.services.work import Asked, Work, reads, saves
 from storage.database import Database
 from storage.whitepaper import imports as rows
@@ -43,7 +43,6 @@ from storage.whitepaper import sections
 
 # Long enough for a holiday; what nobody wanted then is not kept any longer.
 _KEPT = timedelta(days=60)
-_UNPLACED_TITLE = "Unplaced text"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,15 +53,6 @@ class Looked:
     name: str
     plan: Plan
     is_taken: bool = False
-
-
-def require_importable(clock: Clock, caller: Caller) -> None:
-    """Let pass whoever may take an edited draft back.
-
-    Raises:
-        NotAllowedError: the caller may not.
-    """
-    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
 
 
 def look(
@@ -82,15 +72,9 @@ def look(
         ImportRejectedError: it is no draft of this group, or its markers are broken.
         NotAllowedError: the caller may not.
     """
-    require_importable(clock, caller)
-    return look_for(
-        db,
-        caller.sig,
-        file_name=file_name,
-        data=data,
-        notes=notes,
-        by=caller.person.id,
-    )
+    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
+    by = caller.person.id
+    return look_for(db, caller.sig, file_name=file_name, data=data, notes=notes, by=by)
 
 
 def look_for(
@@ -112,17 +96,16 @@ def look_for(
     # Nobody waits for a large draft to be compared: that is before the writing begins.
     with db.read() as session:
         found = planned(session, sig.id, data, notes)
+    new = PaperImport(
+        person_id=by,
+        name=file_name,
+        text=decoded(data),
+        preview=preview_of(found),
+        notes=tuple(notes),
+    )
     with db.begin() as session:
-        kept = rows.add(
-            session,
-            sig.id,
-            person_id=by,
-            name=file_name,
-            text=decoded(data),
-            preview=preview_of(found),
-            notes=notes,
-        )
-    return Looked(import_id=kept.id, name=file_name, plan=found)
+        import_id = rows.add_import(session, sig.id, new)
+    return Looked(import_id=import_id, name=file_name, plan=found)
 
 
 def take(db: Database, clock: Clock, caller: Caller, *, import_id: int) -> Looked:
@@ -136,7 +119,7 @@ def take(db: Database, clock: Clock, caller: Caller, *, import_id: int) -> Looke
         NotAllowedError: the caller may not.
         NotFoundError: it is not kept any more.
     """
-    require_importable(clock, caller)
+    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
     return take_for(db, clock, caller.sig, import_id=import_id, by=caller.person.id)
 
 
@@ -163,7 +146,7 @@ def discard(work: Asked, *, import_id: int) -> str:
     kept = rows.lock(work.session, work.sig.id, import_id)
     if kept.state is ImportState.TAKEN:
         raise InvalidTransitionError(f"{kept.name} is in the paper already.")
-    rows.change(work.session, replace(kept, state=ImportState.DISCARDED))
+    rows.change(work.session, kept, state=ImportState.DISCARDED)
     return kept.name
 
 
@@ -183,13 +166,13 @@ def planned(
     """
     incoming = read(data)
     current = [kept.section for kept in sections.listed(session, sig_id)]
-    base = bases.find(session, sig_id, incoming)
-    found = plan(incoming, base.edition, current, is_exact=base.is_exact)
+    edition, is_exact = bases.find(session, sig_id, incoming)
+    found = plan(incoming, edition, current, is_exact=is_exact)
     return replace(found, generated=(*found.generated, *notes))
 
 
-def kept_file(work: Work, import_id: int) -> PaperImport:
-    """Return an edited draft that nobody else takes or discards until the commit.
+def kept_file(work: Work, import_id: int) -> tuple[PaperImport, Plan]:
+    """Return an edited draft that nobody else takes or discards, and what it changes.
 
     Raises:
         InvalidTransitionError: it was discarded.
@@ -199,79 +182,47 @@ def kept_file(work: Work, import_id: int) -> PaperImport:
     if kept.state is ImportState.DISCARDED:
         message = f"{kept.name} was discarded. Add it again: /whitepaper import"
         raise InvalidTransitionError(message)
-    return kept
+    return kept, planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
 
 
 def _take(work: Work, import_id: int) -> Looked:
-    kept = kept_file(work, import_id)
-    found = planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
+    kept, found = kept_file(work, import_id)
     looked = Looked(import_id=kept.id, name=kept.name, plan=found)
     if kept.state is not ImportState.TAKEN:
         if preview_of(found) != kept.preview:
-            rows.change(work.session, replace(kept, preview=preview_of(found)))
+            rows.change(work.session, kept, preview=preview_of(found))
             return looked
         _store(work, kept, found)
     return replace(looked, is_taken=True)
 
 
 def _store(work: Work, kept: PaperImport, found: Plan) -> None:
-    session, sig = work.session, work.sig
-    ensure(session, sig)
-    there = {each.section.key: each for each in sections.listed(session, sig.id)}
+    paper_id = ensure(work.session, work.sig)
+    there = {each.section.key: each for each in listed(work)}
     reason = f"Edited draft {found.version}: {kept.name}"[:REASON_LIMIT]
     for edit in found.taken:
-        _write(work, there[edit.key], edit.result, edit.revision, reason=reason)
+        write(work, there[edit.key], edit.result, edit.revision, reason)
     for edit in found.conflicts:
-        section = there.get(edit.key)
-        conflict = Conflict(
-            id=0,
-            section_id=section.id if section else None,
-            key=edit.key,
-            title=edit.title,
-            fate=edit.fate,
-            base=edit.base,
-            current=edit.current,
-            edited=edit.edited,
-            revision=edit.revision,
-        )
-        rows.add_conflict(session, sig.id, kept.id, conflict=conflict)
+        section_id = there[edit.key].id if edit.key in there else None
+        rows.add_conflict(work.session, work.sig.id, kept.id, edit, section_id)
     if found.unplaced:
-        unplaced = there.get(UNPLACED) or _make_room(session, sig)
-        text = "\n\n".join(filter(None, [unplaced.body, found.unplaced]))
-        _write(work, unplaced, text, unplaced.section.revision, reason=reason)
-    rows.change(session, replace(kept, state=ImportState.TAKEN))
+        room = there.get(UNPLACED) or _make_room(work, paper_id)
+        text = "\n\n".join(filter(None, [room.body, found.unplaced]))
+        write(work, room, text, room.section.revision, reason)
+    rows.change(work.session, kept, state=ImportState.TAKEN)
     work.log("imported", "paper_import", kept.id)
 
 
-def _write(work: Work, kept: Kept, body: str, revision: int, *, reason: str) -> None:
-    sections.write(
-        work.session,
-        kept.id,
-        body,
-        author_id=work.actor_id,
-        reason=reason,
-        base_revision=revision,
-        now=work.now,
-    )
-
-
-def _make_room(session: Session, sig: Sig) -> Kept:
+def _make_room(work: Work, paper_id: int) -> Kept:
     """Return the section for text that stood nowhere, last in the outline."""
-    for kept in sections.listed(session, sig.id, is_removed=True):
+    for kept in listed(work, is_removed=True):
         if kept.section.key == UNPLACED:
-            sections.change(session, kept, removed_at=None)
-            return sections.find(session, sig.id, kept.id)
-    paper_id, there = ensure(session, sig), sections.listed(session, sig.id)
-    new = Section(
-        key=UNPLACED,
-        title=_UNPLACED_TITLE,
-        position=max((each.section.position for each in there), default=0) + 1,
-        mode=SectionMode.HANDWRITTEN,
-    )
-    return sections.find(session, sig.id, sections.add(session, paper_id, new))
-
-
-_REASON = "Chosen between two texts"
+            sections.change(work.session, kept, removed_at=None)
+            return kept
+    last = max((each.section.position for each in listed(work)), default=0)
+    by_hand = SectionMode.HANDWRITTEN
+    new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
+    return Kept(section=replace(new, id=sections.add(work.session, paper_id, new)))
 
 
 @reads(Permission.IMPORT_WHITEPAPER)
@@ -289,8 +240,7 @@ def to_settle(work: Asked, *, conflict_id: int) -> Choice:
 def _choice(work: Asked, conflict_id: int) -> Choice:
     found = rows.conflict(work.session, work.sig.id, conflict_id)
     found.require_open()
-    there = sections.listed(work.session, work.sig.id)
-    kept = next((each for each in there if each.section.key == found.key), None)
+    kept = next((each for each in listed(work) if each.section.key == found.key), None)
     return Choice(conflict=found, kept=kept)
 
 
@@ -305,37 +255,15 @@ def settle(work: Asked, *, chosen: Chosen) -> Choice:
     choice = _choice(work, chosen.conflict_id)
     if choice.revision != chosen.base_revision:
         return choice
-    chosen.require_nothing_lost(choice)
-    body, state = _text(choice, chosen), ConflictState.KEPT
+    body, state = chosen.text_of(choice), ConflictState.KEPT
     if choice.kept is not None and body != choice.current:
         state = ConflictState.TAKEN
-        sections.write(
-            work.session,
-            choice.kept.id,
-            body,
-            author_id=work.actor_id,
-            reason=_REASON,
-            base_revision=choice.revision,
-            now=work.now,
-        )
-    rows.settle(
+        write(work, choice.kept, body, choice.revision, "Chosen between two texts")
+    rows.choose(
         work.session, choice.conflict, state=state, person_id=work.caller.person.id
     )
     work.log("settled", "section_conflict", choice.conflict.id)
     return replace(choice, is_settled=True)
-
-
-def _text(choice: Choice, chosen: Chosen) -> str:
-    match chosen.pick:
-        case Pick.STORED:
-            return choice.current
-        case Pick.FROM_FILE:
-            return choice.conflict.edited
-        case Pick.MINE:
-            return chosen.body
-
-
-_FIRST = "title_page"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -351,15 +279,17 @@ def keep_as_comments(
     work: Asked, *, import_id: int, most: int = MOST_REMARKS
 ) -> Remarked:
     """Make a comment of each edit that an import does not take; twice is once."""
-    kept = kept_file(work, import_id)
-    found = planned(work.session, work.sig.id, kept.text.encode(), kept.notes)
+    kept, found = kept_file(work, import_id)
     ensure(work.session, work.sig)
-    listed = sections.listed(work.session, work.sig.id)
-    there = {each.section.key: each for each in listed}
+    there = {each.section.key: each for each in listed(work)}
     titles = []
     for edit in found.generated[:most]:
         # A section that was taken out since has no comments any more.
-        about = there.get(edit.section) or there.get(_FIRST) or listed[0]
+        about = (
+            there.get(edit.section)
+            or there.get(TITLE_PAGE)
+            or next(iter(there.values()))
+        )
         said = remark(edit, file_name=kept.name)
         made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
         proposing.pass_on(work, made, anchor=edit.anchor)

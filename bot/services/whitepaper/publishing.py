@@ -4,16 +4,13 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date
 
-from sqlmodel import Session
-
 from bot.domain.errors import (
-    InvalidInputError,
     InvalidTransitionError,
     StaleVersionError,
 )
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.text import normalise
+from bot.domain.registers.typed import Typed
 from bot.domain.whitepaper import (
     DRAFTING,
     PUBLISHED,
@@ -24,21 +21,16 @@ from bot.domain.whitepaper import (
     Snapshot,
     assemble,
 )
-from bot.domain.whitepaper.coverage import (
-    Readiness,
-    has_unplaced,
-    next_publication,
-    require_withdrawable,
-)
-from bot.domain.whitepaper.sections import Kept, may_write
+from bot.domain.whitepaper.coverage import Readiness, has_unplaced
+from bot.domain.whitepaper.editions import next_publication, require_withdrawable
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
 from bot.services.told import tells
-from bot.services.whitepaper.common import reads_outline
+from bot.services.whitepaper.common import is_writer, listed, reads_outline
 from bot.services.work import Asked, Work, reads, saves
 from storage import practices as practice_rows
 from storage import whitepaper as rows
-from storage.whitepaper import comments, editions, imports, sections
+from storage.whitepaper import comments, editions, imports
 
 REASON_LIMIT = 500
 _BLOCKED = "The paper cannot be published yet. What is in the way: /whitepaper status"
@@ -68,7 +60,8 @@ def to_publish(work: Asked) -> tuple[Snapshot, date, Readiness]:
     """Return what would be published, the day it speaks of, and what is in the way."""
     snapshot = rows.snapshot(work.session, work.sig.id)
     found = _readiness(work, snapshot)
-    if not _is_published(snapshot):
+    newest = snapshot.newest
+    if not (newest and newest.is_published and snapshot.paper.is_published):
         paper = replace(snapshot.paper, status=PUBLISHED, version=found.version)
         snapshot = replace(snapshot, paper=paper)
     return snapshot, work.today, found
@@ -86,7 +79,7 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
         if known.is_published and known.sha256 == edition.sha256:
             return known
     printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
-    if not printed or _waits(session, sig.id):
+    if not printed or imports.conflicts(session, sig.id) or has_unplaced(listed(work)):
         raise InvalidTransitionError(_BLOCKED)
     if {each.number for each in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
@@ -94,7 +87,7 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
     kept = editions.add(session, sig.id, settled, pictures=publication.pictures)
     for practice in printed:
         practices.publish(work, practice.id)
-    _set_status(session, sig.id, PUBLISHED, version=kept.version)
+    _set_status(work, PUBLISHED, kept.version)
     work.log("published", "edition", kept.id)
     return kept
 
@@ -102,7 +95,7 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
 @reads(Permission.PUBLISH_WHITEPAPER)
 def to_withdraw(work: Asked, *, version: str) -> Edition:
     """Return a published edition, for the form; "" is the newest."""
-    return _withdrawable(work.session, work.sig.id, version)
+    return _withdrawable(work, version)
 
 
 @saves(Permission.PUBLISH_WHITEPAPER)
@@ -111,18 +104,17 @@ def withdraw(work: Asked, *, version: str, reason: str) -> Edition:
 
     Copies that people have cannot be recalled.
     """
-    session, said, gone = work.session, _reason(reason), EditionState.WITHDRAWN
-    found = _withdrawable(session, work.sig.id, version)
-    editions.settle(session, found, gone, said=said, now=work.now)
-    _set_status(session, work.sig.id, DRAFTING)
+    form = Typed({"reason": reason})
+    said = form.text("reason", REASON_LIMIT, missing="Say why: the group reads it.")
+    form.require()
+    found, state = _withdrawable(work, version), EditionState.WITHDRAWN
+    gone = replace(found, state=state, said=said or "", settled_at=work.now)
+    editions.settle(work.session, found, gone)
+    _set_status(work, DRAFTING)
     work.log("withdrew", "edition", found.id)
-    work.send(
-        MessageKind.EDITION_WITHDRAWN,
-        found.id,
-        to=work.sig.channel_id,
-        key=f"edition:{found.id}:withdrawn",
-    )
-    return replace(found, state=gone, said=said, settled_at=work.now)
+    key = f"edition:{found.id}:withdrawn"
+    work.send(MessageKind.EDITION_WITHDRAWN, found.id, to=work.sig.channel_id, key=key)
+    return gone
 
 
 @tells
@@ -132,74 +124,39 @@ def for_message(work: Work, message: Message) -> Edition | None:
     return next((each for each in known if each.id == message.object_id), None)
 
 
-def _is_published(snapshot: Snapshot) -> bool:
-    newest = snapshot.editions[-1] if snapshot.editions else None
-    return newest is not None and newest.is_published and snapshot.paper.is_published
-
-
 def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
-    session, sig_id = work.session, work.sig.id
-    document = assemble(snapshot, as_of=work.today)
-    allowed = frozenset(each for each in Permission if work.may(each))
-    listed = sections.listed(session, sig_id)
+    document, here = assemble(snapshot, as_of=work.today), listed(work)
+    unwritten = (e for e in here if e.section.is_unwritten and not e.section.locked)
     return Readiness(
         today=work.today,
         version=next_publication(snapshot.editions),
-        newest=snapshot.editions[-1] if snapshot.editions else None,
-        sections=listed,
+        newest=snapshot.newest,
+        sections=here,
         gaps=document.missing,
         practices=document.counts.practices,
-        conflicts=len(imports.conflicts(session, sig_id)),
-        comments=sum(comments.open_counts(session, sig_id).values()),
-        allowed=allowed,
-        to_write=tuple(
-            each.section.key
-            for each in listed
-            if each.section.is_unwritten and _takes_text(work, each)
-        ),
+        conflicts=len(imports.conflicts(work.session, work.sig.id)),
+        comments=sum(comments.open_counts(work.session, work.sig.id).values()),
+        allowed=frozenset(filter(work.may, Permission)),
+        to_write=tuple(each.section.key for each in unwritten if is_writer(work, each)),
     )
 
 
-def _takes_text(work: Asked, kept: Kept) -> bool:
-    """Whether the caller could write this section now."""
-    is_theirs = may_write(work.caller.actor, kept) and not kept.section.locked
-    return is_theirs and work.may(Permission.WRITE_SECTION)
-
-
-def _waits(session: Session, sig_id: int) -> bool:
-    """Whether a text waits for a choice or a place; nothing is assembled for that."""
-    return bool(imports.conflicts(session, sig_id)) or has_unplaced(
-        sections.listed(session, sig_id)
+def _withdrawable(work: Work, version: str) -> Edition:
+    known = () if version else editions.all_editions(work.session, work.sig.id)
+    published = [each for each in known if each.is_published]
+    found = (
+        published[-1]
+        if published
+        else editions.find(work.session, work.sig.id, version)
     )
-
-
-def _withdrawable(session: Session, sig_id: int, version: str) -> Edition:
-    if version:
-        found = editions.find(session, sig_id, version)
-    else:
-        known = editions.all_editions(session, sig_id)
-        published = [each for each in known if each.is_published]
-        found = published[-1] if published else editions.find(session, sig_id, "")
     require_withdrawable(found)
     return found
 
 
-def _reason(typed: str) -> str:
-    said = normalise(typed).strip()
-    if not said:
-        raise InvalidInputError({"reason": "Say why: the group reads it."})
-    if len(said) > REASON_LIMIT:
-        message = f"That is {len(said)} characters; {REASON_LIMIT} fit here."
-        raise InvalidInputError({"reason": message})
-    return said
-
-
-def _set_status(
-    session: Session, sig_id: int, status: str, *, version: str | None = None
-) -> None:
-    known = rows.paper(session, sig_id)
+def _set_status(work: Work, status: str, version: str | None = None) -> None:
+    known = rows.paper(work.session, work.sig.id)
     if known is None:
-        title = f"White paper of group {sig_id}"
-        known = rows.add_paper(session, sig_id, Paper(title=title))
+        new = Paper(title=f"White paper of group {work.sig.id}")
+        known = rows.add_paper(work.session, work.sig.id, new)
     changed = replace(known, status=status, version=version or known.version)
-    rows.update_paper(session, sig_id, replace(changed, sections=()))
+    rows.update_paper(work.session, work.sig.id, replace(changed, sections=()))

@@ -2,6 +2,7 @@
 
 from datetime import datetime, timedelta
 
+from bot.domain.errors import InvalidInputError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
@@ -13,11 +14,10 @@ from bot.domain.whitepaper.comments import (
     CommentState,
     Opened,
     Window,
-    require_later,
 )
 from bot.domain.whitepaper.sections import Kept
 from bot.services.told import tells
-from bot.services.whitepaper.common import reads_outline
+from bot.services.whitepaper.common import listed, reads_outline
 from bot.services.work import Asked, Work, saves
 from storage import members as member_rows
 from storage import outbox
@@ -30,7 +30,7 @@ _USEFUL = timedelta(days=14)
 @reads_outline(Permission.OUTLINE_WHITEPAPER)
 def to_open(work: Asked) -> tuple[Kept, ...]:
     """Return the sections that a time for comments may be about."""
-    return section_rows.listed(work.session, work.sig.id)
+    return listed(work)
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
@@ -39,7 +39,7 @@ def open_window(work: Asked, *, nonce: str, typed: Values) -> Window:
 
     What came too late for the last edition, and has no answer yet, is open again.
     """
-    here = section_rows.listed(work.session, work.sig.id)
+    here = listed(work)
     known = {each.section.key for each in here}
     window = _read(work, Typed(typed), known, nonce=nonce)
     covered = [each.id for each in here if window.covers(each.section.key)]
@@ -61,7 +61,8 @@ def _read(work: Asked, form: Typed, known: set[str], *, nonce: str) -> Window:
     note = form.text("note", NOTE_LIMIT) or ""
     form.require()
     closes_at = work.sig.end_of(until or work.now.date())
-    require_later(closes_at, work.now)
+    if closes_at <= work.now:
+        raise InvalidInputError({"until": "This day is over. Choose a later one."})
     return Window(
         nonce=nonce,
         sections=sections,
@@ -104,13 +105,9 @@ def opened_for_message(work: Work, message: Message) -> Opened | None:
     found = rows.window(work.session, work.sig.id, message.object_id)
     if not found.is_open(work.now):
         return None
-    titles = tuple(
-        each.section.title
-        for each in section_rows.listed(work.session, work.sig.id)
-        if each.section.key in found.sections
-    )
-    said = rows.listed(work.session, work.sig.id)
-    count = sum(each.window_id == found.id for each in said)
+    about = (e.section for e in listed(work) if e.section.key in found.sections)
+    titles = tuple(each.title for each in about)
+    count = len(rows.listed(work.session, work.sig.id, window_id=found.id))
     return Opened(window=found, titles=titles, zone=work.sig.zone, comments=count)
 
 

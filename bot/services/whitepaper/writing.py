@@ -6,23 +6,28 @@ from bot.domain.permissions import Permission
 from bot.domain.text import normalise_line
 from bot.domain.whitepaper import SectionState
 from bot.domain.whitepaper.aligning import compared
-from bot.domain.whitepaper.desk import Difference, Editing, History, Saved
-from bot.domain.whitepaper.handwriting import structure_remarks
+from bot.domain.whitepaper.coverage import structure_remarks
 from bot.domain.whitepaper.sections import (
     REASON_LIMIT,
+    Difference,
+    Editing,
+    History,
     Kept,
+    Saved,
     StaleTextError,
     Unsaved,
-    may_write,
+    is_storable,
     require_writable,
 )
 from bot.services.callers import Caller
 from bot.services.whitepaper.common import (
     find,
+    is_writer,
     owner_words,
     people,
     reads_outline,
     require_writer,
+    write,
 )
 from bot.services.work import Asked, reads, saves
 from storage.database import Database
@@ -67,7 +72,10 @@ def save(
         NotAllowedError: it is somebody else's to write.
         NotFoundError: there is no such section.
     """
-    typed = Unsaved(body=body, reason=_reason(reason), base_revision=base_revision)
+    reason = normalise_line(reason)
+    if len(reason) > REASON_LIMIT:
+        raise InvalidInputError({"reason": _TOO_LONG.format(REASON_LIMIT, len(reason))})
+    typed = Unsaved(body=body, reason=reason, base_revision=base_revision)
     try:
         return _save(db, clock, caller, section_id, typed)
     except (InvalidTransitionError, InvalidInputError, StaleTextError) as error:
@@ -77,28 +85,12 @@ def save(
         return Saved(kept=kept, refused=typed)
 
 
-def _reason(typed: str) -> str:
-    reason = normalise_line(typed)
-    if len(reason) > REASON_LIMIT:
-        said = _TOO_LONG.format(REASON_LIMIT, len(reason))
-        raise InvalidInputError({"reason": said})
-    return reason
-
-
 def _write(work: Asked, section_id: int, typed: Unsaved) -> Saved:
-    before = rows.find(work.session, work.sig.id, section_id)
+    before = find(work, section_id)
     _require_writable(work, before)
-    number = rows.write(
-        work.session,
-        section_id,
-        typed.body,
-        author_id=work.actor_id,
-        reason=typed.reason,
-        base_revision=typed.base_revision,
-        now=work.now,
-    )
+    number = write(work, before, typed.body, typed.base_revision, typed.reason)
     rows.drop_unsaved(work.session, section_id, work.caller.person.id)
-    kept = rows.find(work.session, work.sig.id, section_id)
+    kept = find(work, section_id)
     is_new = number != before.section.revision
     if is_new:
         work.log("wrote", "section", kept.id)
@@ -113,25 +105,16 @@ _save = saves(Permission.WRITE_SECTION)(_write)
 @saves(Permission.WRITE_SECTION)
 def _keep(work: Asked, section_id: int, typed: Unsaved) -> Kept:
     """Keep a text that was refused, and return the section as it is now."""
-    kept = rows.find(work.session, work.sig.id, section_id)
-    if _is_storable(typed.body):
-        person_id = work.caller.person.id
-        rows.keep_unsaved(work.session, section_id, person_id, unsaved=typed)
+    kept = find(work, section_id)
+    if is_storable(typed.body):
+        rows.keep_unsaved(work.session, kept.id, work.caller.person.id, unsaved=typed)
     return kept
-
-
-def _is_storable(body: str) -> bool:
-    try:
-        body.encode()
-    except UnicodeEncodeError:
-        return False
-    return "\x00" not in body
 
 
 @saves(Permission.WRITE_SECTION)
 def discard(work: Asked, *, section_id: int) -> Kept:
     """Forget the caller's own text that was not saved; the section stays as it is."""
-    kept = rows.find(work.session, work.sig.id, section_id)
+    kept = find(work, section_id)
     rows.drop_unsaved(work.session, section_id, work.caller.person.id)
     return kept
 
@@ -140,13 +123,12 @@ def discard(work: Asked, *, section_id: int) -> Kept:
 def history(work: Asked, *, name: str | int) -> History:
     """Return a section with all its texts."""
     kept, authors = find(work, name), people(work)
-    may_it = work.may(Permission.WRITE_SECTION)
     return History(
         kept=kept,
         owner=owner_words(kept, authors),
         revisions=rows.revisions(work.session, kept.id),
         authors=authors,
-        may_write=may_it and may_write(work.caller.actor, kept),
+        may_write=is_writer(work, kept),
         unsaved=rows.unsaved(work.session, kept.id, work.caller.person.id),
     )
 
@@ -154,7 +136,7 @@ def history(work: Asked, *, name: str | int) -> History:
 @reads(Permission.READ_WHITEPAPER)
 def difference(work: Asked, *, section_id: int, number: int) -> Difference:
     """Return what a revision changed in the one before it."""
-    kept = rows.find(work.session, work.sig.id, section_id)
+    kept = find(work, section_id)
     texts = rows.revisions(work.session, section_id)
     later = next((each for each in texts if each.number == number), None)
     if later is None:
@@ -169,7 +151,7 @@ def restore(work: Asked, *, section_id: int, number: int, base_revision: int) ->
 
     It is refused where somebody saved another text since the list was shown.
     """
-    rows.find(work.session, work.sig.id, section_id)
+    find(work, section_id)
     old = rows.revision(work.session, section_id, number)
     reason = f"Revision {number} restored"
     typed = Unsaved(body=old.body, reason=reason, base_revision=base_revision)
@@ -179,4 +161,4 @@ def restore(work: Asked, *, section_id: int, number: int, base_revision: int) ->
 @reads(Permission.READ_WHITEPAPER)
 def text(work: Asked, *, section_id: int) -> Kept:
     """Return a section whose text goes out as a file."""
-    return rows.find(work.session, work.sig.id, section_id)
+    return find(work, section_id)

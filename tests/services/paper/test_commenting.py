@@ -159,6 +159,11 @@ def test_a_cluster_has_one_position_and_names_what_it_takes_up(group):
     assert texts(board(group, "other")) == ["Other words."]
 
 
+def test_a_position_cannot_take_up_a_comment_that_is_gone(group):
+    with pytest.raises(InvalidInputError, match="Choose from the list"):
+        state(group, "member", "Ours.", version=1, consolidates=["999"])
+
+
 def test_somebody_without_a_cluster_states_no_position(group):
     with pytest.raises(InvalidInputError, match="no cluster"):
         group.do(commenting.position, "editor", name="analysis")

@@ -1,0 +1,170 @@
+"""Tries a group's own templates on a small paper before they are used."""
+
+import re
+from datetime import UTC, date, datetime
+
+from jinja2 import TemplateSyntaxError, meta, nodes
+
+from bot.domain.clusters import Cluster, Network, Theme
+from bot.domain.meetings import (
+    Decision,
+    DecisionStatus,
+    Meeting,
+    MeetingStatus,
+    MinutesStatus,
+)
+from bot.domain.practices import (
+    Attribution,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    PublicationConsent,
+)
+from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.whitepaper import (
+    BLANK,
+    TITLE_PAGE,
+    Paper,
+    Snapshot,
+    assemble,
+    holds_marker,
+)
+from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
+from templates.documents.custom import Custom
+from templates.documents.writing import FOLDER, environment, explained
+
+AS_OF = date(2026, 1, 15)
+_STARTS = datetime(2026, 1, 12, 13, tzinfo=UTC)
+_GIVEN = {"paper", "stamp"}
+_HEADING = re.compile(r"^ {0,3}#{1,2}(?=\s|$)", re.MULTILINE)
+
+
+def trial() -> Snapshot:
+    """Return a group with one of everything that a paper prints."""
+    return Snapshot(
+        group_name="A group",
+        objectives="To exchange practices.",
+        paper=Paper(title="A paper", subtitle="On trial", sections=DEFAULT_SECTIONS),
+        themes=(
+            Theme(id=1, slug="one", label="A theme", position=1),
+            Theme(id=2, slug="two", label="A theme without practices", position=2),
+        ),
+        clusters=(Cluster(id=1, key="cl", name="A cluster", country="EE"),),
+        externals=(),
+        networks=(
+            Network(slug="n", name="A network", kind="network", relation="liaison"),
+        ),
+        practices=(_practice(),),
+        recommendations=(_recommendation(),),
+        meetings=(_meeting(),),
+        actions=(),
+        sources=(),
+        editions=(),
+    )
+
+
+def _practice() -> Practice:
+    consent = PublicationConsent(
+        publish=True,
+        licence="CC-BY-4.0",
+        attribution=Attribution.ORGANISATION,
+        policy_version="1",
+        given_on=AS_OF,
+    )
+    content = PracticeContent(
+        title="A practice",
+        summary="A summary.",
+        problem="A problem.",
+        description="What is done.",
+        organisation="An organisation",
+        country="EE",
+        themes=("one",),
+        evidence="Some evidence.",
+        transfer="Something to take over.",
+        links=("https://example.org/",),
+    )
+    return Practice(
+        id=1,
+        sig_id=1,
+        number=1,
+        status=PracticeStatus.ACCEPTED,
+        cluster_id=1,
+        content=content,
+        consent=consent,
+    )
+
+
+def _recommendation() -> Recommendation:
+    return Recommendation(
+        number=1,
+        title="A recommendation",
+        statement="They should.",
+        rationale="Because it works.",
+        addressees=("eu",),
+        evidence=(1,),
+        status=RecommendationStatus.ADOPTED,
+    )
+
+
+def _meeting() -> Meeting:
+    decision = Decision(
+        number=1,
+        text="A decision.",
+        kind="consensus",
+        status=DecisionStatus.ADOPTED,
+    )
+    return Meeting(
+        number=1,
+        title="A meeting",
+        starts_local=_STARTS.replace(hour=14, tzinfo=None),
+        zone="Europe/Brussels",
+        starts_at=_STARTS,
+        duration_minutes=90,
+        mode="online",
+        status=MeetingStatus.HELD,
+        minutes_status=MinutesStatus.APPROVED,
+        decisions=(decision,),
+    )
+
+
+def check(custom: Custom, name: str) -> None:
+    """Let a template pass, or raise the ``ConvenorError`` that names file and line."""
+    made, source = environment(custom), dict(custom.sources)[name]
+    try:
+        tree = made.parse(source, name=f"{name}.md")
+        template = made.get_template(f"{name}.md")
+    except TemplateSyntaxError as error:
+        said = error.message or "it is not understood"
+        raise custom.mistake(name, error.lineno, said) from None
+    given = _GIVEN | set(made.globals)
+    parts = _built_in_variables(name) - given
+    unknown = meta.find_undeclared_variables(tree) - given - parts
+    used = (node for node in tree.find_all(nodes.Name) if node.name in unknown)
+    if first := min(used, key=lambda node: node.lineno, default=None):
+        known = ", ".join(sorted(_GIVEN))
+        said = f"there is no “{first.name}”. A template knows: {known}."
+        raise custom.mistake(name, first.lineno, said)
+    _check_structure(custom, name, source)
+    # A misspelt field is found now; a part of another template is rendered with that.
+    if not parts:
+        with explained(custom):
+            template.render(paper=assemble(trial(), as_of=AS_OF), stamp=BLANK)
+
+
+def _built_in_variables(name: str) -> set[str]:
+    """Return what a part of the paper is given that the template replaces."""
+    path = FOLDER / f"{name}.md"
+    if not path.exists():
+        return set()
+    return meta.find_undeclared_variables(environment().parse(path.read_text("utf-8")))
+
+
+def _check_structure(custom: Custom, name: str, source: str) -> None:
+    if holds_marker(source):
+        said = "a line looks like the marks that protect what people write; change it."
+        raise custom.mistake(name, None, said)
+    heading = _HEADING.search(source)
+    if heading and name != TITLE_PAGE:
+        line = source.count("\n", 0, heading.start()) + 1
+        said = "headings inside a section begin with ###; # and ## are the paper's."
+        raise custom.mistake(name, line, said)
