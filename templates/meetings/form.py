@@ -97,7 +97,7 @@ def rule(about: Form) -> View:
         "they are."
     )
     blocks = [section(said), *_details(about.typed), *_rule(about.typed)]
-    meta = about.remembered(["reason"])
+    meta = about.remembered(["reason", "ahead"])
     view = forms.dialog(RULE, meta, blocks, title="Change the series", submit="Preview")
     return Growing(view, Meeting, Series)
 

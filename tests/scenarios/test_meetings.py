@@ -222,6 +222,25 @@ def test_all_meetings_to_come_follow_a_new_rule(slack, convenor, chair):
     assert old.ends_on < wednesday
 
 
+def test_a_changed_series_keeps_how_many_meetings_exist_ahead(slack, convenor, chair):
+    open_form(slack, chair)
+    fill_in(chair)
+    preview_of(slack, chair)
+    chair.fill({"ahead": "5"})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Saved: on the second Tuesday"))
+
+    open_form(slack, chair, "move M-1")
+    chair.fill({"scope": "all", "time": "10:00"})
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: chair.view["title"]["text"] == "Change the series")
+    preview_of(slack, chair)
+    assert chair.submit().errors == {}
+
+    _, (old, new) = of_group(convenor)
+    assert (old.ahead, new.ahead) == (5, 5)
+
+
 def test_a_series_ends_with_one_of_its_meetings(slack, convenor, chair):
     plan(slack, chair)
     open_form(slack, chair, "cancel M-2")
