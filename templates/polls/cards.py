@@ -15,14 +15,43 @@ from templates.messages import (
     row,
     section,
 )
-from templates.polls import words
+from templates.polls.words import (
+    ANSWER,
+    CANCEL,
+    CLOSE,
+    DEADLINE,
+    DECIDE,
+    RULE,
+    SHOW,
+    TIE_RULE,
+    ZONE,
+    city,
+    counts,
+    deadline,
+    facts,
+    fairness,
+    named,
+    taking_part,
+    value,
+    when,
+)
 from templates.text import cut
 
 FEATURE = "polls"
 _TEXT = 3500
 _PLACES = "Outside 9:00 to 17:00"
-_CLOSE = "Close the poll now?", "Nobody can answer any more. You choose a time next."
-_CANCEL = "Cancel the poll?", "The answers are of no use then, and none is chosen."
+_CLOSE = Sure(
+    "Close the poll now?",
+    "Nobody can answer any more. You choose a time next.",
+    "Yes",
+    "No",
+)
+_CANCEL = Sure(
+    "Cancel the poll?",
+    "The answers are of no use then, and none is chosen.",
+    "Yes",
+    "No",
+)
 
 
 def question(board: Board) -> Post:
@@ -40,7 +69,7 @@ def card(board: Board) -> Post:
 def _shown(board: Board, buttons: Iterable[ButtonElement]) -> Post:
     head = _head(board)
     slots = [section(_about(board, count)) for count in board.tally.counts]
-    note = forms.note(f"{words.taking_part(board)} {words.RULE}")
+    note = forms.note(f"{taking_part(board)} {RULE}")
     return Post(text=head, blocks=[section(head), *slots, *row(*buttons), note])
 
 
@@ -49,7 +78,7 @@ def result(board: Board) -> Post:
     poll = board.poll
     if poll.state is not PollState.CLOSED:
         return card(board)
-    head = f"{words.named(poll)} is closed. {words.taking_part(board)}"
+    head = f"{named(poll)} is closed. {taking_part(board)}"
     if not board.tally.answered:
         head += " With no answer there is no winner: give more time, or choose one."
     elif not _choosable(board):
@@ -59,7 +88,7 @@ def result(board: Board) -> Post:
     blocks: list[Block] = [section(head)]
     blocks += [_choice(board, count) for count in board.tally.ranked]
     blocks += row(*_buttons(board))
-    blocks.append(forms.note(f"{words.TIE_RULE} {words.RULE}"))
+    blocks.append(forms.note(f"{TIE_RULE} {RULE}"))
     return Post(text=head, blocks=blocks)
 
 
@@ -67,8 +96,8 @@ def reminder(board: Board) -> Post:
     """Ask somebody, in private, whose cluster has not answered."""
     poll = board.poll
     text = (
-        f"Your cluster has not answered {words.named(poll)} yet. It is open until "
-        f"{words.deadline(poll)}. One answer per cluster is enough."
+        f"Your cluster has not answered {named(poll)} yet. It is open until "
+        f"{deadline(poll)}. One answer per cluster is enough."
     )
     return _with_buttons(text, board)
 
@@ -76,28 +105,28 @@ def reminder(board: Board) -> Post:
 def zone_corrected(board: Board) -> Post:
     """Tell somebody who answered that the times are others than they saw."""
     poll = board.poll
-    city = words.city(poll.zone)
     text = (
-        f"The time zone of {words.named(poll)} was corrected: its times are in "
-        f"{city} time now. Your answers are kept. Please look whether they still hold:"
+        f"The time zone of {named(poll)} was corrected: its times are in "
+        f"{city(poll.zone)} time now. Your answers are kept. Please look whether they "
+        "still hold:"
     )
-    return _with_buttons("\n".join((text, *map(words.when, poll.slots))), board)
+    return _with_buttons("\n".join((text, *map(when, poll.slots))), board)
 
 
 def opened(poll: Poll) -> Post:
     """Say that a poll is on its way."""
     return paragraph(
-        f"{words.named(poll)} goes to the channel now. I remind those who have not "
+        f"{named(poll)} goes to the channel now. I remind those who have not "
         "answered, in private, and bring you the result at the deadline: "
-        f"{words.deadline(poll)}. `/meeting poll {poll.number}` shows how it stands."
+        f"{deadline(poll)}. `/meeting poll {poll.number}` shows how it stands."
     )
 
 
 def answered(poll: Poll) -> Post:
     """Say that an answer is in."""
     return paragraph(
-        f"Thank you, your answer to {words.named(poll)} is in. You can change it until "
-        f"{words.deadline(poll)}: press *Answer* again."
+        f"Thank you, your answer to {named(poll)} is in. You can change it until "
+        f"{deadline(poll)}: press *Answer* again."
     )
 
 
@@ -112,9 +141,9 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
     blocks: list[Block] = [section(head)]
     lines = []
     for poll in pages.page_of(polls, offset):
-        until = f" until {words.deadline(poll)}" if poll.is_open else ""
-        lines.append(f"{words.named(poll)}\n{poll.state.word}{until}")
-        shown = button("Show", words.SHOW, words.value(poll, sig_id))
+        until = f" until {deadline(poll)}" if poll.is_open else ""
+        lines.append(f"{named(poll)}\n{poll.state.word}{until}")
+        shown = button("Show", SHOW, value(poll, sig_id))
         blocks.append(section(lines[-1], shown))
     blocks += pages.pager(FEATURE, len(polls), offset)
     return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
@@ -124,13 +153,13 @@ def _head(board: Board) -> str:
     poll = board.poll
     said = {
         PollState.OPEN: "When can your cluster come? Please answer until "
-        f"{words.deadline(poll)}.",
+        f"{deadline(poll)}.",
         PollState.CLOSED: "The time for answers is over; the chair chooses now.",
         PollState.CANCELLED: "This poll was cancelled.",
         PollState.DECIDED: f"Decided: *{board.meeting_ref}*. "
         f"`/meeting show {board.meeting_ref}` shows when and where.",
     }[poll.state]
-    return f"{words.named(poll)}\n{words.facts(poll)}\n{said}"
+    return f"{named(poll)}\n{facts(poll)}\n{said}"
 
 
 def _about(board: Board, count: Count) -> str:
@@ -138,9 +167,9 @@ def _about(board: Board, count: Count) -> str:
     poll = board.poll
     slot = poll.slot(count.slot_id)
     if slot is None:
-        return words.counts(board, count)
-    lines = [words.when(slot), words.counts(board, count)]
-    note = words.fairness(slot.starts_at, poll.duration_minutes, board.zones)
+        return counts(board, count)
+    lines = [when(slot), counts(board, count)]
+    note = fairness(slot.starts_at, poll.duration_minutes, board.zones)
     if note and not poll.is_ended:
         lines.append(f"_{_PLACES}: {note}_")
     return cut("\n".join(lines), SECTION_LIMIT)
@@ -156,8 +185,8 @@ def _choice(board: Board, count: Count) -> SectionBlock:
         return section(f"{text}\n_This time is over._")
     choose = button(
         "Make this the meeting",
-        words.DECIDE,
-        words.value(board.poll, board.sig_id, count.slot_id),
+        DECIDE,
+        value(board.poll, board.sig_id, count.slot_id),
         style="primary" if is_winner else None,
     )
     return section(text, choose)
@@ -178,28 +207,26 @@ def _choosable(board: Board) -> Sequence[Count]:
 
 
 def _buttons(board: Board) -> Iterator[ButtonElement]:
-    poll, value = board.poll, words.value(board.poll, board.sig_id)
+    poll, carried = board.poll, value(board.poll, board.sig_id)
     if board.may_answer:
         yield from _answer(board)
     if not board.may_lead or poll.is_ended:
         return
     if poll.is_open:
-        yield button("Close now", words.CLOSE, value, sure=Sure(*_CLOSE, "Yes", "No"))
+        yield button("Close now", CLOSE, carried, sure=_CLOSE)
     more = "Change the deadline" if poll.is_open else "Give more time"
-    yield button(more, words.DEADLINE, value)
-    yield button("Correct the time zone", words.ZONE, value)
-    yield button(
-        "Cancel the poll", words.CANCEL, value, sure=Sure(*_CANCEL, "Yes", "No")
-    )
+    yield button(more, DEADLINE, carried)
+    yield button("Correct the time zone", ZONE, carried)
+    yield button("Cancel the poll", CANCEL, carried, sure=_CANCEL)
 
 
 def _answer(board: Board) -> Iterator[ButtonElement]:
     if board.poll.is_open:
-        value = words.value(board.poll, board.sig_id)
-        yield button("Answer", words.ANSWER, value, style="primary")
+        carried = value(board.poll, board.sig_id)
+        yield button("Answer", ANSWER, carried, style="primary")
 
 
 def _with_buttons(text: str, board: Board) -> Post:
-    shown = button("Show the poll", words.SHOW, words.value(board.poll, board.sig_id))
+    shown = button("Show the poll", SHOW, value(board.poll, board.sig_id))
     blocks = [section(text), *row(*_answer(board), shown)]
     return Post(text=cut(text, _TEXT), blocks=blocks)

@@ -1,9 +1,9 @@
 """Whom a file or an e-mail goes to, as the outbox says it."""
 
-from bot.domain import outbox
+from bot.domain import outbox as messages
 
 # The schemes by which the worker finds who delivers what does not go as a message.
-FILE = outbox.FILE
+FILE = messages.FILE
 MAIL = "mail"
 
 

@@ -21,8 +21,7 @@ from bot.domain.records import again
 from bot.domain.registers.typed import Values
 from bot.domain.setup import zones as known_zones
 from bot.services.meetings import changing
-from bot.services.polls import planning
-from bot.services.polls.planning import board, zones_of
+from bot.services.polls.planning import announce, board, changed, tell_zone, zones_of
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import polls as rows
@@ -99,7 +98,7 @@ def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
     new = replace(rules.read_poll(values, now=work.now), author_id=work.actor_id)
     poll = rows.add(session, sig_id, new, source=source)
     work.log("opened", "poll", poll.id)
-    planning.announce(work, poll)
+    announce(work, poll)
     return poll
 
 
@@ -124,10 +123,10 @@ def extend(work: Asked, *, poll_id: int, version: int, values: Values) -> Board:
     """Set another deadline; a closed poll takes answers again."""
     poll = _alive(rows.lock(work.session, work.sig.id, poll_id))
     deadline = rules.read_deadline(values, poll, now=work.now)
-    changed = replace(poll, state=PollState.OPEN, deadline_at=deadline)
-    if changed != poll:
+    extended = replace(poll, state=PollState.OPEN, deadline_at=deadline)
+    if extended != poll:
         _require_version(poll, version)
-        poll = _save(work, changed, "extended")
+        poll = _save(work, extended, "extended")
     return board(work, poll)
 
 
@@ -142,7 +141,7 @@ def correct_zone(work: Asked, *, poll_id: int, version: int, values: Values) -> 
     if zone != poll.zone:
         _require_version(poll, version)
         poll = _save(work, rules.moved(poll, zone, now=work.now), "corrected")
-        planning.tell_zone(work, poll)
+        tell_zone(work, poll)
     return board(work, poll)
 
 
@@ -199,7 +198,7 @@ def answer(
     person_id = work.caller.person.id
     rows.answer(session, poll, said, person_id=person_id, cluster_id=cluster_id)
     if rows.ballots(session, sig_id, poll_id) != before:
-        planning.changed(work, poll, "answered")
+        changed(work, poll, "answered")
     return Sheet(poll=poll, answers=said)
 
 
@@ -217,7 +216,7 @@ def _suggested(work: Work, draft: Draft) -> Draft:
 def _save(work: Work, poll: Poll, verb: str, **links: int) -> Poll:
     """Store a step, log it, plan anew what is said, and show it where it stands."""
     saved = rows.save(work.session, poll, **links)
-    planning.changed(work, saved, verb)
+    changed(work, saved, verb)
     return saved
 
 
