@@ -1,26 +1,4 @@
-"""What happens to an action item: a small machine that decides and touches nothing.
-
-```mermaid
-stateDiagram-v2
-    [*] --> open
-    open --> in_progress: start
-    open --> done: done
-    in_progress --> done: done
-    open --> blocked: block
-    in_progress --> blocked: block
-    blocked --> open: unblock
-    blocked --> done: done
-    done --> open: reopen
-    cancelled --> open: reopen
-    open --> cancelled: cancel
-    in_progress --> cancelled: cancel
-    blocked --> cancelled: cancel
-    done --> cancelled: cancel
-```
-
-Overdue is derived, not a state. Whoever says "done" of something that was blocked says
-that nothing is in its way any more; that which was cancelled by mistake is reopened.
-"""
+"""What happens to an action item: a small machine that decides and touches nothing."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -38,7 +16,30 @@ LONGEST_SNOOZE = timedelta(days=366)
 
 
 class Event(StrEnum):
-    """What somebody says of an action item."""
+    """What somebody says of an action item.
+
+    ```mermaid
+    stateDiagram-v2
+        [*] --> open
+        open --> in_progress: start
+        open --> done: done
+        in_progress --> done: done
+        open --> blocked: block
+        in_progress --> blocked: block
+        blocked --> open: unblock
+        blocked --> done: done
+        done --> open: reopen
+        cancelled --> open: reopen
+        open --> cancelled: cancel
+        in_progress --> cancelled: cancel
+        blocked --> cancelled: cancel
+        done --> cancelled: cancel
+    ```
+
+    Overdue is derived, not a state. Whoever says "done" of something that was blocked
+    says that nothing is in its way any more; that which was cancelled by mistake is
+    reopened.
+    """
 
     START = "start"
     DONE = "done"

@@ -1,9 +1,4 @@
-"""Where somebody means to be, what their Home remembers, and when it is shown anew.
-
-Nobody has to say that a Home is stale: every change leaves an event in the audit trail,
-in its own transaction. A Home knows the last event it was read after, so a later one of
-its group makes it stale, whichever process made the change and whatever died since.
-"""
+"""Where somebody means to be, what their Home remembers, and when it is shown anew."""
 
 from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
@@ -119,6 +114,11 @@ def note_unchanged(db: Database, clock: Clock, *, screens: Collection[Screen]) -
 
 def due(db: Database, clock: Clock) -> tuple[Origin, ...]:
     """Return whose Home is stale, longest unread first.
+
+    Nobody has to say that a Home is stale: every change leaves an event in the audit
+    trail, in its own transaction. A Home knows the last event it was read after, so a
+    later one of its group makes it stale, whichever process made the change and
+    whatever died since.
 
     One that was read a moment ago waits: many changes are one.
     """
