@@ -45,7 +45,6 @@ class Workspace:
         self.ephemerals: dict[str, list[Message]] = {}
         self.published: list[Publication] = []
         self.version = 0
-        self._groups: dict[frozenset[str], Channel] = {}  # by their members
         self._clock = clock
         self._changed = threading.Condition(threading.RLock())
         self._last_ts = 0
@@ -143,16 +142,17 @@ class Workspace:
         """Return the group message of these people with the bot, made when needed."""
         with self._changed:
             members = [*users, self.bot.id]
-            if (key := frozenset(members)) not in self._groups:
-                names = "--".join(self.users[member].name for member in members)
-                self._groups[key] = self.add_channel(
-                    id=self.new_id("C"),
-                    name=f"mpdm-{names}-1",
-                    members=members,
-                    private=True,
-                    is_mpim=True,
-                )
-            return self._groups[key]
+            for channel in self.channels.values():
+                if channel.is_mpim and set(channel.members) == set(members):
+                    return channel
+            names = "--".join(self.users[member].name for member in members)
+            return self.add_channel(
+                id=self.new_id("C"),
+                name=f"mpdm-{names}-1",
+                members=members,
+                private=True,
+                is_mpim=True,
+            )
 
     def user_named(self, name: str) -> User | None:
         """Return the person with that handle, or the name that others see."""
