@@ -1,6 +1,6 @@
 """What features about practices share: finding one, and buttons that say which."""
 
-from bot.domain.practices import Practice, PracticeEvent
+from bot.domain.practices.practice import Practice, PracticeEvent
 from bot.domain.references import Kind, parse
 from bot.services import practices
 from handlers.asking import Ask

@@ -2,9 +2,10 @@
 
 from slack_sdk.models.views import View
 
-from bot.domain.practices import STATUS_WORDS, PracticeEvent, Verdict
+from bot.domain.practices import Verdict
+from bot.domain.practices.practice import PracticeEvent
 from bot.services import reviews
-from bot.services.reviews import Sent, Task
+from bot.services.reviews import Sent
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, has_moved_on, pressed
 from templates.messages import Post
@@ -39,8 +40,7 @@ def _open_pressed(ask: Ask) -> None:
 
 def _open(ask: Ask, practice_id: int) -> None:
     task = ask.save(reviews.take_up, practice_id=practice_id)
-    about = form.about_of(task.review)
-    ask.open(form.step_1(about, task.practice, task.review.opinion))
+    ask.open(form.step_1(task.practice, task.review))
 
 
 def _said(ask: Ask) -> None:
@@ -50,30 +50,23 @@ def _said(ask: Ask) -> None:
 
 
 def _take_step_1(ask: Ask) -> Post | View:
-    about, answers = form.read_about(ask.view), form.read_answers(ask.view)
+    review_id, answers = form.read_id(ask.view), form.read_answers(ask.view)
     if answers.values["verdict"] is not Verdict.CHANGES:
         return _give(ask)
-    task = ask.save(reviews.keep, review_id=about.review_id, change=answers.onto)
-    return form.step_2(about, task.practice, task.review.opinion)
+    task = ask.save(reviews.keep, review_id=review_id, change=answers.onto)
+    return form.step_2(task.practice, task.review)
 
 
 def _give(ask: Ask) -> Post | View:
     task = ask.save(
         reviews.give,
-        review_id=form.read_about(ask.view).review_id,
+        review_id=form.read_id(ask.view),
         change=form.read_answers(ask.view).onto,
         needed=ask.deps.reviews,
     )
+    practice, review = task.practice, task.review
     if task.sent is Sent.GIVEN:
-        return messages.thanks(task.practice, task.review)
-    return _again(task)
-
-
-def _again(task: Task) -> View:
-    """Return the form with the new text, or the end of a review nobody needs now."""
-    opinion = task.review.opinion
-    if task.sent is Sent.TEXT_CHANGED:
-        about = form.about_of(task.review)
-        return form.step_1(about, task.practice, opinion, is_changed=True)
-    state = STATUS_WORDS[task.practice.status]
-    return form.over(task.practice, opinion, state=state)
+        return messages.thanks(practice, review)
+    if task.sent is Sent.OVER:
+        return form.not_needed(practice, review.opinion)
+    return form.step_1(practice, review, is_changed=True)

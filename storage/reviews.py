@@ -9,19 +9,11 @@ import sqlalchemy as sa
 from sqlmodel import Session, col
 
 from bot.domain.permissions import Role
-from bot.domain.practices import (
-    IN_REVIEW,
-    Answer,
-    Candidate,
-    Criterion,
-    Opinion,
-    Practice,
-    Review,
-    ReviewState,
-)
+from bot.domain.practices import IN_REVIEW, Practice, Review, ReviewState
+from bot.domain.practices.reviews import Answer, Candidate, Criterion, Opinion
 from bot.domain.sigs import PersonState
-from storage import practices as practice_rows
 from storage.mapping import record_of, values_of
+from storage.practices.loading import load
 from storage.queries import Query
 from storage.statements import advance, insert_new, revise_rows
 from storage.tables import MembershipRow, PersonRow, ReviewRow
@@ -42,11 +34,6 @@ def get(session: Session, sig_id: int, review_id: int) -> Review:
     """
     missing = "There is no such review in this group."
     return _REVIEWS.one(session, missing, sig_id=sig_id, id=review_id)
-
-
-def by_id(session: Session, review_id: int) -> Review | None:
-    """Return a review, for a message that speaks of it."""
-    return _REVIEWS.first(session, id=review_id)
 
 
 def of_text(session: Session, practice_id: int, revision: int) -> tuple[Review, ...]:
@@ -77,13 +64,12 @@ def queue(
 ) -> tuple[tuple[Review, Practice], ...]:
     """Return what somebody was asked to review and has not yet, longest first."""
     theirs = {"sig_id": sig_id, "reviewer_id": person_id, "state": ReviewState.OPEN}
-    return tuple(
-        (review, practice)
-        for review in sorted(_REVIEWS.all(session, **theirs), key=lambda e: e.asked_at)
-        if (practice := practice_rows.by_id(session, review.practice_id)).status
-        in IN_REVIEW
-        and practice.revision == review.revision
-    )
+    asked = sorted(_REVIEWS.all(session, **theirs), key=lambda each: each.asked_at)
+    ids = [each.practice_id for each in asked]
+    waiting = load(session, id=ids, status=IN_REVIEW) if ids else ()
+    texts = {(each.id, each.revision): each for each in waiting}
+    found = ((each, texts.get((each.practice_id, each.revision))) for each in asked)
+    return tuple((review, practice) for review, practice in found if practice)
 
 
 def candidates(

@@ -4,15 +4,14 @@ from collections.abc import Mapping
 
 from bot.domain.countries import COUNTRIES
 from bot.domain.permissions import Role
-from bot.domain.practices import (
-    STATUS_WORDS,
+from bot.domain.practices.choices import (
     EvidenceLevel,
-    Label,
     PracticeType,
     Scope,
     Stage,
     TransferReadiness,
 )
+from bot.domain.practices.practice import STATUS_WORDS, Label
 
 STAGES = {each: each.word for each in Stage}
 # Templates read these two by name: ours, and those that groups wrote after them.

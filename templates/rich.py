@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Any
 
 from slack_sdk.models.blocks import RichTextBlock
@@ -61,11 +62,6 @@ def _texts(element: Any) -> Iterator[str]:
             yield from _texts(each)
 
 
-def readable(text: str) -> str:
-    """Return formatted text without its signs, for places that show plain text."""
-    return rich_text.readable(from_markdown(text))
-
-
 def _gaps(document: Document) -> Iterator[str]:
     """Yield what stands before each block: an empty line, except inside a list."""
     above: dict[int, Block] = {}
@@ -76,14 +72,10 @@ def _gaps(document: Document) -> Iterator[str]:
             continue
         sibling = above.get(block.level)
         begins = sibling is None and block.level > 0 and block.number in {None, 1}
-        goes_on = sibling is not None and _is_alike(sibling, block)
+        goes_on = sibling and (sibling.number is None) == (block.number is None)
         yield "\n" if begins or goes_on else "\n\n" if index else ""
         above = {level: it for level, it in above.items() if level < block.level}
         above[block.level] = block
-
-
-def _is_alike(sibling: Block, block: Block) -> bool:
-    return (sibling.number is None) == (block.number is None)
 
 
 def _block(block: Block) -> str:
@@ -103,13 +95,9 @@ def _lines(block: Block) -> list[str]:
     lines: list[list[Span]] = [[]]
     for span in block.spans:
         first, *rest = span.text.split("\n")
-        lines[-1].append(_with(span, first))
-        lines.extend([_with(span, text)] for text in rest)
+        lines[-1].append(replace(span, text=first))
+        lines.extend([replace(span, text=text)] for text in rest)
     return [_line(line) for line in lines]
-
-
-def _with(span: Span, text: str) -> Span:
-    return Span(text, bold=span.bold, italic=span.italic, url=span.url)
 
 
 def _line(spans: list[Span]) -> str:
@@ -117,30 +105,23 @@ def _line(spans: list[Span]) -> str:
     shown = ""
     for index, span in enumerate(spans, start=1):
         before, after = texts[index - 1][-1:], texts[index + 1][:1]
-        if index == len(spans):
-            after = ""
+        is_apart = _OPENS.search(before) and _CLOSES.match(after)
         if span.url is not None and shown.endswith("!"):
             shown = f"{shown[:-1]}&#33;"  # or the link would be a picture
-        shown += _span(span, is_apart=_apart(before, span.text, after))
+        shown += _span(span, is_apart=bool(is_apart))
     return shown.strip()
-
-
-def _apart(before: str, text: str, after: str) -> bool:
-    edges = _OPENS.search(before) and _CLOSES.match(after)
-    return bool(edges and _WORD_EDGES.fullmatch(text))
 
 
 def _span(span: Span, *, is_apart: bool) -> str:
     core = span.text.strip()
     if not core:
         return span.text
-    head = span.text[: len(span.text) - len(span.text.lstrip())]
-    tail = span.text[len(span.text.rstrip()) :]
+    head, _, tail = span.text.partition(core)
     shown: str = markdown_inline(core)
     if span.url is not None:
         address = link(span.url)
         shown = f"[{shown}](<{address}>)" if address else shown
-    if is_apart:
+    if is_apart and _WORD_EDGES.fullmatch(span.text):
         signs = "*" * (2 * span.bold + span.italic)
         shown = f"{signs}{shown}{signs}"
     return f"{head}{shown}{tail}"

@@ -5,15 +5,8 @@ from dataclasses import replace
 import copies
 
 from bot.domain.permissions import Role
-from bot.domain.practices import (
-    Answer,
-    Criterion,
-    Declaration,
-    Idea,
-    Label,
-    Opinion,
-    Verdict,
-)
+from bot.domain.practices import Declaration, Idea, Label, Verdict
+from bot.domain.practices.reviews import Answer, Criterion, Opinion
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
 from bot.services import practices, reviews

@@ -2,7 +2,7 @@
 
 from bot.domain.clock import system_clock
 from bot.domain.permissions import Role
-from bot.domain.practices import Criterion
+from bot.domain.practices.reviews import Criterion
 from bot.domain.whitepaper import assemble
 from storage import practices, whitepaper
 

@@ -1,25 +1,10 @@
 """`/practice`: shared, written in the form, found, read, and decided on."""
 
 from handlers.asking import Asking
-from handlers.practices import (
-    comparing,
-    deciding,
-    ideas,
-    importing,
-    listing,
-    opening,
-    questions,
-    reading,
-    searching,
-    sending,
-    shortcuts,
-    steps,
-)
-
-_WRITING = (ideas, questions, opening, steps, sending, shortcuts, importing)
+from handlers.practices import collecting, deciding, ideas, reading, writing
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    for each in (*_WRITING, reading, listing, searching, comparing, deciding):
+    for each in (ideas, writing, collecting, reading, deciding):
         each.register(on)

@@ -2,13 +2,14 @@
 
 from functools import partial
 
-from bot.domain.practices import Label, Practice, PracticeEvent, parse_label
+from bot.domain.practices.practice import Practice, PracticeEvent
+from bot.domain.practices.reviews import parse_label
 from bot.domain.references import Kind, parse
 from bot.services import practices
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, has_moved_on, pressed
 from templates.messages import Post
-from templates.practices import buttons, decisions, news
+from templates.practices import asides, buttons, news
 
 
 def register(on: Asking) -> None:
@@ -23,32 +24,23 @@ def register(on: Asking) -> None:
     ):
         on.word(COMMAND, word, then=partial(_ask_named, event))
         on.action(button, then=partial(_ask_pressed, event))
-    on.form(decisions.REJECT_FORM, take=_take_rejection)
-    on.form(decisions.SUPERSEDE_FORM, take=_take_successor)
+    on.form(asides.REJECT_FORM, take=_take_rejection)
+    on.form(asides.SUPERSEDE_FORM, take=_take_successor)
 
 
 def _accept_named(ask: Ask, typed: str) -> None:
-    name, _, label = typed.partition(" ")
-    _accept(ask, find(ask, name).id, label=parse_label(label))
+    name, _, said = typed.partition(" ")
+    practice_id, label = find(ask, name).id, parse_label(said)
+    practice = ask.save(practices.accept, practice_id=practice_id, label=label)
+    ask.tell(news.accepted_for_actor(practice, asked=label))
 
 
 def _accept_pressed(ask: Ask) -> None:
     ask, target = pressed(ask)
     if not has_moved_on(ask, target, PracticeEvent.RULE):
-        _accept(ask, target.practice_id, revision=target.revision)
-
-
-def _accept(
-    ask: Ask,
-    practice_id: int,
-    *,
-    revision: int | None = None,
-    label: Label | None = None,
-) -> None:
-    practice = ask.save(
-        practices.accept, practice_id=practice_id, revision=revision, label=label
-    )
-    ask.tell(news.accepted_for_actor(practice, asked=label))
+        which, text = target.practice_id, target.revision
+        practice = ask.save(practices.accept, practice_id=which, revision=text)
+        ask.tell(news.accepted_for_actor(practice))
 
 
 def _ask_named(event: PracticeEvent, ask: Ask, typed: str) -> None:
@@ -66,23 +58,23 @@ def _ask(ask: Ask, practice: Practice, event: PracticeEvent, typed: str = "") ->
     """Ask why a practice is not accepted, or which one takes its place."""
     practices.require_possible(ask.deps.clock, ask.who, practice, event)
     if event is PracticeEvent.REJECT:
-        ask.open(decisions.reject_form(practice, reason=typed))
+        ask.open(asides.reject_form(practice, reason=typed))
     else:
         newer = typed.removeprefix("by ").strip()
-        ask.open(decisions.supersede_form(practice, newer=newer))
+        ask.open(asides.supersede_form(practice, newer=newer))
 
 
 def _take_rejection(ask: Ask) -> Post:
-    said = decisions.read_decision(ask.view)
-    rejected = ask.save(
-        practices.reject, practice_id=said.practice_id, reason=said.text
-    )
-    return news.rejected_for_actor(rejected)
+    reason = ask.typed.get("reason") or ""
+    gone = ask.save(practices.reject, practice_id=ask.about.record_id, reason=reason)
+    return news.rejected_for_actor(gone)
 
 
 def _ask_to_withdraw(ask: Ask, name: str) -> None:
     practice = find(ask, name)
-    practices.require_withdrawable(ask.deps.clock, ask.who, practice)
+    practices.require_steppable(
+        ask.deps.clock, ask.who, practice, PracticeEvent.WITHDRAW
+    )
     ask.tell(news.ask_to_withdraw(practice))
 
 
@@ -93,7 +85,6 @@ def _withdraw(ask: Ask) -> None:
 
 
 def _take_successor(ask: Ask) -> Post:
-    said = decisions.read_decision(ask.view)
-    newer = parse(said.text, Kind.PRACTICE)
-    replaced = ask.save(practices.supersede, practice_id=said.practice_id, newer=newer)
-    return news.superseded_for_actor(replaced)
+    newer = parse(ask.typed.get("newer") or "", Kind.PRACTICE)
+    old = ask.save(practices.supersede, practice_id=ask.about.record_id, newer=newer)
+    return news.superseded_for_actor(old)

@@ -1,4 +1,4 @@
-"""An idea is shared: three answers, from members and from who comes in with them."""
+"""An idea: shared with three answers, also by newcomers, and completed by questions."""
 
 from dataclasses import replace
 from functools import partial
@@ -13,25 +13,29 @@ from bot.services import calls, members, practices
 from bot.services.callers import Caller, require_permission
 from handlers.asking import Ask, Asking
 from handlers.callers import NewcomerError, newcomer
-from handlers.on_practices import COMMAND
-from handlers.practices.keeping import choices, keep, taken
+from handlers.on_practices import COMMAND, pressed
+from handlers.practices.writing import first, keep, known, offering, submitted, taken
 from templates.calls import cards as call_cards
 from templates.members import welcome
 from templates.messages import Post
-from templates.practices import form, ideas
-from templates.practices import search as searches
+from templates.practices import form, listing, questions
 from templates.practices.form import Form
 
 
 def register(on: Asking) -> None:
-    """Bind the small form."""
+    """Bind the listeners of this feature."""
     # Who is new comes in with the same form, and not before.
     on.listeners.word(COMMAND, "", "new", then=partial(_start, on))
-    on.action(searches.BEGIN, then=_compose_found)
+    on.action(listing.BEGIN, then=_compose_found)
     on.action(call_cards.SHARE, then=_compose_for_call)
-    on.action(ideas.MORE, then=_more)
+    on.action(questions.MORE, then=_more)
     on.form(form.IDEA, take=_take)
     on.form(form.FIRST_IDEA, take=_take_first, who=_come_in)
+    on.action(questions.ANSWER, then=_ask_one)
+    on.action(questions.LATER, then=_put_off)
+    on.action(questions.UNKNOWN, then=_leave_open)
+    on.action(questions.CONFIRM, then=_confirm)
+    on.form(form.QUESTION, take=_take_answer)
 
 
 def _start(on: Asking, args: Args, _: str) -> None:
@@ -43,7 +47,7 @@ def _start(on: Asking, args: Args, _: str) -> None:
 
 
 def _compose_found(ask: Ask) -> None:
-    _compose(ask, searches.read_beginning(ask.value))
+    _compose(ask, listing.read_beginning(ask.value))
 
 
 def _compose_for_call(ask: Ask) -> None:
@@ -58,17 +62,15 @@ def _compose(
     ask: Ask, content: PracticeContent | None = None, *, call_id: int | None = None
 ) -> None:
     about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id, call_id=call_id)
-    offered = choices(ask, None, about)
-    shown = offered.beginning
-    if content is not None:
-        shown = laid_over(content, shown)
-    ask.open(ideas.view(about, ideas.begun(shown), drafts=offered.drafts))
+    offered = ask.read(practices.choices)
+    shown = laid_over(content, offered.beginning) if content else offered.beginning
+    ask.open(questions.view(about, questions.begun(shown), drafts=offered.drafts))
 
 
 def _compose_first(ask: Ask, error: NewcomerError) -> None:
     """Ask somebody who comes in with the answers, or has a new notice to read."""
-    if known := members.find(ask.deps.db, error.origin):
-        require_permission(ask.deps.clock, known, Permission.SUBMIT_PRACTICE)
+    if who := members.find(ask.deps.db, error.origin):
+        require_permission(ask.deps.clock, who, Permission.SUBMIT_PRACTICE)
     found = members.arrival(ask.deps.db, error.origin)
     about = Form(
         nonce=ask.new().nonce,
@@ -77,9 +79,9 @@ def _compose_first(ask: Ask, error: NewcomerError) -> None:
         zone=error.zone,
     )
     country = found.cluster.country if found.cluster else None
-    view = ideas.first_view(
+    view = questions.first_view(
         about,
-        ideas.begun(PracticeContent(country=country)),
+        questions.begun(PracticeContent(country=country)),
         group=found.sig.name if found.is_new else None,
         clusters=found.clusters if found.asks_cluster else None,
     )
@@ -89,12 +91,11 @@ def _compose_first(ask: Ask, error: NewcomerError) -> None:
 def _more(ask: Ask) -> None:
     """Go on in the whole form, with what was typed, if anything was."""
     about, answers = taken(ask)
-    offered = choices(ask, None, about)
+    offered = offering(ask, known(ask, None, about))
     if tidy(answers.onto(offered.beginning)) == tidy(offered.beginning):
         view = form.step_1(about, offered.beginning, offered)
     else:
-        kept = keep(ask, about, answers)
-        view = form.step_1(kept.about, kept.content, kept.choices)
+        view = first(ask, keep(ask, about, answers))
     if not ask.change(view):
         ask.open(view)
 
@@ -106,7 +107,7 @@ def _share(ask: Ask) -> Practice | View:
     doubts = ask.read(practices.doubts_of_idea, idea=idea, confirmed=about.confirmed)
     if doubts:
         about = replace(about, confirmed=doubts.confirmed)
-        return ideas.view(about, idea, warned=doubts.warned)
+        return questions.view(about, idea, warned=doubts.warned)
     return ask.save(
         practices.share, nonce=about.nonce, idea=idea, call_id=about.call_id
     )
@@ -114,7 +115,7 @@ def _share(ask: Ask) -> Practice | View:
 
 def _take(ask: Ask) -> Post | View:
     came = _share(ask)
-    return came if isinstance(came, View) else ideas.shared(came)
+    return came if isinstance(came, View) else questions.shared(came)
 
 
 def _take_first(ask: Ask) -> Post | View:
@@ -123,11 +124,11 @@ def _take_first(ask: Ask) -> Post | View:
     if isinstance(came, View):
         return came
     if not joined.has_changed:
-        return ideas.shared(came)
+        return questions.shared(came)
     voter = joined.voice.user_id if joined.voice else None
     greeting = welcome.come_in(joined.cluster, voter=voter, has_proposed=False)
     is_unlisted = welcome.read_chosen(ask.view).is_unlisted
-    return ideas.shared(came, greeting=greeting.text, asks_cluster=is_unlisted)
+    return questions.shared(came, greeting=greeting.text, asks_cluster=is_unlisted)
 
 
 def _come_in(ask: Ask) -> Caller:
@@ -142,3 +143,44 @@ def _come_in(ask: Ask) -> Caller:
     )
     ask.args.context["joined"] = joined
     return joined.caller
+
+
+def _ask_one(ask: Ask) -> None:
+    practice_id, sig_id, name = questions.read_value(ask.value)
+    ask = ask.of(sig_id)
+    practice = ask.read(practices.read, practice_id=practice_id)
+    about = Form(sig_id=sig_id, practice_id=practice.id, number=practice.number)
+    choices = offering(ask, known(ask, practice, about))
+    ask.open(questions.one_question(about, name, practice.content, choices))
+
+
+def _take_answer(ask: Ask) -> Post:
+    about, answers = taken(ask)
+    found = ask.save(
+        practices.answer, practice_id=about.practice_id or 0, change=answers.onto
+    )
+    return questions.answered(found)
+
+
+def _put_off(ask: Ask) -> None:
+    _, sig_id, _ = questions.read_value(ask.value)
+    ask.of(sig_id).require(Permission.SUBMIT_PRACTICE)
+    ask.tell(questions.later(), instead=True)
+
+
+def _leave_open(ask: Ask) -> None:
+    practice_id, sig_id, name = questions.read_value(ask.value)
+    ask = ask.of(sig_id)
+    found = ask.save(practices.leave_open, practice_id=practice_id, field=name)
+    ask.tell(questions.answered(found), instead=True)
+
+
+def _confirm(ask: Ask) -> None:
+    ask, target = pressed(ask)
+    practice = ask.save(
+        practices.confirm,
+        practice_id=target.practice_id,
+        revision=target.revision or 0,
+        needed=ask.deps.reviews,
+    )
+    ask.tell(submitted(ask, practice), instead=True)

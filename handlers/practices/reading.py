@@ -1,4 +1,10 @@
-"""`/practice`: what somebody has, and reading one."""
+"""Practices read: one, one's own, lists, a search, a file, two versions compared."""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from functools import partial
+
+from slack_sdk.models.views import View
 
 from bot.domain.references import Kind, is_reference
 from bot.services import matching, practices
@@ -7,8 +13,9 @@ from bot.services.recommendations import proposing
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, pressed
 from templates.actions.cards import with_actions
-from templates.practices import buttons, cards
-from templates.practices import search as searches
+from templates.messages import Post
+from templates.practices import buttons, cards, changes, files, listing
+from templates.reports import File
 
 
 def register(on: Asking) -> None:
@@ -17,13 +24,25 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "show", then=_show)
     on.otherwise(COMMAND, then=_by_text)
     on.action(buttons.READ, then=_open)
+    on.word(COMMAND, "list", then=lambda ask, filters: ask.tell(_list(ask, filters)))
+    on.word(COMMAND, "export", then=_export)
+    on.word(COMMAND, "suggest", then=_suggest)
+    on.action(listing.BEFORE, listing.AFTER, then=_turn)
+    on.word(COMMAND, "search", "find", then=_search)
+    on.action(
+        listing.WORDS, listing.FOUND_BEFORE, listing.FOUND_AFTER, then=_turn_found
+    )
+    on.word(COMMAND, "compare", then=_compare)
+    on.action(buttons.COMPARE, then=_compare_pressed)
+    on.action(changes.FIRST, changes.SECOND, then=_version)
+    on.action(changes.BEFORE, changes.AFTER, then=_turn_compared)
 
 
 def _by_text(ask: Ask, typed: str) -> None:
     if is_reference(typed, Kind.PRACTICE):
         _show(ask, typed)
     else:
-        ask.tell(searches.offer(typed))
+        ask.tell(listing.offer(typed))
 
 
 def _open(ask: Ask) -> None:
@@ -49,3 +68,97 @@ def _show(ask: Ask, name: str) -> None:
         around = ask.read(showing.around, kind=Kind.PRACTICE, number=practice.number)
         card = with_actions(card, around)
     ask.tell(card)
+
+
+def _turn(ask: Ask) -> None:
+    ask.tell(_list(ask, *listing.read_place(ask.value)), instead=True)
+
+
+def _list(ask: Ask, filters: str, offset: int = 0) -> Post:
+    found = ask.read(practices.chosen, filters=filters)
+    return listing.listing(
+        found.practices,
+        found.filters,
+        total=found.total,
+        themes=found.themes,
+        offset=offset,
+    )
+
+
+def _suggest(ask: Ask, _: str) -> None:
+    found = ask.read(practices.suggested)
+    ask.tell(listing.suggestion(found.practice, waiting=found.waiting))
+
+
+def _export(ask: Ask, asked: str) -> None:
+    typed, _, filters = asked.partition(" ")
+    kind, sig = files.read_format(typed), ask.who.sig
+    if kind is None:
+        ask.tell(files.which(typed))
+        return
+    found = ask.read(practices.export, filters=filters)
+    count = len(found.practices)
+    ask.tell(files.coming(kind, count))
+
+    def make() -> Iterable[File]:
+        yield files.file_of(
+            kind,
+            found.practices,
+            group=sig.name,
+            filters=found.filters,
+            themes=found.themes,
+            referred=practices.referred(ask.deps.db, sig.id, found.practices),
+        )
+
+    ask.send_files(
+        make,
+        making=files.making(kind, count),
+        delivered=partial(files.delivered, kind, count),
+        not_made=files.not_made,
+        nowhere=files.no_direct_message(),
+    )
+
+
+def _search(ask: Ask, words: str) -> None:
+    ask.tell(listing.found(ask.read(practices.search, words=words)))
+
+
+def _turn_found(ask: Ask) -> None:
+    words, offset = listing.read_asked(ask.value)
+    page = ask.read(practices.search, words=words, offset=offset)
+    ask.tell(listing.found(page), instead=True)
+
+
+def _compare(ask: Ask, typed: str) -> None:
+    name, version = changes.read_words(typed)
+    ask.open(_compared(ask, find(ask, name).id, version))
+
+
+def _compare_pressed(ask: Ask) -> None:
+    ask, target = pressed(ask)
+    ask.open(_compared(ask, target.practice_id, target.revision))
+
+
+def _version(ask: Ask) -> None:
+    ask, target = pressed(ask)
+    practice_id, number = target.practice_id, target.revision or 1
+    practice, content = ask.read(
+        practices.version, practice_id=practice_id, number=number
+    )
+    ask.open(cards.reading_view(replace(practice, content=content), version=number))
+
+
+def _turn_compared(ask: Ask) -> None:
+    ask.change(_compared(ask, *changes.read_shown(ask.view), offset=int(ask.value)))
+
+
+def _compared(ask: Ask, which: int, version: int | None, *, offset: int = 0) -> View:
+    found = ask.read(practices.compare, practice_id=which, version=version)
+    return changes.compare_view(
+        found.practice,
+        found.before,
+        first=found.first,
+        fields=found.fields,
+        themes=found.themes,
+        offset=offset,
+    )

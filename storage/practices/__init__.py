@@ -9,15 +9,11 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError, StaleVersionError
-from bot.domain.practices import (
-    Practice,
-    PracticeStatus,
-    PublicationConsent,
-)
+from bot.domain.practices import Practice, PracticeStatus, PublicationConsent
 from bot.domain.references import Kind, label
 from storage import sigs
 from storage.conditions import Not
-from storage.mapping import values_of
+from storage.mapping import record_of, values_of
 from storage.networks import network_ids
 from storage.practices.indexing import index
 from storage.practices.loading import load
@@ -58,14 +54,16 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     Raises:
         InvalidInputError: a theme or network is not known in the group.
     """
-    practice_id = _insert_row(session, practice, nonce=nonce)
-    if practice_id is None:
-        known = by_nonce(session, practice.sig_id, nonce)
-        if known is None:
-            raise NotFoundError("There is no such draft.")
-        return known
-    _add_text(session, replace(practice, id=practice_id))
-    return by_id(session, practice_id)
+    own = ("sig_id", "number", "key", "cluster_id", "author_id", "revision")
+    values = {name: getattr(practice, name) for name in own} | _workflow(practice)
+    if practice.status is not PracticeStatus.DRAFT:
+        values["submission_nonce"] = nonce
+    statement = _once_a_nonce(insert(session, PracticeRow))
+    new = session.connection().execute(statement, values | {"nonce": nonce}).scalar()
+    if new is None:
+        known = load(session, sig_id=practice.sig_id, form=nonce)
+        return only(known, "There is no such draft.")
+    return _add_text(session, replace(practice, id=new), is_new=True)
 
 
 def save_draft(session: Session, practice: Practice) -> Practice:
@@ -80,10 +78,7 @@ def save_draft(session: Session, practice: Practice) -> Practice:
     """
     if practice.status is not PracticeStatus.DRAFT:
         return revise(session, practice, practice)
-    changes = {"cluster_id": practice.cluster_id}
-    _advance(session, practice, changes, was_draft=True)
-    _change_text(session, practice)
-    return by_id(session, practice.id)
+    return _change_draft(session, practice, {})
 
 
 def submit(session: Session, practice: Practice, nonce: str) -> Practice:
@@ -97,27 +92,22 @@ def submit(session: Session, practice: Practice, nonce: str) -> Practice:
             submitted before.
         InvalidInputError: a theme or network is not known in the group.
     """
-    first = _submitted_with(session, practice.sig_id, nonce)
-    if first is not None:
-        if practice.number is not None and practice.number != first.number:
-            sigs.give_back(
-                session, practice.sig_id, kind=Kind.PRACTICE, number=practice.number
-            )
-        return first
+    sig_id, number = practice.sig_id, practice.number
     if not practice.id:
-        practice_id = _insert_row(session, practice, nonce=nonce)
-        if practice_id is not None:
-            _add_text(session, replace(practice, id=practice_id))
-            return by_id(session, practice_id)
-        practice = _onto_draft(session, practice, nonce)
-    changes = _workflow(practice) | {
-        "number": practice.number,
-        "cluster_id": practice.cluster_id,
-        "submission_nonce": nonce,
-    }
-    _advance(session, practice, changes, was_draft=True)
-    _change_text(session, practice)
-    return by_id(session, practice.id)
+        known = by_nonce(session, sig_id, nonce) or add_draft(session, practice, nonce)
+        if known.number == number:
+            return known
+        practice = replace(practice, id=known.id, version=known.version)
+    given = {"number": number, "submission_nonce": nonce}
+    try:
+        return _change_draft(session, practice, _workflow(practice) | given)
+    except StaleVersionError:
+        first = by_nonce(session, sig_id, nonce)
+        if first is None or first.status is PracticeStatus.DRAFT:
+            raise
+    if number is not None and number != first.number:
+        sigs.give_back(session, sig_id, kind=Kind.PRACTICE, number=number)
+    return first
 
 
 def change_status(session: Session, before: Practice, after: Practice) -> Practice:
@@ -126,7 +116,7 @@ def change_status(session: Session, before: Practice, after: Practice) -> Practi
     Raises:
         StaleVersionError: somebody changed it since ``before`` was read.
     """
-    _advance(session, before, _workflow(after), was_draft=False)
+    _advance(session, before, _workflow(after))
     return by_id(session, before.id)
 
 
@@ -139,9 +129,8 @@ def revise(session: Session, before: Practice, after: Practice) -> Practice:
     """
     after = replace(after, id=before.id, revision=before.revision + 1)
     changes = _workflow(after) | {"revision": after.revision}
-    _advance(session, before, changes, was_draft=False)
-    _add_text(session, after)
-    return by_id(session, before.id)
+    _advance(session, before, changes)
+    return _add_text(session, after, is_new=False)
 
 
 def by_nonce(session: Session, sig_id: int, nonce: str) -> Practice | None:
@@ -159,13 +148,13 @@ def get(session: Session, sig_id: int, number: int) -> Practice:
     return only(found, f"There is no practice {label(Kind.PRACTICE, number)}.")
 
 
-def by_id(session: Session, practice_id: int) -> Practice:
-    """Return a practice with its newest text.
+def by_id(session: Session, practice_id: int, *, printable: bool = False) -> Practice:
+    """Return a practice with its newest text, or an accepted one before a newer.
 
     Raises:
         NotFoundError: there is none with this id.
     """
-    found = load(session, id=practice_id)
+    found = load(session, printable=printable, id=practice_id)
     return only(found, "This practice does not exist any more.")
 
 
@@ -180,6 +169,11 @@ def lock(session: Session, practice_id: int) -> Practice:
     """
     lock_rows(session, PracticeRow, id=practice_id)
     return by_id(session, practice_id)
+
+
+def lock_draft(session: Session, sig_id: int, nonce: str) -> None:
+    """Do the same for what a form has saved, if it has."""
+    lock_rows(session, PracticeRow, sig_id=sig_id, nonce=nonce)
 
 
 def drafts_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
@@ -208,72 +202,66 @@ def set_consent(
     practice_id: int,
     person_id: int | None,
     consent: PublicationConsent,
+    *,
+    is_first: bool = False,
 ) -> None:
     """Store the author's word; an earlier different one is kept as proof."""
-    newest = _CONSENTS.first(session, practice_id=practice_id)
-    if newest and newest.person_id == person_id and _same_word(newest, consent):
-        ended = {"withdrawn_on": consent.withdrawn_on}
+    newest = None if is_first else _CONSENTS.first(session, practice_id=practice_id)
+    ended = {"withdrawn_on": consent.withdrawn_on}
+    if (
+        newest
+        and newest.person_id == person_id
+        and newest.withdrawn_on in {None, consent.withdrawn_on}
+        and record_of(PublicationConsent, newest, **ended) == consent
+    ):
         update_rows(session, ConsentRow, ended, id=newest.id)
     else:
         whose = {"practice_id": practice_id, "person_id": person_id}
-        insert_row(session, ConsentRow, **whose, **asdict(consent))
+        insert_record(session, ConsentRow, consent, **whose)
 
 
-def _add_text(session: Session, practice: Practice) -> None:
+def _add_text(session: Session, practice: Practice, *, is_new: bool) -> Practice:
     which = {"practice_id": practice.id, "revision": practice.revision}
-    revision_id = insert_record(session, PracticeRevisionRow, practice.content, **which)
-    _add_links(session, practice, revision_id)
-    index(session, practice)
+    text_id = insert_record(session, PracticeRevisionRow, practice.content, **which)
+    stored = _with_links(session, practice, text_id)
+    index(session, stored, is_new=is_new)
+    return stored
 
 
-def _change_text(session: Session, practice: Practice) -> None:
+def _change_draft(
+    session: Session, practice: Practice, changes: Mapping[str, Any]
+) -> Practice:
+    """Change the row of a draft, and its text in place."""
+    changes = {**changes, "cluster_id": practice.cluster_id}
+    _advance(session, practice, changes, status=PracticeStatus.DRAFT)
     which = {"practice_id": practice.id, "revision": practice.revision}
     values = values_of(practice.content, PracticeRevisionRow)
     update_rows(session, PracticeRevisionRow, values, **which)
-    (revision_id,) = column(session, PracticeRevisionRow.id, **which)
-    for table in (PracticeThemeRow, PracticeNetworkRow):
-        delete_rows(session, table, revision_id=revision_id)
-    _add_links(session, practice, revision_id)
-    index(session, practice)
+    stored = by_id(session, practice.id)
+    was, content = stored.content, practice.content
+    if (was.themes, was.networks) != (content.themes, content.networks):
+        (text_id,) = column(session, PracticeRevisionRow.id, **which)
+        for table in (PracticeThemeRow, PracticeNetworkRow):
+            delete_rows(session, table, revision_id=text_id)
+        stored = _with_links(session, practice, text_id)
+    index(session, stored)
+    return stored
 
 
-def _add_links(session: Session, practice: Practice, revision_id: int) -> None:
-    owner, content = {"revision_id": revision_id}, practice.content
+def _with_links(session: Session, practice: Practice, text_id: int) -> Practice:
+    """Link a text to its themes and networks, and return it as it is stored then."""
+    owner, content = {"revision_id": text_id}, practice.content
     themes = theme_ids(session, practice.sig_id, content.themes)
     networks = network_ids(session, practice.sig_id, content.networks)
     add_links(session, PracticeThemeRow, owner, "theme_id", themes)
     add_links(session, PracticeNetworkRow, owner, "network_id", networks)
-
-
-def _insert_row(session: Session, practice: Practice, *, nonce: str) -> int | None:
-    own = ("sig_id", "number", "key", "cluster_id", "author_id", "revision")
-    values = {name: getattr(practice, name) for name in own} | _workflow(practice)
-    if practice.status is not PracticeStatus.DRAFT:
-        values["submission_nonce"] = nonce
-    statement = _once_a_nonce(insert(session, PracticeRow))
-    return session.connection().execute(statement, values | {"nonce": nonce}).scalar()
+    return by_id(session, practice.id)
 
 
 @cache
 def _once_a_nonce(new: Any) -> Any:
     once = new.on_conflict_do_nothing(index_elements=["sig_id", "nonce"])
     return once.returning(PracticeRow.id)
-
-
-def _onto_draft(session: Session, practice: Practice, nonce: str) -> Practice:
-    """Return the practice as the draft that was saved with this nonce before."""
-    draft = by_nonce(session, practice.sig_id, nonce)
-    if draft is None:  # gone since the conflict
-        raise StaleVersionError(_STALE.format(name="this draft"))
-    return replace(
-        practice, id=draft.id, version=draft.version, revision=draft.revision
-    )
-
-
-def _submitted_with(session: Session, sig_id: int, nonce: str) -> Practice | None:
-    """Return what was submitted with this nonce before; usually one query."""
-    found = load(session, sig_id=sig_id, form=nonce, status=Not(PracticeStatus.DRAFT))
-    return next(iter(found), None)
 
 
 def _workflow(practice: Practice) -> dict[str, Any]:
@@ -284,20 +272,9 @@ def _workflow(practice: Practice) -> dict[str, Any]:
 
 
 def _advance(
-    session: Session, before: Practice, changes: Mapping[str, Any], *, was_draft: bool
+    session: Session, before: Practice, changes: Mapping[str, Any], **same: Any
 ) -> None:
-    same: dict[str, Any] = {"id": before.id, "version": before.version}
-    if was_draft:
-        same["status"] = PracticeStatus.DRAFT
+    same |= {"id": before.id, "version": before.version}
     if not revise_rows(session, PracticeRow, changes, **same):
         name = before.ref if before.number else "this draft"
         raise StaleVersionError(_STALE.format(name=name))
-
-
-def _same_word(one: ConsentRow, other: PublicationConsent) -> bool:
-    compared = (
-        *("publish", "names_no_patient", "licence", "attribution"),
-        *("policy_version", "given_on"),
-    )
-    same_text = all(getattr(one, name) == getattr(other, name) for name in compared)
-    return same_text and one.withdrawn_on in {None, other.withdrawn_on}

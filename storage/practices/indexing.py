@@ -1,7 +1,6 @@
 """The words of practices, stored in the transaction that stores their texts."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
 from functools import cache
 from typing import Any
 
@@ -10,15 +9,9 @@ from sqlmodel import Session, col
 
 from bot.domain.practices import Practice
 from bot.domain.practices.search import Labels, Terms, terms_of
-from storage.directory import CLUSTERS
-from storage.practices.loading import load, shown_revision
-from storage.statements import insert
-from storage.tables import (
-    NetworkRow,
-    PracticeRow,
-    PracticeSearchRow,
-    ThemeRow,
-)
+from storage.practices.loading import SHOWN, texts
+from storage.statements import delete_rows, insert
+from storage.tables import NetworkRow, PracticeRow, PracticeSearchRow, ThemeRow
 from storage.tables.practices import MARKS, WORDS
 
 _CHUNK = 500
@@ -28,12 +21,14 @@ _PLACES = ("title", "summary", "facts", "rest")
 _INTO_WORDS = sa.insert(sa.table(WORDS, *map(sa.column, ("rowid", *_PLACES))))
 
 
-def index(session: Session, practice: Practice) -> None:
-    """Store the words of the text that a practice has now; texts of before go."""
-    _forget_older(session, practice)
-    name = _cluster_name(session, practice.cluster_id)
-    labels = labels_of(session, practice.sig_id)
-    _add(session, [replace(practice, cluster_name=name)], labels)
+def index(session: Session, practice: Practice, *, is_new: bool = False) -> None:
+    """Store the words of a text as it was read; those that nobody is shown now go."""
+    if not is_new:
+        this = {"id": practice.id, "at": practice.revision}
+        session.connection().execute(_older(), this)
+    is_linked = practice.content.themes or practice.content.networks
+    labels = labels_of(session, practice.sig_id) if is_linked else Labels({}, {})
+    _add(session, [practice], labels)
 
 
 def reindex(session: Session, sig_id: int) -> None:
@@ -53,9 +48,11 @@ def index_missing(session: Session) -> int:
 
     After a migration those are all practices, later usually none.
     """
+    is_its = col(PracticeSearchRow.practice_id) == PracticeRow.id
+    revision = col(PracticeSearchRow.revision)
     query = (
         sa.select(col(PracticeRow.sig_id), col(PracticeRow.id))
-        .where(sa.or_(*(_is_missing(shown) for shown in _shown_texts())))
+        .where(sa.or_(*(~sa.exists().where(is_its, revision == e) for e in SHOWN)))
         .order_by(col(PracticeRow.sig_id), col(PracticeRow.id))
     )
     by_sig: dict[int, list[int]] = {}
@@ -63,8 +60,9 @@ def index_missing(session: Session) -> int:
         by_sig.setdefault(sig_id, []).append(practice_id)
     for sig_id, ids in by_sig.items():
         labels = labels_of(session, sig_id)
-        for chunk in _chunks(ids):
-            _index_all(session, chunk, labels)
+        for chunk in (ids[at : at + _CHUNK] for at in range(0, len(ids), _CHUNK)):
+            delete_rows(session, PracticeSearchRow, practice_id=chunk)
+            _add(session, [*texts(session, chunk).values()], labels)
     return sum(map(len, by_sig.values()))
 
 
@@ -88,72 +86,32 @@ def _labels() -> Any:
     )
 
 
-def _cluster_name(session: Session, cluster_id: int | None) -> str | None:
-    found = CLUSTERS.rows(session, id=cluster_id) if cluster_id else ()
-    return found[0].name if found else None
-
-
-def _shown_texts() -> tuple[sa.ColumnElement[Any], ...]:
-    return shown_revision(printable=False), shown_revision(printable=True)
-
-
-def _is_missing(revision: sa.ColumnElement[Any]) -> sa.ColumnElement[bool]:
-    return ~sa.exists().where(
-        col(PracticeSearchRow.practice_id) == PracticeRow.id,
-        col(PracticeSearchRow.revision) == revision,
-    )
-
-
-def _forget_older(session: Session, practice: Practice) -> None:
-    """Take away the words of this text, and of those that nobody is shown now."""
-    session.connection().execute(_older(), {"id": practice.id, "at": practice.revision})
-
-
 @cache
 def _older() -> sa.Executable:
     text = PracticeSearchRow
     shown = sa.exists().where(
-        col(PracticeRow.id) == text.practice_id, col(text.revision).in_(_shown_texts())
+        col(PracticeRow.id) == text.practice_id, col(text.revision).in_(SHOWN)
     )
     goes = (col(text.revision) == sa.bindparam("at")) | ~shown
     return sa.delete(text).where(col(text.practice_id) == sa.bindparam("id"), goes)
 
 
-def _index_all(session: Session, ids: Sequence[int], labels: Labels) -> None:
-    texts = {
-        (text.id, text.revision): text
-        for printable in (False, True)
-        for text in load(session, printable=printable, id=ids)
-    }
-    of_these = col(PracticeSearchRow.practice_id).in_(ids)
-    session.connection().execute(sa.delete(PracticeSearchRow).where(of_these))
-    _add(session, list(texts.values()), labels)
-
-
-def _add(session: Session, texts: Sequence[Practice], labels: Labels) -> None:
+def _add(session: Session, practices: Sequence[Practice], labels: Labels) -> None:
     connection = session.connection()
-    terms = [terms_of(text, labels) for text in texts]
     is_sqlite = connection.dialect.name == "sqlite"
-    ids = [(text.id << _REVISION_BITS) + text.revision for text in texts]
-    rows = [
-        ({"id": row_id} if is_sqlite else {"words": _vector(found)})
-        | {
-            "practice_id": text.id,
-            "revision": text.revision,
-            "visibility": text.content.visibility,
-        }
-        for row_id, text, found in zip(ids, texts, terms, strict=True)
-    ]
-    if not rows:
-        return
-    connection.execute(insert(session, PracticeSearchRow), rows)
-    if is_sqlite:
-        written = [
-            {name: " ".join(getattr(found, name)) for name in _PLACES}
-            | {"rowid": row_id}
-            for row_id, found in zip(ids, terms, strict=True)
-        ]
-        connection.execute(_INTO_WORDS, written)
+    rows, words = [], []
+    for each in practices:
+        terms = terms_of(each, labels)
+        row_id = (each.id << _REVISION_BITS) + each.revision
+        row = {"practice_id": each.id, "revision": each.revision}
+        own = {"id": row_id} if is_sqlite else {"words": _vector(terms)}
+        rows.append({**row, **own, "visibility": each.content.visibility})
+        places = {name: " ".join(getattr(terms, name)) for name in _PLACES}
+        words.append({**places, "rowid": row_id})
+    if rows:
+        connection.execute(insert(session, PracticeSearchRow), rows)
+    if rows and is_sqlite:
+        connection.execute(_INTO_WORDS, words)
 
 
 def _vector(terms: Terms) -> str:
@@ -168,8 +126,3 @@ def _vector(terms: Terms) -> str:
         so_far = (word for known in places[: at + 1] for word in known)
         words |= dict.fromkeys(f"{mark}{word}" for word in so_far)
     return " ".join(f"'{word}'" for word in words)
-
-
-def _chunks(ids: Sequence[int]) -> Iterator[Sequence[int]]:
-    for start in range(0, len(ids), _CHUNK):
-        yield ids[start : start + _CHUNK]

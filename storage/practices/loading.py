@@ -1,44 +1,29 @@
-"""Practices read with their texts and consents, and their links, in two queries."""
+"""Practices read with their texts, links and consents, in one query."""
 
-from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
-from enum import Enum
+from collections.abc import Collection, Mapping, Sequence
+from enum import Enum, auto
 from functools import cache
 from itertools import chain
-from typing import Any, NamedTuple
+from typing import Any
 
 import sqlalchemy as sa
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
-from bot.domain.practices import (
+from bot.domain.practices.practice import (
     BEING_REVISED,
-    FIELDS,
-    Funding,
     Practice,
-    PracticeContent,
     PracticeStatus,
-    Provenance,
     PublicationConsent,
 )
-from bot.domain.practices.search import Labels
+from bot.domain.practices.values import FIELDS, PracticeContent
+from bot.domain.records import Record
+from storage import tables
 from storage.conditions import Shape, bound, conditions
-from storage.mapping import record_of
-from storage.tables import (
-    ClusterRow,
-    ConsentRow,
-    NetworkRow,
-    OrganisationRow,
-    PersonRow,
-    PracticeNetworkRow,
-    PracticeRevisionRow,
-    PracticeRow,
-    PracticeThemeRow,
-    ThemeRow,
-)
+from storage.mapping import read
+from storage.queries import only
+from storage.tables import ConsentRow, PersonRow, PracticeRevisionRow, PracticeRow
 
-_Slugs = dict[int, tuple[str, ...]]
 # Columns that a practice has by the same name.
 _RECORD = (
     *("id", "sig_id", "number", "key", "nonce", "version", "accepted_revision"),
@@ -46,27 +31,27 @@ _RECORD = (
     *("reason", "superseded_by", "unknown"),
 )
 _CONSENT = tuple(PublicationConsent.__dataclass_fields__)
-_TEXT = tuple(
-    name
-    for name in PracticeContent.__dataclass_fields__
-    if name not in {"themes", "networks"}
-)
-_LISTS = [name for name in _TEXT if FIELDS[name].default == ()]
+_LINKS = {
+    "themes": (tables.PracticeThemeRow.theme_id, tables.ThemeRow.slug),
+    "networks": (tables.PracticeNetworkRow.network_id, tables.NetworkRow.slug),
+}
+_JSON = {
+    name: each.kind
+    for name, each in FIELDS.items()
+    if name not in _LINKS and (each.default == () or isinstance(each.kind, Record))
+}
+_TEXT_AT = len(_RECORD)
+_CONSENT_AT = _TEXT_AT + len(FIELDS)
+_REST_AT = _CONSENT_AT + len(_CONSENT)
 
 
-class Shown(Enum):
-    """Which text of each: the newest, the printable one before a newer, or both."""
+class _Shown(Enum):
+    """Which texts of each: the newest, the printable one before a newer, both, all."""
 
-    NEWEST = "newest"
-    PRINTABLE = "printable"
-    BOTH = "both"
-
-
-class Loaded(NamedTuple):
-    """Practices, and the names that their themes and networks have now."""
-
-    practices: tuple[Practice, ...]
-    labels: Labels
+    NEWEST = auto()
+    PRINTABLE = auto()
+    BOTH = auto()
+    ALL = auto()
 
 
 def load(
@@ -77,90 +62,24 @@ def load(
     With ``printable`` an accepted text goes before a newer one. ``where`` names
     columns, or the ``form`` that made or submitted one, by its nonce.
     """
-    shown = Shown.PRINTABLE if printable else Shown.NEWEST
-    return load_labelled(session, shown=shown, **where).practices
+    return _load(session, _Shown.PRINTABLE if printable else _Shown.NEWEST, where)
 
 
-def load_labelled(session: Session, *, shown: Shown, **where: Any) -> Loaded:
-    """Return practices, by number and then by id, and the names of their links."""
-    form = where.pop("form", None)
-    shape, values = bound(where)
-    values["form"] = form
-    for_rows, for_links = _statements(shape, shown, by_form=form is not None)
-    session.flush()  # as before every query for rows
-    connection = session.connection()
-    rows = connection.execute(for_rows, values).all()
-    links = _links_in(connection.execute(for_links, values)) if rows else _Links()
-    return Loaded(tuple(_practice(row, links) for row in rows), links.labels)
+def texts(session: Session, ids: Collection[int]) -> Mapping[tuple[int, int], Practice]:
+    """Return the texts that anybody is shown of practices, by id and revision."""
+    found = _load(session, _Shown.BOTH, {"id": ids}) if ids else ()
+    return {(each.id, each.revision): each for each in found}
 
 
-def to_content(
-    text: PracticeRevisionRow, themes: Iterable[str], networks: Iterable[str]
-) -> PracticeContent:
-    """Return a stored text as the domain knows it."""
-    links = {"themes": tuple(themes), "networks": tuple(networks)}
-    return record_of(PracticeContent, text, **links)
+def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
+    """Return one of the texts of a practice.
 
-
-@dataclass(frozen=True, slots=True)
-class _Links:
-    """Slugs of themes and of networks, in their order by text; and their names."""
-
-    themes: _Slugs = field(default_factory=lambda: defaultdict(tuple))
-    networks: _Slugs = field(default_factory=lambda: defaultdict(tuple))
-    labels: Labels = field(default_factory=lambda: Labels({}, {}))
-
-
-@cache
-def _statements(shape: Shape, shown: Shown, *, by_form: bool) -> tuple[Any, Any]:
-    # Putting a statement together takes longer than running it, and the write lock is
-    # held meanwhile: each is made once.
-    own = sa.inspect(PracticeRow).local_table.c
-    condition, is_shown = sa.and_(*conditions(own, shape)), _is_shown(shown)
-    if by_form:
-        form: Any = sa.bindparam("form")
-        condition &= (own.nonce == form) | (own.submission_nonce == form)
-    return (_rows(condition, is_shown), _links(condition, is_shown))
-
-
-def _rows(condition: sa.ColumnElement[bool], is_shown: sa.ColumnElement[bool]) -> Any:
-    # Columns and not whole rows of the ORM, which take three times as long.
-    text, consent = PracticeRevisionRow, aliased(ConsentRow)
-    newest_consent = (
-        sa.select(sa.func.max(col(ConsentRow.id)))
-        .where(col(ConsentRow.practice_id) == PracticeRow.id)
-        .correlate(PracticeRow)
-        .scalar_subquery()
-    )
-    columns = chain(
-        (getattr(PracticeRow, name) for name in _RECORD),
-        (getattr(text, name) for name in _TEXT),
-        (getattr(consent, name) for name in _CONSENT),
-        (text.id, text.revision, PracticeRow.revision, PracticeRow.status),
-        (OrganisationRow.key, OrganisationRow.name),
-        (PersonRow.display_name, PersonRow.user_id),
-    )
-    return (
-        sa.select(*columns)
-        .select_from(PracticeRow)
-        .join(text, sa.and_(col(text.practice_id) == PracticeRow.id, is_shown))
-        .outerjoin(ClusterRow, col(ClusterRow.id) == PracticeRow.cluster_id)
-        .outerjoin(
-            OrganisationRow, col(OrganisationRow.id) == ClusterRow.organisation_id
-        )
-        .outerjoin(PersonRow, col(PersonRow.id) == PracticeRow.author_id)
-        .outerjoin(consent, col(consent.id) == newest_consent)
-        .where(condition)
-        .order_by(col(PracticeRow.number), col(PracticeRow.id))
-    )
-
-
-def _is_shown(shown: Shown) -> sa.ColumnElement[bool]:
-    revision = col(PracticeRevisionRow.revision)
-    if shown is Shown.BOTH:
-        both = (shown_revision(printable=False), shown_revision(printable=True))
-        return revision.in_(both)
-    return revision == shown_revision(printable=shown is Shown.PRINTABLE)
+    Raises:
+        NotFoundError: there is no such version.
+    """
+    found = _load(session, _Shown.ALL, {"id": practice.id, "text": revision})
+    newest = f"its newest is {practice.revision}"
+    return only(found, f"{practice.ref} has no version {revision}; {newest}.").content
 
 
 def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:
@@ -173,85 +92,99 @@ def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:
     return sa.case((revised, accepted), else_=newest)
 
 
-def _links(condition: sa.ColumnElement[bool], is_shown: sa.ColumnElement[bool]) -> Any:
-    """Return slugs and names of themes (0) and of networks (1), in their order."""
-    text, theme, network = PracticeRevisionRow, PracticeThemeRow, PracticeNetworkRow
-    themes: Any = (
-        sa.select(
-            sa.literal_column("0").label("kind"),
-            col(theme.revision_id).label("text"),
-            col(theme.position).label("place"),
-            col(ThemeRow.slug),
-            col(ThemeRow.label),
-        )
-        .join(ThemeRow, col(ThemeRow.id) == theme.theme_id)
-        .join(text, col(text.id) == theme.revision_id)
+SHOWN = shown_revision(printable=False), shown_revision(printable=True)
+
+
+def _load(
+    session: Session, shown: _Shown, where: dict[str, Any]
+) -> tuple[Practice, ...]:
+    form = where.pop("form", None)
+    shape, values = bound(where)
+    statement = _statement(shape, shown, by_form=form is not None)
+    session.flush()  # as before every query for rows
+    rows = session.connection().execute(statement, values | {"form": form}).all()
+    return tuple(map(_practice, rows))
+
+
+@cache
+def _statement(shape: Shape, shown: _Shown, *, by_form: bool) -> Any:
+    # Putting a statement together takes longer than running it, and the write lock is
+    # held meanwhile: each is made once.
+    text, consent = PracticeRevisionRow, aliased(ConsentRow)
+    own, revision = sa.inspect(PracticeRow).local_table.c, col(text.revision)
+    wanted = [*conditions({**own, "text": revision}, shape)]
+    if by_form:
+        form: Any = sa.bindparam("form")
+        wanted.append((own.nonce == form) | (own.submission_nonce == form))
+    is_shown = {
+        _Shown.NEWEST: revision == SHOWN[0],
+        _Shown.PRINTABLE: revision == SHOWN[1],
+        _Shown.BOTH: revision.in_(SHOWN),
+    }.get(shown, sa.true())
+    newest_consent = (
+        sa.select(sa.func.max(col(ConsentRow.id)))
+        .where(col(ConsentRow.practice_id) == PracticeRow.id)
+        .correlate(PracticeRow)
+        .scalar_subquery()
     )
-    networks: Any = (
-        sa.select(
-            sa.literal_column("1"),
-            col(network.revision_id),
-            col(network.position),
-            col(NetworkRow.slug),
-            col(NetworkRow.name),
-        )
-        .join(NetworkRow, col(NetworkRow.id) == network.network_id)
-        .join(text, col(text.id) == network.revision_id)
+    cluster, organisation = tables.ClusterRow, tables.OrganisationRow
+    # Columns and not whole rows of the ORM, which take three times as long.
+    columns = chain(
+        (own[name] for name in _RECORD),
+        (_linked(*_LINKS[e]) if e in _LINKS else getattr(text, e) for e in FIELDS),
+        (getattr(consent, name) for name in _CONSENT),
+        (revision, own.revision, own.status),
+        (organisation.key, organisation.name),
+        (PersonRow.display_name, PersonRow.user_id),
     )
-    both = (
-        each.join(PracticeRow, col(PracticeRow.id) == text.practice_id).where(
-            condition, is_shown
-        )
-        for each in (themes, networks)
+    return (
+        sa.select(*columns)
+        .select_from(PracticeRow)
+        .join(text, sa.and_(col(text.practice_id) == own.id, is_shown))
+        .outerjoin(cluster, col(cluster.id) == own.cluster_id)
+        .outerjoin(organisation, col(organisation.id) == cluster.organisation_id)
+        .outerjoin(PersonRow, col(PersonRow.id) == own.author_id)
+        .outerjoin(consent, col(consent.id) == newest_consent)
+        .where(*wanted)
+        .order_by(own.number, own.id)
     )
-    return sa.union_all(*both).order_by("kind", "text", "place")
 
 
-def _links_in(rows: Iterable[Any]) -> _Links:
-    slugs: tuple[_Slugs, _Slugs] = defaultdict(tuple), defaultdict(tuple)
-    names: tuple[dict[str, str], dict[str, str]] = {}, {}
-    for kind, text_id, _, slug, name in rows:
-        slugs[kind][text_id] += (slug,)
-        names[kind][slug] = name
-    return _Links(*slugs, Labels(*names))
+def _linked(link: Any, slug: Any) -> Any:
+    """Return the links of a text as lines of place and slug, which have no order."""
+    links = link.class_
+    line = sa.cast(links.position, sa.Text) + " " + slug
+    return (
+        sa.select(sa.func.aggregate_strings(line, "\n"))
+        .where(links.revision_id == PracticeRevisionRow.id, slug.class_.id == link)
+        .correlate(PracticeRevisionRow)
+        .scalar_subquery()
+    )
 
 
-_TEXT_AT = len(_RECORD)
-_CONSENT_AT = _TEXT_AT + len(_TEXT)
-_REST_AT = _CONSENT_AT + len(_CONSENT)
+def _slugs(lines: str) -> tuple[str, ...]:
+    placed = [line.split(" ", 1) for line in lines.split("\n")]
+    return tuple(slug for _, slug in sorted(placed, key=lambda each: int(each[0])))
 
 
-def _practice(row: Sequence[Any], links: _Links) -> Practice:
-    text = dict(zip(_TEXT, row[_TEXT_AT:_CONSENT_AT], strict=True))
-    consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
-    text_id, revision, newest, status, *others = row[_REST_AT:]
-    cluster_key, cluster_name, author_name, author_user_id = others
-    themes, networks = links.themes[text_id], links.networks[text_id]
+def _practice(row: Sequence[Any]) -> Practice:
     record = dict(zip(_RECORD, row[:_TEXT_AT], strict=True))
+    said = dict(zip(FIELDS, row[_TEXT_AT:_CONSENT_AT], strict=True))
+    for name in _LINKS:
+        said[name] = _slugs(said[name]) if said[name] else ()
+    for name, kind in _JSON.items():
+        said[name] = read(said[name], kind) if said[name] else FIELDS[name].default
+    consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
+    revision, newest, status, key, cluster, author, user_id = row[_REST_AT:]
     return Practice(
         **record | {"unknown": tuple(record["unknown"])},
         # A text before the newest is shown as it was: accepted.
         status=status if revision == newest else PracticeStatus.ACCEPTED,
         revision=revision,
-        content=_content(text, themes, networks),
-        cluster_key=cluster_key,
-        cluster_name=cluster_name,
-        author_name=author_name or None,
-        author_user_id=author_user_id,
+        content=PracticeContent(**said),
+        cluster_key=key,
+        cluster_name=cluster,
+        author_name=author or None,
+        author_user_id=user_id,
         consent=PublicationConsent(**consent) if consent["given_on"] else None,
-    )
-
-
-def _content(
-    values: dict[str, Any], themes: tuple[str, ...], networks: tuple[str, ...]
-) -> PracticeContent:
-    """Return a text, whose lists and objects are still those of JSON."""
-    values |= {name: tuple(values[name]) for name in _LISTS}
-    funding = values.pop("funding")
-    values["provenance"] = tuple(Provenance(**one) for one in values["provenance"])
-    return PracticeContent(
-        **values,
-        funding=Funding(**funding) if funding else None,
-        themes=themes,
-        networks=networks,
     )

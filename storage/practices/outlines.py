@@ -1,24 +1,18 @@
 """Practices without their texts, for counting and planning: a few columns each."""
 
-from collections.abc import Sequence
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import sqlalchemy as sa
-from sqlmodel import Session, col
+from sqlmodel import Session
 
 from bot.domain.meetings import AgendaState, MeetingStatus
-from bot.domain.practices import (
-    Practice,
-    PracticeContent,
-    PracticeStatus,
-    PublicationConsent,
-)
+from bot.domain.practices.practice import Practice, PracticeStatus, PublicationConsent
+from bot.domain.practices.values import PracticeContent
 from bot.domain.sigs import PersonState
 from storage.conditions import Not
 from storage.practices.loading import shown_revision
-from storage.practices.versions import THEMES
-from storage.queries import Query, column, through
+from storage.queries import Query, column, linked, through
 from storage.tables import (
     AgendaItemRow,
     ConsentRow,
@@ -26,6 +20,8 @@ from storage.tables import (
     PersonRow,
     PracticeRevisionRow,
     PracticeRow,
+    PracticeThemeRow,
+    ThemeRow,
 )
 
 
@@ -44,6 +40,9 @@ class Outline(NamedTuple):
 _CONSENTS = Query(
     PublicationConsent, ConsentRow, sig_id=(ConsentRow.practice_id, PracticeRow.sig_id)
 )
+_THEMES = linked(PracticeThemeRow.theme_id, ThemeRow.slug)
+_COUNTED = ("country", "organisation", "attribution", "visibility", "valid_as_of")
+_OWN = ("id", "sig_id", "number", "cluster_id", "submitted_at", "accepted_at")
 
 
 class Author(NamedTuple):
@@ -67,73 +66,33 @@ _IDEAS = Query(
 
 def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
     """Return all practices that have a number, by number, with the printable text."""
-    themes = THEMES.by(session, "revision_id", sig_id=sig_id)
+    themes = _THEMES.by(session, "revision_id", sig_id=sig_id)
     consents = _CONSENTS.by(session, "practice_id", sig_id=sig_id)
-    query: Any = (
-        sa.select(
-            col(PracticeRow.id),
-            col(PracticeRow.number),
-            col(PracticeRow.status),
-            col(PracticeRow.revision),
-            col(PracticeRow.cluster_id),
-            col(PracticeRow.submitted_at),
-            col(PracticeRow.accepted_at),
-            col(PracticeRevisionRow.id).label("text_id"),
-            col(PracticeRevisionRow.revision).label("shown"),
-            col(PracticeRevisionRow.country),
-            col(PracticeRevisionRow.organisation),
-            col(PracticeRevisionRow.attribution),
-            col(PracticeRevisionRow.visibility),
-            col(PracticeRevisionRow.valid_as_of),
-        )
-        .join(
-            PracticeRevisionRow, col(PracticeRevisionRow.practice_id) == PracticeRow.id
-        )
-        .where(
-            *_numbered(sig_id),
-            col(PracticeRevisionRow.revision) == shown_revision(printable=True),
-        )
-        .order_by(col(PracticeRow.number))
+    own, text = (
+        sa.inspect(e).local_table.c for e in (PracticeRow, PracticeRevisionRow)
     )
-    return tuple(
-        _outline(row, sig_id, themes=themes[row.text_id], consents=consents[row.id])
-        for row in session.connection().execute(query)
+    is_shown = text.revision == shown_revision(printable=True)
+    query = (
+        sa.select(text.id, text.revision, own.revision, own.status)
+        .add_columns(*(own[e] for e in _OWN), *(text[e] for e in _COUNTED))
+        .where(own.sig_id == sig_id, own.number.is_not(None))
+        .where(text.practice_id == own.id, is_shown)
+        .order_by(own.number)
     )
-
-
-def _numbered(sig_id: int) -> tuple[sa.ColumnElement[bool], ...]:
-    return col(PracticeRow.sig_id) == sig_id, col(PracticeRow.number).is_not(None)
-
-
-def _outline(
-    row: Any,
-    sig_id: int,
-    *,
-    themes: tuple[str, ...],
-    consents: Sequence[PublicationConsent],
-) -> Outline:
-    is_older = row.shown != row.revision
-    practice = Practice(
-        id=row.id,
-        sig_id=sig_id,
-        number=row.number,
-        status=PracticeStatus.ACCEPTED if is_older else row.status,
-        revision=row.shown,
-        content=PracticeContent(
-            country=row.country,
-            themes=themes,
-            organisation=row.organisation,
-            attribution=row.attribution,
-            visibility=row.visibility,
-            valid_as_of=row.valid_as_of,
-        ),
-        cluster_id=row.cluster_id,
-        consent=consents[-1] if consents else None,
-        submitted_at=row.submitted_at,
-        accepted_at=row.accepted_at,
-    )
-    first = consents[0] if consents else None
-    return Outline(practice=practice, status=row.status, first_consent=first)
+    found = []
+    for text_id, shown, newest, status, *rest in session.connection().execute(query):
+        record = dict(zip(_OWN, rest, strict=False))
+        said = dict(zip(_COUNTED, rest[len(_OWN) :], strict=True))
+        given = consents[record["id"]] or (None,)
+        practice = Practice(
+            **record,
+            status=status if shown == newest else PracticeStatus.ACCEPTED,
+            revision=shown,
+            content=PracticeContent(**said, themes=themes[text_id]),
+            consent=given[-1],
+        )
+        found.append(Outline(practice, status, first_consent=given[0]))
+    return tuple(found)
 
 
 def presented(session: Session, sig_id: int) -> frozenset[int]:

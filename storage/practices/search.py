@@ -27,8 +27,9 @@ from sqlalchemy.dialects.postgresql import TSQUERY
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
-from bot.domain.practices import GONE, PracticeStatus, Visibility
+from bot.domain.practices import PracticeStatus, Visibility
 from bot.domain.practices.duplicates import Gist, folded
+from bot.domain.practices.practice import GONE
 from bot.domain.practices.search import COUNTED, Query, Reach, State
 from storage.practices.loading import shown_revision
 from storage.queries import columns
@@ -45,13 +46,8 @@ _FROM_MATCHES = (
     "SET LOCAL enable_seqscan = off; SET LOCAL enable_hashjoin = off; "
     "SET LOCAL enable_mergejoin = off"
 )
-
-
-class Match(NamedTuple):
-    """A text that was found."""
-
-    practice_id: int
-    revision: int
+# A text that was found: the id of its practice, and its revision.
+Match = tuple[int, int]
 
 
 def find(
@@ -81,13 +77,13 @@ def find(
     rows = connection.execute(ask.first, values).all()
     count = sum(counted for counted, _, _ in rows)
     # A union promises no order.
-    found = sorted((Match(*row[1:]) for row in rows if row.practice_id), reverse=True)
+    found = sorted((row[1:] for row in rows if row.practice_id), reverse=True)
     for statement, question in [*product((ask.there, ask.gone), places)][1:]:
         left = min(wanted, count) - len(found)
         if left <= 0 or count <= offset:
             break
         more = {"asked": question, "limit": left}
-        found += map(Match._make, connection.execute(statement, values | more))
+        found += map(tuple, connection.execute(statement, values | more))
     return count, tuple(found[offset:])
 
 

@@ -5,22 +5,14 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.errors import NotFoundError, StaleVersionError
-from bot.domain.practices import FIELDS, Practice, PracticeContent, PracticeStatus
+from bot.domain.errors import StaleVersionError
+from bot.domain.practices import Practice, PracticeContent, PracticeStatus
+from bot.domain.practices.values import FIELDS
 from bot.domain.records import Choice
 from storage.mapping import read, record_of
-from storage.practices.loading import load, to_content
-from storage.queries import Query, column, linked
+from storage.queries import column
 from storage.statements import delete_rows, put
-from storage.tables import (
-    NetworkRow,
-    PracticeEditRow,
-    PracticeNetworkRow,
-    PracticeRevisionRow,
-    PracticeRow,
-    PracticeThemeRow,
-    ThemeRow,
-)
+from storage.tables import PracticeEditRow, PracticeRow
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,37 +28,6 @@ class Edit:
     version: int
     revision: int
     content: PracticeContent
-
-
-_TEXTS = Query(lambda row: row, PracticeRevisionRow)
-THEMES = linked(PracticeThemeRow.theme_id, ThemeRow.slug)
-_NETWORKS = linked(PracticeNetworkRow.network_id, NetworkRow.slug)
-
-
-def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
-    """Return one of the texts of a practice.
-
-    Raises:
-        NotFoundError: there is no such version.
-    """
-    missing = (
-        f"{practice.ref} has no version {revision}; its newest is {practice.revision}."
-    )
-    row = _TEXTS.one(session, missing, practice_id=practice.id, revision=revision)
-    themes = THEMES.all(session, revision_id=row.id)
-    return to_content(row, themes, _NETWORKS.all(session, revision_id=row.id))
-
-
-def printable(session: Session, practice_id: int) -> Practice:
-    """Return a practice with the text that counts: an accepted one before a newer.
-
-    Raises:
-        NotFoundError: there is none with this id.
-    """
-    found = load(session, printable=True, id=practice_id)
-    if not found:
-        raise NotFoundError("This practice does not exist any more.")
-    return found[0]
 
 
 def edit_of(session: Session, practice_id: int, person_id: int) -> Edit | None:

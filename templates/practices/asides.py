@@ -1,12 +1,9 @@
-"""Views beside the practice form: look-alikes, a file, and the last word."""
+"""Small forms beside that of a practice: look-alikes, a file, last words, decisions."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import (
-    Block,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, SectionBlock
 from slack_sdk.models.views import View
 
 from bot.domain.practices import LIMITS, Practice
@@ -16,6 +13,7 @@ from templates.messages import row, section
 from templates.practices import buttons
 from templates.practices.buttons import button
 from templates.practices.form import Form, modal
+from templates.practices.words import headed, named
 from templates.text import cut, mrkdwn
 
 ALIKE = "practice_alike"
@@ -27,6 +25,9 @@ _NEW = "new"
 _DISCARD = "discard"
 _VERSION = "version:"
 _NAME = 60
+REJECT_FORM = "practice_reject_form"
+SUPERSEDE_FORM = "practice_supersede_form"
+_REASON = 500
 
 
 class Choice(NamedTuple):
@@ -41,10 +42,8 @@ class Choice(NamedTuple):
 
 def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> View:
     """Ask whether a text is new; ``editable`` are ids of those the person may edit."""
-    first, *others = found
-    head = "This looks like " + (
-        f"*{first.ref}*" if not others else "practices of this group"
-    )
+    which = f"*{found[0].ref}*" if len(found) == 1 else "practices of this group"
+    head = f"This looks like {which}"
     newer = {f"{_VERSION}{each.id}": each for each in found if each.id in editable}
     options = {
         _NEW: "It is new. Send it.",
@@ -63,10 +62,7 @@ def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> Vie
         forms.radios(
             _CHOICE, "What is yours?", options, None, meaning=meaning, required=True
         ),
-        *row(
-            messages.button("Back to my text", TO_FIRST),
-            block_id="alike_actions",
-        ),
+        *row(messages.button("Back to my text", TO_FIRST), block_id="alike_actions"),
     ]
     return modal(ALIKE, form, blocks, title="Is it new?", submit="Go on")
 
@@ -128,6 +124,46 @@ def last(title: str, text: str) -> View:
 
 def _row(practice: Practice) -> SectionBlock:
     by = f" ({mrkdwn(practice.cluster_name)})" if practice.cluster_name else ""
-    content = practice.content
-    text = f"*{practice.ref}* “{mrkdwn(content.title)}”{by}\n{mrkdwn(content.summary)}"
+    text = f"{named(practice)}{by}\n{mrkdwn(practice.content.summary)}"
     return section(text, button(f"Read {practice.ref}", buttons.READ, practice))
+
+
+def reject_form(practice: Practice, *, reason: str = "") -> View:
+    """Ask why a practice is not accepted."""
+    note = (
+        f"{headed(practice)}\nIts author reads the "
+        "reason. The practice is kept, and never printed."
+    )
+    if practice.has_newer_text:
+        note += " The version that was accepted before stays."
+    title = f"Do not accept {practice.ref}"
+    asks = forms.text(
+        "reason",
+        "Why?",
+        reason,
+        limit=_REASON,
+        lines=True,
+        hint="Say it kindly, and what would make the difference.",
+        required=True,
+    )
+    meta, blocks = {"g": practice.sig_id, "i": practice.id}, [section(note), asks]
+    return forms.dialog(REJECT_FORM, meta, blocks, title=title, submit="Do not accept")
+
+
+def supersede_form(practice: Practice, *, newer: str = "") -> View:
+    """Ask which practice takes the place of this one."""
+    note = (
+        f"{headed(practice)}\nIt leaves the next draft "
+        "of the white paper and leads to the newer one. Its number stays taken."
+    )
+    asks = forms.text(
+        "newer",
+        "Which practice takes its place?",
+        newer,
+        limit=12,
+        hint="Its number, for example P-12. It has to be accepted already.",
+        required=True,
+    )
+    title = f"Replace {practice.ref}"
+    meta, blocks = {"g": practice.sig_id, "i": practice.id}, [section(note), asks]
+    return forms.dialog(SUPERSEDE_FORM, meta, blocks, title=title, submit="Replace it")

@@ -39,29 +39,37 @@ def read_target(value: str) -> Target:
     return Target(practice_id=practice_id or 0, revision=revision, sig_id=sig_id)
 
 
-def value_of(practice: Practice, *, revision: int | None = None) -> str:
-    """Return what a button carries; ``revision`` where it is not the one shown."""
-    return f"{practice.id}:{revision or practice.revision}:{practice.sig_id}"
+def value_of(practice: Practice) -> str:
+    """Return what a button carries."""
+    return f"{practice.id}:{practice.revision}:{practice.sig_id}"
 
 
 def button(
-    text: str,
-    action: str,
-    practice: Practice,
-    *,
-    style: str | None = None,
-    revision: int | None = None,
+    text: str, action: str, practice: Practice, *, style: str | None = None
 ) -> ButtonElement:
     """Return a button about a practice."""
-    value = value_of(practice, revision=revision)
-    return messages.button(text, action, value, style=style)
+    return messages.button(text, action, value_of(practice), style=style)
 
 
 def opening(practice: Practice) -> ButtonElement:
     """Return the button that shows it; a draft goes on in its form."""
-    if practice.number is None:
-        return button("Continue", CONTINUE, practice)
+    return read(practice) if practice.number else button("Continue", CONTINUE, practice)
+
+
+def read(practice: Practice) -> ButtonElement:
+    """Return the button that shows all of it."""
     return button("Read", READ, practice)
+
+
+def accept(practice: Practice) -> ButtonElement:
+    """The button carries the text that was read, so that no other is accepted."""
+    return button("Accept", ACCEPT, practice, style="primary")
+
+
+def compare(practice: Practice) -> ButtonElement:
+    """Return the button that shows what changed."""
+    value = f"{practice.id}::{practice.sig_id}"
+    return messages.button("Show what changed", COMPARE, value)
 
 
 def withdraw(practice: Practice) -> ButtonElement:

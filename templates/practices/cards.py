@@ -2,11 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from slack_sdk.models.blocks import (
-    Block,
-    ButtonElement,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
@@ -14,26 +10,22 @@ from bot.domain.countries import COUNTRIES
 from bot.domain.dates import first_day
 from bot.domain.matching import Offer
 from bot.domain.practices import (
-    DECIDED,
-    GONE,
     IN_REVIEW,
     REQUIRED,
     Practice,
-    PracticeEvent,
     PracticeStatus,
     Visibility,
 )
+from bot.domain.practices.practice import DECIDED, GONE, PracticeEvent
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
 from templates import labels
 from templates.documents.words import partial_date
 from templates.forms import note
-from templates.labels import country
 from templates.matching.asking import on_practice
 from templates.messages import Post, paragraph, row, section
 from templates.practices import buttons, words
 from templates.practices.buttons import button
-from templates.practices.words import parts_of
 from templates.text import cut, mrkdwn
 
 _TITLE = 110
@@ -55,26 +47,26 @@ def announcement(practice: Practice, clusters: Sequence[Cluster] = ()) -> Post:
 
     ``clusters`` are those whose people review it; the people are not named.
     """
-    text = f"*{practice.ref}* {_title(practice)} {_state(practice)}"
+    text = _for_the_channel(practice)
     if practice.status in GONE:
         return paragraph(text)
-    elements = [button("Read", buttons.READ, practice)]
+    elements = [buttons.read(practice)]
     if practice.status in IN_REVIEW:
         elements.append(button("Review", buttons.REVIEW, practice))
         if clusters:
             text += f" Reviewers: {mrkdwn(words.clusters(clusters))}."
         else:
-            elements.append(accept_button(practice))
+            elements.append(buttons.accept(practice))
     return paragraph(text, *elements)
 
 
 def moved_on(practice: Practice) -> Post:
     """Say that a button was out of date, and what is true now."""
     text = (
-        f"*{practice.ref}* {_title(practice)} {_state(practice)} It was changed in the "
-        "meantime, so that button was out of date. I brought the message up to date."
+        f"{_for_the_channel(practice)} It was changed in the meantime, so that button "
+        "was out of date. I brought the message up to date."
     )
-    return paragraph(text, button("Read", buttons.READ, practice))
+    return paragraph(text, buttons.read(practice))
 
 
 def card(
@@ -90,15 +82,17 @@ def card(
     ``offers`` are the needs and offers on it, ``advice`` the recommendations that rest
     on it, as far as the reader may see them.
     """
-    parts = [
-        section(f"*{name}*\n{cut(mrkdwn(text), _PART)}")
-        for name, text, _ in parts_of(practice.content)
-    ]
+    content = practice.content
+    said = [(name, mrkdwn(text)) for name, text, _ in words.parts_of(content)]
+    parts = [section(f"*{name}*\n{cut(text, _PART)}") for name, text in said]
     actions = row(*_actions(practice, possible))
     wishes = [section(on_practice(offers))] if offers else []
     rests = [section(_resting(advice))] if advice else []
     blocks = [*_head(practice), *parts, *wishes, *rests, *actions]
-    return Post(text=_spoken(practice), blocks=blocks)
+    # Screen readers read nothing of it but its text.
+    lines = [f"{practice.ref} {mrkdwn(content.title)}", _meta(practice)]
+    lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in said)]
+    return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks)
 
 
 def _resting(advice: Sequence[Recommendation]) -> str:
@@ -114,15 +108,6 @@ def _resting(advice: Sequence[Recommendation]) -> str:
     return "\n".join((head, *lines))
 
 
-def _spoken(practice: Practice) -> str:
-    """Return the whole card as one text: screen readers read nothing else of it."""
-    content = practice.content
-    parts = [f"{name}: {mrkdwn(text)}" for name, text, _ in parts_of(content)]
-    title = f"{practice.ref} {mrkdwn(content.title)}"
-    lines = (title, _meta(practice), mrkdwn(content.summary), *parts)
-    return cut("\n".join(lines), _TEXT)
-
-
 def _actions(
     practice: Practice, possible: Collection[PracticeEvent]
 ) -> list[ButtonElement]:
@@ -130,12 +115,12 @@ def _actions(
     if _WRITING & {*possible}:
         found.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
-        found.append(compare_button(practice))
+        found.append(buttons.compare(practice))
     if {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*possible}:
         found.append(button("Review", buttons.REVIEW, practice))
     if PracticeEvent.RULE in possible:
         found.append(button("What reviewers said", buttons.REVIEWS, practice))
-        found.append(accept_button(practice))
+        found.append(buttons.accept(practice))
     if PracticeEvent.REJECT in possible:
         found.append(button("Do not accept", buttons.REJECT, practice))
     if PracticeEvent.SUPERSEDE in possible:
@@ -152,25 +137,11 @@ def reading_view(
     blocks = _head(practice)
     if version is not None:
         blocks.insert(0, section(f"_This is version {version}._"))
-    for part in parts_of(practice.content):
+    for part in words.parts_of(practice.content):
         blocks += part.blocks()
     if offers:
         blocks.append(section(on_practice(offers)))
     return View(type="modal", title=practice.ref, close="Close", blocks=blocks)
-
-
-def compare_button(practice: Practice, *, since: int | None = None) -> ButtonElement:
-    """Return the button that shows what changed, since a version if that is known."""
-    return ButtonElement(
-        text="Show what changed",
-        action_id=buttons.COMPARE,
-        value=f"{practice.id}:{since or ''}:{practice.sig_id}",
-    )
-
-
-def accept_button(practice: Practice) -> ButtonElement:
-    """The button carries the text that was read, so that no other is accepted."""
-    return button("Accept", buttons.ACCEPT, practice, style="primary")
 
 
 def mine(practices: Sequence[Practice]) -> Post:
@@ -181,15 +152,12 @@ def mine(practices: Sequence[Practice]) -> Post:
     head = f"Your practices: {len(practices)}"
     if len(practices) > _ROWS:
         head += f", here are the newest {_ROWS}"
-    rows = [_row(practice) for practice in practices[:_ROWS]]
+    rows = []
+    for each in practices[:_ROWS]:
+        said = f"*{each.ref}* {words.title(each, _TITLE)} — {each.status.word}"
+        rows.append(section(said, buttons.opening(each)))
     text = cut("\n".join((head, *lines)), _TEXT)
     return Post(text=text, blocks=[section(f"*{head}*"), *rows])
-
-
-def _row(practice: Practice) -> SectionBlock:
-    title = cut(mrkdwn(practice.content.title), _TITLE) or "_without a title_"
-    text = f"*{practice.ref}* {title} — {labels.STATUSES[practice.status]}"
-    return section(text, buttons.opening(practice))
 
 
 def _head(practice: Practice) -> list[Block]:
@@ -216,26 +184,22 @@ def _lacking(practice: Practice) -> str:
 
 def _meta(practice: Practice) -> str:
     content = practice.content
-    stage = labels.STAGES[content.stage] if content.stage else None
-    as_of = f"facts as of {_day(content.valid_as_of)}" if content.valid_as_of else None
-    organisation = mrkdwn(content.organisation) or None
+    stage, day = content.stage and content.stage.word, content.valid_as_of
+    # What a draft has in the place of a date stands as it was typed.
+    as_of = (
+        day and f"facts as of {partial_date(day) if first_day(day) else mrkdwn(day)}"
+    )
     by = f"shared by {mrkdwn(practice.cluster_name)}" if practice.cluster_name else None
-    where = mrkdwn(country(content.country))
-    parts = (where, organisation, by, stage, as_of)
-    shown = " · ".join(part for part in parts if part)
-    return cut(f"{shown} · {_status(practice)}", _SECTION)
-
-
-def _day(typed: str) -> str:
-    """Return a date in words; what a draft has in its place stands as it was typed."""
-    return partial_date(typed) if first_day(typed) else mrkdwn(typed)
+    where, who = mrkdwn(labels.country(content.country)), mrkdwn(content.organisation)
+    parts = (where, who, by, stage, as_of, _status(practice))
+    return cut(" · ".join(filter(None, parts)), _SECTION)
 
 
 def _status(practice: Practice) -> str:
     """Say where it stands, as what it was accepted, and what stands beside it."""
-    said = labels.STATUSES[practice.status]
+    said = practice.status.word
     if practice.status in DECIDED and practice.label:
-        said += f" as {words.LABELS[practice.label]}"
+        said += f" as {practice.label.word}"
     if practice.status in DECIDED and practice.is_ruling:
         said += ", by ruling"
     if practice.has_newer_text and practice.status not in DECIDED:
@@ -245,18 +209,16 @@ def _status(practice: Practice) -> str:
     return said
 
 
-def _country(practice: Practice) -> str:
+def _for_the_channel(practice: Practice) -> str:
+    """Say which it is and where it stands, where guests read along."""
     code = practice.content.country
-    return COUNTRIES.get(code, code) if code else "no country"
-
-
-def _title(practice: Practice) -> str:
-    """Return the title for a channel, where guests read along."""
+    where = mrkdwn(COUNTRIES.get(code, code)) if code else "no country"
+    which = f"{words.named(practice)} ({where})"
     if practice.status in GONE:
-        return ""
-    if practice.content.visibility is Visibility.SIG_ONLY:
-        return "(for members only)"
-    return f"{_quoted(practice)} ({mrkdwn(_country(practice))})"
+        which = f"*{practice.ref}* "
+    elif practice.content.visibility is Visibility.SIG_ONLY:
+        which = f"*{practice.ref}* (for members only)"
+    return f"{which} {_state(practice)}"
 
 
 def _state(practice: Practice) -> str:
@@ -269,8 +231,4 @@ def _state(practice: Practice) -> str:
         return "has a new version." if practice.has_newer_text else "was submitted."
     if practice.superseded_by and practice.status is PracticeStatus.SUPERSEDED:
         return f"is replaced by {label(Kind.PRACTICE, practice.superseded_by)}."
-    return f"is {labels.STATUSES[practice.status]}."
-
-
-def _quoted(practice: Practice) -> str:
-    return f"“{mrkdwn(practice.content.title)}”"
+    return f"is {practice.status.word}."

@@ -1,11 +1,10 @@
 """Two versions of a practice: what went is struck through, what came is bold."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import replace
 from typing import Any
 
 from slack_sdk.models.blocks import (
-    ActionsBlock,
     Block,
     RichTextBlock,
     RichTextElementParts,
@@ -14,17 +13,12 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices import (
-    Piece,
-    PieceKind,
-    Practice,
-    PracticeContent,
-    differences,
-)
+from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices.differences import Piece, PieceKind, differences
 from templates import forms, pages
 from templates.forms import note
-from templates.messages import button, row, section
-from templates.practices import words
+from templates.messages import row, section
+from templates.practices import buttons, words
 from templates.text import cut
 
 FIRST = "practice_version_first"
@@ -43,33 +37,21 @@ _STYLES = {
 }
 
 
-_LETTERS = {"practice_id": "i", "first": "f", "offset": "o", "sig_id": "g"}
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Shown:
-    """Which versions a view compares, and from which field on."""
-
-    practice_id: int
-    first: int
-    offset: int = 0
-    sig_id: int | None = None
-
-
 def compare_view(
     practice: Practice,
     before: PracticeContent,
     *,
-    shown: Shown,
+    first: int,
     fields: Sequence[str],
     themes: Mapping[str, str],
+    offset: int = 0,
 ) -> View:
-    """Show what changed between a version and the newest, field by field.
+    """Show what changed between the version ``first`` and the newest, field by field.
 
     Long passages that stayed are cut; both versions can be read in full.
     """
-    page = fields[shown.offset : shown.offset + PAGE]
-    head = f"*Version {shown.first} and version {practice.revision}*: "
+    page = fields[offset : offset + PAGE]
+    head = f"*Version {first} and version {practice.revision}*: "
     blocks: list[Block] = [
         section(head + ("what changed." if fields else "they say the same.")),
         note("~Struck through~ is what went, *bold* is what came, … what stayed."),
@@ -77,16 +59,22 @@ def compare_view(
     for name in page:
         old = words.value(before, name, themes)
         new = words.value(practice.content, name, themes)
-        blocks += _field(words.field(name), old, new)
-    blocks.append(_read(practice, shown.first))
-    turning = pages.turning((BEFORE, AFTER), shown.offset, len(fields), size=PAGE)
-    blocks += row(*turning)
+        blocks.append(_field(words.field(name), old, new))
+    both = {FIRST: replace(practice, revision=first), SECOND: practice}
+    blocks += row(
+        *(
+            buttons.button(f"Read version {e.revision}", key, e)
+            for key, e in both.items()
+        )
+    )
+    turning = pages.turning((BEFORE, AFTER), offset, len(fields), size=PAGE)
+    meta = {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}
     return View(
         type="modal",
         title=f"{practice.ref}: changes",
         close="Close",
-        private_metadata=forms.packed(forms.written(shown, _LETTERS)),
-        blocks=blocks,
+        private_metadata=forms.packed(meta),
+        blocks=[*blocks, *row(*turning)],
     )
 
 
@@ -106,12 +94,13 @@ def read_words(typed: str) -> tuple[str, int | None]:
     return name, int(said)
 
 
-def read_shown(view: Mapping[str, Any]) -> Shown:
-    """Read what a view compares."""
-    return forms.read_as(Shown, _LETTERS, view)
+def read_shown(view: Mapping[str, Any]) -> tuple[int, int]:
+    """Read which practice a view compares, and with which of its versions."""
+    meta = forms.unpacked(view)
+    return meta["i"], meta["f"]
 
 
-def _field(name: str, old: str, new: str) -> list[Block]:
+def _field(name: str, old: str, new: str) -> Block:
     pieces = differences(old, new)
     if len(pieces) > _MOST_PIECES:  # hardly anything stayed: one after the other
         pieces = (Piece(PieceKind.REMOVED, old), Piece(PieceKind.ADDED, new))
@@ -119,7 +108,7 @@ def _field(name: str, old: str, new: str) -> list[Block]:
         text=f"{name}\n", style=RichTextElementParts.TextStyle(italic=True)
     )
     elements = [heading, *_texts(pieces)]
-    return [RichTextBlock(elements=[RichTextSectionElement(elements=elements)])]
+    return RichTextBlock(elements=[RichTextSectionElement(elements=elements)])
 
 
 def _texts(pieces: Sequence[Piece]) -> list[RichTextElementParts.Text]:
@@ -144,15 +133,3 @@ def _elided(text: str, *, is_first: bool, is_last: bool) -> str:
         return text
     tail = "" if is_last else text[-_CONTEXT:].partition(" ")[2]
     return f"{head or '…'}{' ' if head else ''}{tail}"
-
-
-def _read(practice: Practice, first: int) -> ActionsBlock:
-    elements = [
-        button(
-            f"Read version {number}",
-            action,
-            f"{practice.id}:{number}:{practice.sig_id}",
-        )
-        for action, number in ((FIRST, first), (SECOND, practice.revision))
-    ]
-    return ActionsBlock(elements=elements)

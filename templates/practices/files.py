@@ -5,16 +5,16 @@ import io
 import json
 import re
 from collections.abc import Mapping, Sequence
-from enum import StrEnum
 
 from bot.domain.exchange.documents import REFERS_TO, SCHEMA_VERSION
 from bot.domain.exchange.shapes import Json, written
 from bot.domain.exchange.tables import cell
-from bot.domain.practices import LEVELS, PARTS, Practice, PracticeContent
+from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.listing import Filters
+from bot.domain.practices.values import LEVELS, PARTS
+from bot.domain.records import Worded
 from bot.domain.references import Kind
 from bot.domain.returned import VERSION
-from templates import labels
 from templates.documents.words import country
 from templates.messages import Post, paragraph
 from templates.practices import words
@@ -47,15 +47,14 @@ FIELDS: Mapping[str, str] = {
 COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
 
 
-class Format(StrEnum):
+class Format(Worded):
     """A kind of file."""
 
-    CSV = "csv"
-    JSON = "json"
-    MARKDOWN = "md"
+    CSV = "csv", "CSV"
+    JSON = "json", "JSON"
+    MARKDOWN = "md", "Markdown"
 
 
-_WORDS = {Format.CSV: "CSV", Format.JSON: "JSON", Format.MARKDOWN: "Markdown"}
 _FORMATS = {"markdown": Format.MARKDOWN} | {str(kind): kind for kind in Format}
 
 _READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
@@ -85,7 +84,7 @@ def file_of(
         content = exchange(practices, referred)
     else:
         content = text(practices, group=group, filters=filters, themes=themes)
-    many = _many(len(practices))
+    many = words.many(len(practices))
     return File(
         name=f"practices.{kind}",
         title=f"{group}: {many}",
@@ -110,7 +109,7 @@ def table(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
 
 def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
     """Return what stands in each column of the table."""
-    about = (practice.ref, labels.STATUSES[practice.status], practice.cluster_name)
+    about = (practice.ref, practice.status.word, practice.cluster_name)
     said = (_value(practice.content, name, themes) for name in FIELDS.values())
     values = (*about, *said, str(practice.revision))
     return dict(zip(COLUMNS, (each or "" for each in values), strict=True))
@@ -137,7 +136,10 @@ def text(
 ) -> bytes:
     """Return the practices as Markdown to read; what people typed stays text."""
     asked = f" ({'; '.join(filters.words)})" if filters.words else ""
-    parts = [f"# {markdown_inline(group)}", f"{_many(len(practices))}{_md(asked)}."]
+    parts = [
+        f"# {markdown_inline(group)}",
+        f"{words.many(len(practices))}{_md(asked)}.",
+    ]
     for practice in practices:
         parts += _read(practice, themes)
     return ("\n\n".join(part for part in parts if part) + "\n").encode()
@@ -159,20 +161,20 @@ def only_to_read() -> Post:
 def coming(kind: Format, count: int) -> Post:
     """Say where the file will be."""
     return paragraph(
-        f"{_many(count)} as a {_WORDS[kind]} file: it comes into your direct messages "
-        "with me."
+        f"{words.many(count)} as a {kind.word} file: it comes into your direct "
+        "messages with me."
     )
 
 
 def making(kind: Format, count: int) -> Post:
     """Say that the file is being made."""
-    return paragraph(f"Putting {_many(count)} into a {_WORDS[kind]} file…")
+    return paragraph(f"Putting {words.many(count)} into a {kind.word} file…")
 
 
 def delivered(kind: Format, count: int, upload: Upload) -> Post:
     """Say where the file is, or why it is not, and what to do then."""
     said = {
-        Upload.DONE: f"{_many(count)} as a {_WORDS[kind]} file, for you alone.",
+        Upload.DONE: f"{words.many(count)} as a {kind.word} file, for you alone.",
         Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can add "
         "the permission `files:write`.",
         Upload.UNCERTAIN: "Slack did not confirm the upload. If the file is not here, "
@@ -207,16 +209,11 @@ def which(typed: str) -> Post:
 def _read(practice: Practice, themes: Mapping[str, str]) -> list[str]:
     content = practice.content
     by = f" Shared by {markdown_inline(practice.cluster_name or '')}."
-    state = markdown_inline(labels.STATUSES[practice.status])
-    facts = [
-        f"- {words.field(name)}: {_md(_value(content, name, themes))}"
-        for name in _FACTS
-        if _value(content, name, themes)
-    ]
+    state = markdown_inline(practice.status.word)
+    said = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
+    facts = [f"- {words.field(e)}: {_md(said[e])}" for e in _FACTS if said[e]]
     texts = [
-        f"**{words.field(name)}**\n\n{markdown_block(_value(content, name, themes))}"
-        for name in _TEXTS
-        if _value(content, name, themes)
+        f"**{words.field(e)}**\n\n{markdown_block(said[e])}" for e in _TEXTS if said[e]
     ]
     links = [f"- {markdown_link(link)}" for link in content.links]
     return [
@@ -239,7 +236,3 @@ def _value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> st
 def _md(text: str) -> Markdown:
     """Return a value of one line; a list of several goes on one line."""
     return markdown_inline(text.replace("\n", ", "))
-
-
-def _many(count: int) -> str:
-    return "1 practice" if count == 1 else f"{count} practices"

@@ -9,32 +9,33 @@ from typing import Any
 
 from slack_sdk.models.blocks import (
     Block,
-    ButtonElement,
     InputBlock,
+    MarkdownTextObject,
+    SectionBlock,
+    StaticSelectElement,
 )
 from slack_sdk.models.blocks.block_elements import InteractiveElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import (
-    DETAIL_FIELDS,
     FORMATTABLE,
-    STEP_1_FIELDS,
-    STEP_2_FIELDS,
     Declaration,
     Idea,
+    Practice,
     PracticeContent,
-    with_document,
-    with_region,
-    without_other_region,
 )
+from bot.domain.practices.checks import with_region, without_other_region
+from bot.domain.practices.formatting import with_document
+from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
 from bot.domain.rich_text import Document, from_slack
-from bot.domain.rich_text.slack import Names
+from bot.domain.rich_text.blocks import Names
 from templates import forms
 from templates.forms import note
-from templates.messages import button, row
-from templates.practices import fields, inputs, notes
-from templates.practices.inputs import Choices
-from templates.text import mrkdwn
+from templates.messages import Sure, button, row, section
+from templates.options import MOST, option
+from templates.practices import buttons, fields, words
+from templates.practices.fields import Choices
+from templates.text import cut, mrkdwn
 
 IDEA = "practice_idea"
 FIRST_IDEA = "practice_first_idea"
@@ -45,6 +46,16 @@ DETAILS = "practice_details"
 BACK = "practice_back"
 MORE = "practice_more"
 UPLOAD = "practice_upload"
+SAVE_FOR_LATER = "practice_save_for_later"
+DISCARD = "practice_discard"
+_SAVE = "Save and finish later"
+_THROW_AWAY = Sure(
+    title="Throw it away?",
+    text="Nobody but you has seen this draft. It cannot be brought back.",
+    yes="Throw it away",
+    no="Keep it",
+    is_danger=True,
+)
 _FIRST_NOTE = (
     "*1 of 2, about five minutes.* You can stop at any time: *Save and finish later* "
     "keeps everything you typed."
@@ -70,6 +81,21 @@ _LETTERS = {
     "call_id": "l",
 }
 _ASKED = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
+RESUME = "practice_resume"
+_LISTED = 1200
+_DETAIL = 60
+_CHANGED = (
+    ":warning: *Somebody changed P-{number} while you were writing* ({fields}). "
+    "Nothing is overwritten: your text is in this form and kept for you, theirs is "
+    "the newest version. Look at theirs, take over what you like, and go on: *Save* "
+    "at the end makes yours the newest version; theirs stays as an earlier one."
+)
+_WARNED = (
+    ":warning: *Please look once more before it goes out.* This looks like contact "
+    "details, or like the number of a person:\n{listed}\nEverybody in the group reads "
+    "the text, and everybody at all if it is printed. Take it out (*Back* leads to "
+    "the first step), or press *{button}* again and it goes out as it is."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -130,44 +156,46 @@ class Answers:
 def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
     """Return the first step: what it is, where, since when."""
     first = _EDIT_NOTE.format(number=form.number) if form.number else _FIRST_NOTE
+    is_draft = choices.is_kept and not form.number
     blocks: list[Block] = [
         *_on_top(form, choices),
         note(first),
-        *([] if choices.is_kept else notes.drafts(choices.drafts)),
+        *([] if choices.is_kept else offer_drafts(choices.drafts)),
         *fields.asked(STEP_1_FIELDS, content, choices),
         *row(
-            inputs.save_button(),
+            button(_SAVE, SAVE_FOR_LATER),
             button("Take the text from a file", UPLOAD),
-            *_discard(form, choices),
+            *([button("Discard", DISCARD, sure=_THROW_AWAY)] if is_draft else []),
             block_id="step_1_actions",
         ),
     ]
-    blocks = inputs.with_remarks(blocks, choices)
+    blocks = fields.with_remarks(blocks, choices)
     return modal(STEP_1, form, blocks, title=_title(form), submit="Next")
 
 
 def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
     """Return the second step: evidence, lessons, and what may be printed."""
+    given = sum(bool(getattr(content, e)) for e in DETAIL_FIELDS if e != "language")
     blocks: list[Block] = [
         *_on_top(form, choices),
         note(f"*2 of 2, about three minutes.* {mrkdwn(content.title)}"),
         *fields.asked(STEP_2_FIELDS, content, choices),
-        *inputs.printing(content, choices),
+        *fields.printing(content, choices),
         *row(
             button("Back", BACK),
-            button(_more(content), MORE),
-            inputs.save_button(),
+            button(f"Details ({given} given)" if given else "Add details", MORE),
+            button(_SAVE, SAVE_FOR_LATER),
             block_id="step_2_actions",
         ),
     ]
-    blocks = inputs.with_remarks(blocks, choices)
+    blocks = fields.with_remarks(blocks, choices)
     submit = "Save" if form.number else "Submit"
     return modal(STEP_2, form, blocks, title=_title(form), submit=submit)
 
 
 def details_view(form: Form, content: PracticeContent) -> View:
     """Return the details that few people give, reached from the second step."""
-    asked = fields.asked(DETAIL_FIELDS, content, Choices(themes=()))
+    asked = fields.asked(DETAIL_FIELDS, content, Choices())
     blocks = [note(_DETAILS_NOTE), *asked]
     return modal(DETAILS, form, blocks, title=_title(form), submit="Done")
 
@@ -180,10 +208,13 @@ def opened(form: Form, content: PracticeContent, choices: Choices) -> View:
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
-    """Read what the view is about."""
+    """Read what the view is about, and what was ticked in a step before."""
     meta, about = forms.unpacked(view), forms.read_as(Form, _LETTERS, view)
-    confirmed = frozenset(meta.get("w") or ())
-    return replace(about, confirmed=confirmed, declared=_carried(meta))
+    declared = None
+    if "d" in meta:
+        ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
+        declared = Declaration(**ticks, printed_name=str(meta.get("a") or ""))
+    return replace(about, confirmed=frozenset(meta.get("w") or ()), declared=declared)
 
 
 def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answers:
@@ -196,9 +227,7 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     """
     typed, form = forms.read_typed(view), str(view.get("callback_id"))
     if form in {IDEA, FIRST_IDEA}:
-        said = {
-            name: str(typed.get(name) or "") for name in ("what", "where", "result")
-        }
+        said = {name: str(typed.get(name) or "") for name in Idea.__dataclass_fields__}
         return Answers(idea=Idea(**said))
     asked = tuple(typed) if form == QUESTION else _ASKED.get(form)
     if asked is None:
@@ -206,22 +235,20 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     rich = [name for name in asked if name in FORMATTABLE]
     documents = {name: from_slack(typed.get(name) or {}, names) for name in rich}
     content = fields.read((name for name in asked if name != "nuts"), typed)
+    declared = None
     if "consent" in typed:
         content |= fields.read(("attribution", "visibility"), typed)
+        ticks = {
+            name: box in typed["consent"] for box, (name, _) in fields.TICKS.items()
+        }
+        declared = Declaration(**ticks, printed_name=typed.get("printed_name") or "")
     return Answers(
         content=content,
         documents=documents,
         region=typed.get("nuts") or "" if "nuts" in asked else None,
-        cluster_id=int(typed.get("cluster") or inputs.NO_CLUSTER) or None,
-        declared=_declared(typed) if "consent" in typed else None,
+        cluster_id=int(typed.get("cluster") or fields.NO_CLUSTER) or None,
+        declared=declared,
     )
-
-
-def _declared(typed: Mapping[str, Any]) -> Declaration:
-    ticks = {
-        given: tick in typed["consent"] for tick, (given, _) in inputs.TICKS.items()
-    }
-    return Declaration(**ticks, printed_name=typed.get("printed_name") or "")
 
 
 def modal(
@@ -232,50 +259,52 @@ def modal(
         # What was typed survives an update of its view as long as the ids stay the
         # same (https://docs.slack.dev/surfaces/modals), also below another text.
         for block in blocks:
-            if not isinstance(block, InputBlock):
-                continue
-            if isinstance(block.element, InteractiveElement):
-                block.element.action_id = f"{forms.VALUE}{form.turn}"
-    return forms.dialog(
-        callback_id, _metadata(form), blocks, title=title, submit=submit
-    )
-
-
-def _metadata(form: Form) -> dict[str, Any]:
+            element = block.element if isinstance(block, InputBlock) else None
+            if isinstance(element, InteractiveElement):
+                element.action_id = f"{forms.VALUE}{form.turn}"
     meta = forms.written(form, _LETTERS) | {"w": sorted(form.confirmed)}
     if form.declared is not None:
         given = (sign for sign, tick in _TICKS.items() if getattr(form.declared, tick))
         meta |= {"d": "".join(given), "a": form.declared.printed_name}
-    return meta
-
-
-def _carried(meta: Mapping[str, Any]) -> Declaration | None:
-    """Return what was ticked in a step before."""
-    if "d" not in meta:
-        return None
-    ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
-    return Declaration(**ticks, printed_name=str(meta.get("a") or ""))
-
-
-def _discard(form: Form, choices: Choices) -> list[ButtonElement]:
-    """Return the button that throws a draft away, once there is something to throw."""
-    is_draft = choices.is_kept and not form.number
-    return [inputs.discard_button()] if is_draft else []
+    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
 
 
 def _on_top(form: Form, choices: Choices) -> list[Block]:
-    """Return what has to be said before anything else."""
-    return [
-        *notes.changed(form.practice_id, form.number, form.sig_id, choices),
-        *notes.warned(choices.warned, is_edit=form.number is not None),
-        *notes.happened(choices.note),
-    ]
-
-
-def _more(content: PracticeContent) -> str:
-    count = fields.given(content)
-    return f"Details ({count} given)" if count else "Add details"
+    """Say first what others saved, what looks like contact details, what happened."""
+    blocks: list[Block] = []
+    if choices.others and form.practice_id is not None:
+        named = mrkdwn(", ".join(map(words.field, choices.others)))
+        value = f"{form.practice_id}:{choices.since}:{form.sig_id or ''}"
+        look = button("Show what changed", buttons.COMPARE, value)
+        blocks.append(section(_CHANGED.format(number=form.number, fields=named)))
+        blocks += row(look, block_id="changed_actions")
+    if choices.warned:
+        lines = [
+            f"• *{mrkdwn(words.field(name))}*: "
+            + ", ".join(mrkdwn(cut(each, _DETAIL)) for each in details)
+            for name, details in choices.warned.items()
+        ]
+        listed = cut("\n".join(lines), _LISTED)
+        submit = "Save" if form.number else "Submit"
+        blocks.append(section(_WARNED.format(listed=listed, button=submit)))
+    return [*blocks, section(choices.note)] if choices.note else blocks
 
 
 def _title(form: Form) -> str:
     return f"Edit P-{form.number}" if form.number else "Share a practice"
+
+
+def offer_drafts(unfinished: Sequence[Practice]) -> list[Block]:
+    """Offer to go on with a draft instead of beginning a new one."""
+    if not unfinished:
+        return []
+    count = len(unfinished)
+    many = "an unfinished draft" if count == 1 else f"{count} unfinished drafts"
+    newest = reversed(unfinished[-MOST:])
+    options = [option(str(e.id), e.content.title or "Without a title") for e in newest]
+    menu = StaticSelectElement(
+        action_id=RESUME, placeholder="Go on with…", options=options
+    )
+    text = f"*You have {many}.* Go on with one, or begin something new below."
+    said = MarkdownTextObject(text=text, verbatim=True)
+    return [SectionBlock(block_id="drafts", text=said, accessory=menu)]

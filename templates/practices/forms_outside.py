@@ -7,20 +7,17 @@ from dataclasses import replace
 
 from bot.domain.clusters import Theme
 from bot.domain.money import CURRENCIES
-from bot.domain.practices import (
+from bot.domain.practices import LIMITS, REQUIRED, Funding
+from bot.domain.practices.checks import MAX_THEMES
+from bot.domain.practices.outside import Kind, Question
+from bot.domain.practices.outside.markdown import BEGIN, HELP, INTRODUCTION
+from bot.domain.practices.outside.table import HEADER
+from bot.domain.practices.values import (
     DETAIL_FIELDS,
     FIELDS,
-    LIMITS,
-    MAX_THEMES,
-    REQUIRED,
     STEP_1_FIELDS,
     STEP_2_FIELDS,
-    Funding,
 )
-from bot.domain.practices.outside import Kind, Question
-from bot.domain.practices.outside.helping import HELP, INTRODUCTION
-from bot.domain.practices.outside.markdown import BEGIN
-from bot.domain.practices.outside.table import HEADER
 from bot.domain.records import Choices, Declared, Line, Lines, declared
 from templates.practices import words
 from templates.reports import File

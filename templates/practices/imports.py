@@ -1,21 +1,23 @@
-"""Taking in a form from outside: how it goes, what is in it, what became of it."""
+"""Practices that come from elsewhere: a form from outside, or a message."""
 
-import json
-from collections.abc import Sequence
-from typing import NamedTuple
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import (
-    MarkdownTextObject,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.practices import Practice
+from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices.formatting import with_document
 from bot.domain.practices.outside import MAX_BYTES, Outside, Reading
+from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads
 from templates.messages import Post, button, paragraph, read_value, row, section
-from templates.practices import buttons
+from templates.options import MOST
+from templates.practices import buttons, fields, words
+from templates.practices.asides import last
 from templates.reports import Upload
 from templates.text import cut, mrkdwn
 
@@ -34,6 +36,9 @@ _HOW = (
     "becomes a draft that only you can see; you look through it and confirm that it "
     "may be shared and printed before it is submitted."
 )
+WHICH = "practice_which_group"
+GROUP = "group"
+_TEXTS = ("title", "description")
 
 
 class File(NamedTuple):
@@ -75,22 +80,18 @@ def preview(name: str, reading: Reading, file: File) -> Post:
             *_next(reading),
         ]
     )
-    text = cut(text, _SHOWN)
-    buttons = [
+    choices = [
         button(way.word, f"{READ_AS}{place}", _value(file._replace(page=way.page)))
         for place, way in enumerate(reading.ways)
     ]
     if reading.is_fine:
-        value = _value(file)
-        buttons = [button("Import", TAKE, value, style="primary")]
-    if not buttons:
-        return paragraph(text)
-    return paragraph(text, *buttons)
+        choices = [button("Import", TAKE, _value(file), style="primary")]
+    return paragraph(cut(text, _SHOWN), *choices)
 
 
 def _value(file: File) -> str:
     said = {"f": file.file_id, "g": file.sig_id, "e": file.page}
-    return json.dumps({k: v for k, v in said.items() if v}, separators=(",", ":"))
+    return forms.packed({letter: value for letter, value in said.items() if value})
 
 
 def read_file(value: str) -> File:
@@ -102,29 +103,28 @@ def read_file(value: str) -> File:
 def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
     """Say that the drafts are there, each with the way to go on."""
     many = "1 draft is" if len(practices) == 1 else f"{len(practices)} drafts are"
-    head = f"*{many} saved.* Only you can see it. "
-    if len(practices) > 1:
-        head = f"*{many} saved.* Only you can see them. "
+    them = "them" if len(practices) > 1 else "it"
+    head = f"*{many} saved.* Only you can see {them}. "
     if were_there:
         head = f"*{many} there already*, from the same file. "
     head += (
         "Next: look through it, and confirm that it may be shared and printed. "
         "`/practice mine` takes you there too."
     )
-    lines = [f"• {_title(each)}" for each in practices]
-    return Post(
-        text=cut("\n".join((head, *lines)), _SHOWN),
-        blocks=[section(head), *map(_row, practices)],
-    )
+    lines = [f"• {words.title(each, _TITLE)}" for each in practices]
+    go_on = partial(buttons.button, "Continue", buttons.CONTINUE)
+    rows = [section(words.title(each, _TITLE), go_on(each)) for each in practices]
+    text = cut("\n".join((head, *lines)), _SHOWN)
+    return Post(text=text, blocks=[section(head), *rows])
 
 
 def for_sponsor(practice: Practice) -> Post:
     """Tell a sponsor of a practice that the operator took in for them."""
     by = f" for {mrkdwn(practice.cluster_name)}" if practice.cluster_name else ""
     text = (
-        f"A practice came in from outside{by}: {_title(practice)}. It is a draft that "
-        "only you can see. Please look through it; you confirm that it may be shared "
-        "and printed before it is submitted."
+        f"A practice came in from outside{by}: {words.title(practice, _TITLE)}. It is "
+        "a draft that only you can see. Please look through it; you confirm that it "
+        "may be shared and printed before it is submitted."
     )
     go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
     return paragraph(text, go_on)
@@ -192,8 +192,7 @@ def plain_text(name: str, reading: Reading) -> str:
 
 def counted(reading: Reading) -> str:
     """Say how many practices and problems are in a form."""
-    practices, problems = len(reading.practices), len(reading.problems)
-    found = "1 practice" if practices == 1 else f"{practices} practices"
+    found, problems = words.many(len(reading.practices)), len(reading.problems)
     wrong = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
     return f"{found}, {wrong}"
 
@@ -221,12 +220,75 @@ def _next(reading: Reading) -> list[str]:
     return []
 
 
-def _title(practice: Practice) -> str:
-    return cut(mrkdwn(practice.content.title), _TITLE) or "_without a title_"
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Asked:
+    """What somebody answered: the group, and the text of a message where it is one.
+
+    ``nonce`` is empty for a new practice.
+    """
+
+    sig_id: int
+    nonce: str = ""
+    content: PracticeContent = field(default_factory=PracticeContent)
 
 
-def _row(practice: Practice) -> SectionBlock:
-    return SectionBlock(
-        text=MarkdownTextObject(text=_title(practice), verbatim=True),
-        accessory=buttons.button("Continue", buttons.CONTINUE, practice),
+def saving() -> View:
+    """Show that the message is being read: Slack's three seconds are short."""
+    return last("Save as practice", "Saving the message as your draft…")
+
+
+def not_saved(sentence: str) -> View:
+    """Say why there is no draft."""
+    return last("Save as practice", f":warning: {mrkdwn(sentence)}")
+
+
+def which_group(
+    groups: Sequence[Sig],
+    *,
+    nonce: str = "",
+    content: PracticeContent | None = None,
+) -> View:
+    """Ask which group it is for; a message travels along in what can be changed."""
+    named = {str(sig.id): sig.name for sig in groups[:MOST]}
+    asks = "Which group is it for?"
+    blocks: list[Block] = [
+        forms.menu(GROUP, asks, named, None, placeholder=None, required=True)
+    ]
+    links: tuple[str, ...] = ()
+    if content is not None:
+        links = content.links
+        for name in _TEXTS:
+            block = fields.input_of(name, content)
+            block.optional = True
+            blocks.append(block)
+    meta = {"n": nonce, "l": links}
+    return forms.dialog(WHICH, meta, blocks, title="Propose a practice", submit="Go on")
+
+
+def read_asked(view: Mapping[str, Any]) -> Asked:
+    """Read which group somebody chose, and the message that travelled along."""
+    meta, typed = forms.unpacked(view), forms.read_typed(view)
+    content = PracticeContent(
+        title=str(typed.get("title") or ""), links=tuple(meta.get("l") or ())
     )
+    written = from_slack(typed.get("description") or {})
+    return Asked(
+        sig_id=int(typed.get(GROUP) or 0),
+        nonce=str(meta.get("n") or ""),
+        content=with_document(content, "description", written),
+    )
+
+
+def cut_off(practice: Practice) -> Post:
+    """Say that a message was longer than what fits."""
+    where = " The link to the message is in it." if practice.content.links else ""
+    return paragraph(
+        "The message is longer than what fits into *What is done?*, so your draft ends "
+        f"with “…”.{where}"
+    )
+
+
+def continuing(practice: Practice) -> dict[str, Any]:
+    """Return what pressing *Continue* at a draft asks for."""
+    value = buttons.value_of(practice)
+    return {"actions": [{"action_id": buttons.CONTINUE, "value": value}]}

@@ -3,19 +3,14 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.domain.practices import (
-    Attribution,
-    Label,
-    Practice,
-    PracticeStatus,
-    Visibility,
-)
+from bot.domain.practices.choices import Attribution, Visibility
+from bot.domain.practices.practice import Label, Practice, PracticeStatus
 from bot.domain.references import Kind, label
 from bot.domain.whitepaper.comments import Comment
 from templates.messages import Post, paragraph
 from templates.practices import buttons, words
 from templates.practices.buttons import button
-from templates.practices.cards import compare_button
+from templates.practices.words import named
 from templates.text import cut, mrkdwn
 
 _REMARKS = 2600
@@ -36,29 +31,29 @@ def submitted_for_author(practice: Practice, *, is_reviewed: bool = False) -> Po
     )
     return paragraph(
         text,
-        button("Read", buttons.READ, practice),
+        buttons.read(practice),
         button("Edit", buttons.EDIT, practice),
     )
 
 
 def edited_for_author(practice: Practice) -> Post:
     """Confirm a new version to whoever wrote it."""
-    text = f"*{practice.ref}* {_quoted(practice)} is saved with your changes."
+    text = f"{named(practice)} is saved with your changes."
     if practice.has_newer_text:
         text += " What was accepted before stays printed until this is accepted too."
-    return paragraph(text, button("Read", buttons.READ, practice))
+    return paragraph(text, buttons.read(practice))
 
 
 def saved_for_author(practice: Practice) -> Post:
     """Say that a text is kept, where the form can no longer say it."""
-    return paragraph(f"{_quoted(practice)} is saved. Go on with {_resume(practice)}.")
+    how = f"`/practice edit {practice.ref}`" if practice.number else "`/practice mine`"
+    return paragraph(f"“{mrkdwn(practice.content.title)}” is saved. Go on with {how}.")
 
 
 def taken_up(practice: Practice) -> Post:
     """Tell the author that the review has begun."""
     return paragraph(
-        f"*{practice.ref}* {_quoted(practice)} is under review now. I tell you what "
-        "the reviewers say."
+        f"{named(practice)} is under review now. I tell you what the reviewers say."
     )
 
 
@@ -71,20 +66,20 @@ def changes(practice: Practice, remarks: Mapping[str, Sequence[str]]) -> Post:
     ]
     listed = cut("\n".join(asked), _REMARKS)
     text = (
-        f"*{practice.ref}* {_quoted(practice)}: the reviewers ask for a change.\n"
+        f"{named(practice)}: the reviewers ask for a change.\n"
         f"{listed}\nThe form opens at these questions, with what you wrote."
     )
     return paragraph(
         text,
         button("Change it", buttons.EDIT, practice, style="primary"),
-        button("Read", buttons.READ, practice),
+        buttons.read(practice),
     )
 
 
 def nudge(practice: Practice) -> Post:
     """Remind the author that the practice waits for changes."""
     text = (
-        f"*{practice.ref}* {_quoted(practice)} still waits for the changes that its "
+        f"{named(practice)} still waits for the changes that its "
         "reviewers asked for. Ten minutes may do; if it is not worth it any more, "
         "withdraw it."
     )
@@ -97,19 +92,16 @@ def nudge(practice: Practice) -> Post:
 
 def edited(practice: Practice) -> Post:
     """Tell the author that an editor saved a new version."""
-    text = (
-        f"An editor changed the text of *{practice.ref}* {_quoted(practice)}. Your "
-        "own version is kept."
-    )
+    text = f"An editor changed the text of {named(practice)}. Your own version is kept."
     return paragraph(
-        text, compare_button(practice), button("Edit", buttons.EDIT, practice)
+        text, buttons.compare(practice), button("Edit", buttons.EDIT, practice)
     )
 
 
 def proposal(found: tuple[Practice, Comment]) -> Post:
     """Tell the author what somebody changed or remarked in the white paper."""
     practice, comment = found
-    text = f"A proposal for *{practice.ref}* {_quoted(practice)}, from the white paper."
+    text = f"A proposal for {named(practice)}, from the white paper."
     text += f"\n{cut(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
         text += f"\n*Proposed:* {cut(mrkdwn(comment.proposal), 1200)}"
@@ -123,60 +115,51 @@ def accepted(practice: Practice) -> Post:
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
-    kind = f" as *{words.LABELS[practice.label]}*" if practice.label else ""
-    return paragraph(
-        f"*{practice.ref}* {_quoted(practice)} was accepted{kind}. Thank you! {printed}"
-    )
+    kind = f" as *{practice.label.word}*" if practice.label else ""
+    return paragraph(f"{named(practice)} was accepted{kind}. Thank you! {printed}")
 
 
 def rejected(practice: Practice) -> Post:
     """Tell the author that it was not accepted, and why."""
+    text = f"{named(practice)} was not accepted."
     follows = "It is not printed; you can still read it with `/practice mine`."
     if practice.status is not PracticeStatus.REJECTED:
+        text = f"{named(practice)}: the new text was not accepted."
         follows = "The version that was accepted before stays as it is."
-    text = (
-        f"*{practice.ref}* {_quoted(practice)}: the new text was not accepted.\n"
-        if practice.status is not PracticeStatus.REJECTED
-        else f"*{practice.ref}* {_quoted(practice)} was not accepted.\n"
-    )
-    return paragraph(f"{text}Why: {mrkdwn(practice.reason)}\n{follows}")
+    return paragraph(f"{text}\nWhy: {mrkdwn(practice.reason)}\n{follows}")
 
 
 def withdrawn_for_author(practice: Practice) -> Post:
     """Tell the author that somebody who leads the group withdrew it."""
     return paragraph(
-        f"*{practice.ref}* {_quoted(practice)} was withdrawn by those who lead the "
+        f"{named(practice)} was withdrawn by those who lead the "
         "group. Ask your chair why; your text is kept."
     )
 
 
 def published(practice: Practice) -> Post:
     """Tell the author that it is part of a published edition."""
-    return paragraph(
-        f"*{practice.ref}* {_quoted(practice)} is in the published white paper."
-    )
+    return paragraph(f"{named(practice)} is in the published white paper.")
 
 
 def superseded(practice: Practice) -> Post:
     """Tell the author which practice has taken the place of theirs."""
     newer = label(Kind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
-        f"*{practice.ref}* {_quoted(practice)} is replaced by *{newer}*, which is "
+        f"{named(practice)} is replaced by *{newer}*, which is "
         f"printed instead. Read it with `/practice show {newer}`."
     )
 
 
 def accepted_for_actor(practice: Practice, *, asked: Label | None = None) -> Post:
     """Confirm an acceptance to whoever accepted; ``asked`` is the label they chose."""
-    kind = f" as {words.LABELS[practice.label]}" if practice.label else ""
+    kind = f" as {practice.label.word}" if practice.label else ""
     if asked is not None and asked is not practice.label:
         return paragraph(
-            f"*{practice.ref}* {_quoted(practice)} was accepted{kind} before, and that "
+            f"{named(practice)} was accepted{kind} before, and that "
             "stays. Nothing was changed."
         )
-    text = (
-        f"*{practice.ref}* {_quoted(practice)} is accepted{kind}. Its author is told."
-    )
+    text = f"{named(practice)} is accepted{kind}. Its author is told."
     if practice.is_ruling:
         text += " It is recorded as a ruling."
     return paragraph(text)
@@ -202,7 +185,7 @@ def superseded_for_actor(practice: Practice) -> Post:
 def ask_to_withdraw(practice: Practice) -> Post:
     """Ask before a practice is withdrawn."""
     text = (
-        f"Withdraw *{practice.ref}* {_quoted(practice)}? It leaves the next draft of "
+        f"Withdraw {named(practice)}? It leaves the next draft of "
         "the white paper, and its number stays taken. Editions that are published "
         "cannot be called back."
     )
@@ -216,24 +199,15 @@ def withdrawn(practice: Practice) -> Post:
     return paragraph(f"*{practice.ref}* is withdrawn. The next draft is without it.")
 
 
-def _resume(practice: Practice) -> str:
-    return f"`/practice edit {practice.ref}`" if practice.number else "`/practice mine`"
-
-
-def _quoted(practice: Practice) -> str:
-    return f"“{mrkdwn(practice.content.title)}”"
-
-
 def _printed_as(practice: Practice) -> str:
-    content = practice.content
+    content, organisation = practice.content, mrkdwn(practice.content.organisation)
     if content.visibility is Visibility.SIG_ONLY:
         return "It is not printed: only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:
-        organisation = mrkdwn(content.organisation)
         return (
             "Printed without a submitter. The organisation in charge, "
             f"{organisation}, is printed as a fact."
         )
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
-        return f"Printed with your name and {mrkdwn(content.organisation)}."
-    return f"Printed as: {mrkdwn(content.organisation)}. Your own name is not printed."
+        return f"Printed with your name and {organisation}."
+    return f"Printed as: {organisation}. Your own name is not printed."

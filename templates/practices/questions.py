@@ -1,23 +1,49 @@
-"""What an idea lacks: one question in a message, its form, and the last word."""
+"""An idea: its three questions, then one at a time for what it lacks; the last word."""
 
-from slack_sdk.models.blocks import ButtonElement
+from collections.abc import Mapping, Sequence
+from functools import partial
+from itertools import chain
+
+from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.practices import FIELDS, Practice
+from bot.domain.clusters import Cluster
+from bot.domain.countries import COUNTRIES
+from bot.domain.practices import Idea, Practice, PracticeContent
 from bot.domain.practices.ideas import Question
-from templates import labels
-from templates.messages import Post, button, paragraph
+from bot.domain.practices.values import FIELDS
+from templates import forms, labels, privacy
+from templates.members import messages, welcome
+from templates.messages import Post, button, paragraph, row, section
 from templates.practices import buttons, fields
-from templates.practices.form import QUESTION, Form, modal
-from templates.practices.inputs import Choices
-from templates.practices.words import parts_of
+from templates.practices.fields import Choices
+from templates.practices.form import (
+    FIRST_IDEA,
+    IDEA,
+    QUESTION,
+    Form,
+    modal,
+    offer_drafts,
+)
+from templates.practices.words import named, parts_of
 from templates.text import cut, mrkdwn
 
+MORE = "practice_more_questions"
+# What Slack takes in a plain input
+# (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
+_MOST = 3000
+_PLACE = 150
+_SHOWN = 300
+_NOTE = "Everybody in the group sees it at once, as an idea. The rest can wait."
+_WARNED = (
+    ":warning: *Please look once more.* This looks like contact details, or like the "
+    "number of a person: {}. Everybody in the group reads it. Take it out, or press "
+    "*Share* again and it stays."
+)
 ANSWER = "practice_question_answer"
 LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
 CONFIRM = "practice_confirm"
-_TITLE = 110
 _PART = 300
 _TEXT = 1800
 _SEND, _YES = "Send it", "Yes, that's right"
@@ -27,18 +53,101 @@ _CONFIRMS = (
 )
 
 
+def view(
+    about: Form,
+    idea: Idea,
+    *,
+    drafts: Sequence[Practice] = (),
+    warned: Mapping[str, Sequence[str]] | None = None,
+) -> View:
+    """Return the three questions, with what is known so far."""
+    details = dict.fromkeys(chain.from_iterable((warned or {}).values()))
+    listed = cut(", ".join(map(mrkdwn, details)), _SHOWN)
+    blocks: list[Block] = [
+        *([section(_WARNED.format(listed))] if details else []),
+        *offer_drafts(drafts),
+        *_questions(idea),
+        forms.note(_NOTE),
+        *row(button("More questions", MORE), block_id="idea_actions"),
+    ]
+    return modal(IDEA, about, blocks, title="Share a practice", submit="Share")
+
+
+def first_view(
+    about: Form,
+    idea: Idea,
+    *,
+    group: str | None,
+    clusters: Sequence[Cluster] | None,
+) -> View:
+    """Return the same with the privacy notice, for who comes into a ``group`` with it.
+
+    Without one they are in it already, and have not read the notice that holds now.
+    """
+    joins = f"With *Share* you are in the group {mrkdwn(group)}. " if group else ""
+    blocks: list[Block] = [
+        *_questions(idea),
+        *([] if clusters is None else [welcome.ask_cluster(clusters)]),
+        privacy.short(about.sig_id or 0),
+        forms.note(f"{joins}{_NOTE}"),
+    ]
+    return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
+
+
+def begun(content: PracticeContent) -> Idea:
+    """Return what the small form begins with."""
+    return Idea(
+        what=content.description or content.title,
+        where=COUNTRIES.get(content.country or "", ""),
+        result=content.evidence,
+    )
+
+
+def shared(
+    practice: Practice, *, greeting: str = "", asks_cluster: bool = False
+) -> Post:
+    """Say to its author what became of an idea, and how to go on at once.
+
+    ``greeting`` is for who came into the group with it; ``asks_cluster``: their
+    cluster is not in the list yet.
+    """
+    text = (
+        f"{named(practice)} is saved as an idea. Thank you! Everybody in the "
+        "group can read it. Before it is printed it needs a little more."
+    )
+    found = [
+        buttons.button("More questions", buttons.EDIT, practice),
+        buttons.read(practice),
+        buttons.withdraw(practice),
+    ]
+    if asks_cluster:
+        action, value = messages.CHOOSE_CLUSTER, str(practice.sig_id)
+        found.insert(0, button("Add my cluster", action, value))
+    return paragraph(f"{greeting}\n{text}".strip(), *found)
+
+
+def _questions(idea: Idea) -> list[Block]:
+    lines = partial(forms.text, limit=_MOST, lines=True)
+    place, figure = "A place or a country", "A figure, or: too early to say"
+    return [
+        lines("what", "What do you do?", idea.what, required=True),
+        forms.text("where", "Where?", idea.where, limit=_PLACE, placeholder=place),
+        lines("result", "What came of it?", idea.result, placeholder=figure),
+    ]
+
+
 def weekly(found: Question) -> Post:
     """Ask somebody, in private, for what an idea of theirs lacks."""
     if found.name is None:
         return _ready(found, "has all that the white paper needs.", yes=_SEND)
-    return _question(found, f"{_named(found.practice)} is an idea. One question:")
+    return _question(found, f"{named(found.practice)} is an idea. One question:")
 
 
 def completed(found: Question) -> Post:
     """Tell somebody that an editor has completed their idea, and ask if it is right."""
     if found.name is None:
         return _ready(found, "was completed by an editor. Is it right?", yes=_YES)
-    return _question(found, f"An editor worked on {_named(found.practice)}.")
+    return _question(found, f"An editor worked on {named(found.practice)}.")
 
 
 def answered(found: Question | None) -> Post:
@@ -55,9 +164,11 @@ def later() -> Post:
     return paragraph("All right. I ask again next week at the earliest.")
 
 
-def form(about: Form, found: Question, choices: Choices) -> View:
+def one_question(
+    about: Form, name: str, content: PracticeContent, choices: Choices
+) -> View:
     """Return the form of one question, with what is there so far."""
-    asked = fields.asked([found.name or ""], found.practice.content, choices)
+    asked = fields.asked([name], content, choices)
     return modal(QUESTION, about, asked, title="One question", submit="Save")
 
 
@@ -93,7 +204,7 @@ def _ready(found: Question, said: str, *, yes: str) -> Post:
     shown = cut("\n".join((summary, *parts)), _TEXT)
     licence = labels.LICENCES.get(found.licence, found.licence)
     return paragraph(
-        f"{_named(practice)} {said}\n{shown}\n{_CONFIRMS.format(yes, licence)}",
+        f"{named(practice)} {said}\n{shown}\n{_CONFIRMS.format(yes, licence)}",
         buttons.button(yes, CONFIRM, practice, style="primary"),
         buttons.button("Change", buttons.EDIT, practice),
         _button("Not now", LATER, found),
@@ -106,7 +217,3 @@ def _button(
     practice = found.practice
     carried = f"{practice.id}:{practice.sig_id}:{found.name or ''}"
     return button(text, action_id, carried, style=style)
-
-
-def _named(practice: Practice) -> str:
-    return f"*{practice.ref}* “{cut(mrkdwn(practice.content.title), _TITLE)}”"

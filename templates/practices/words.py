@@ -8,19 +8,17 @@ from slack_sdk.models.blocks import Block
 from bot.domain.clusters import Cluster
 from bot.domain.countries import COUNTRIES
 from bot.domain.languages import LANGUAGES
-from bot.domain.practices import (
-    ADVISED,
+from bot.domain.practices.checks import ADVISED, LIMITS
+from bot.domain.practices.choices import TARGET_GROUPS, Visibility
+from bot.domain.practices.formatting import readable_text
+from bot.domain.practices.practice import Label, Practice
+from bot.domain.practices.values import (
     FIELDS,
     FORMATTABLE,
     LEVELS,
-    LIMITS,
     PARTS,
-    TARGET_GROUPS,
     Funding,
-    Label,
     PracticeContent,
-    Visibility,
-    readable_text,
 )
 from bot.domain.records import Worded
 from templates import labels
@@ -28,9 +26,8 @@ from templates.documents.words import TARGET_GROUPS as GROUPS
 from templates.documents.words import look_up, plain_words
 from templates.messages import section
 from templates.rich import rich_blocks
-from templates.text import mrkdwn, pieces_of
+from templates.text import cut, mrkdwn, pieces_of
 
-LABELS = labels.ACCEPTED_AS
 # What can be chosen where it is not an enumeration in its order.
 _OFFERED: Mapping[str, Mapping[Any, str]] = {
     "country": COUNTRIES,
@@ -53,8 +50,8 @@ class Part(NamedTuple):
         """Return the whole part as blocks, long texts in pieces."""
         if self.markdown is not None:
             return [section(f"*{self.name}*"), *rich_blocks(self.markdown)]
-        pieces = [mrkdwn(piece) for piece in pieces_of(self.text)]
-        return [section(f"*{self.name}*\n{pieces[0]}"), *map(section, pieces[1:])]
+        first, *rest = map(mrkdwn, pieces_of(self.text))
+        return [section(f"*{self.name}*\n{first}"), *map(section, rest)]
 
 
 def field(name: str) -> str:
@@ -100,14 +97,37 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
     if name == "provenance":
         return "\n".join(f"{claim.claim} ({claim.status})" for claim in found)
     if isinstance(found, tuple):
-        return "\n".join(map(_group if name == "target_groups" else str, found))
+        is_group = name == "target_groups"
+        return "\n".join(
+            GROUPS.get(e, plain_words(e)) if is_group else e for e in found
+        )
     said = found.word if isinstance(found, Worded) else str(found)
     return COUNTRIES.get(said, said) if name == "country" else said
 
 
-def clusters(named: Iterable[Cluster]) -> str:
+def named(practice: Practice) -> str:
+    """Name a practice in a sentence, by its number and its title, as mrkdwn."""
+    return f"*{practice.ref}* “{mrkdwn(practice.content.title)}”"
+
+
+def headed(practice: Practice) -> str:
+    """Do the same where nothing follows in its line."""
+    return f"*{practice.ref}* {mrkdwn(practice.content.title)}"
+
+
+def title(practice: Practice, limit: int) -> str:
+    """Return its title for a list, as mrkdwn; a draft may have none."""
+    return cut(mrkdwn(practice.content.title), limit) or "_without a title_"
+
+
+def many(count: int) -> str:
+    """Say how many practices there are."""
+    return "1 practice" if count == 1 else f"{count} practices"
+
+
+def clusters(asked: Iterable[Cluster]) -> str:
     """Name clusters by country, or in full where two are of the same."""
-    found = list(dict.fromkeys(named))
+    found = list(dict.fromkeys(asked))
     countries = [COUNTRIES.get(each.country, each.country) for each in found]
     shown = [
         each.name if countries.count(country) > 1 else country
@@ -121,17 +141,13 @@ def accepted_as(label: Label | None) -> str:
     if label is None:
         return "accepted"
     article = "" if label is Label.LESSONS_LEARNT else "a "
-    return f"accepted as {article}{LABELS[label]}"
+    return f"accepted as {article}{label.word}"
 
 
 def parts_of(content: PracticeContent) -> list[Part]:
     """Return the parts that say something, in reading order."""
     names = ("title_original", *PARTS, "links")
     return [part for name in names if (part := _part(content, name)).text]
-
-
-def _group(slug: str) -> str:
-    return GROUPS.get(slug, plain_words(slug))
 
 
 def _money(money: Funding) -> str:
@@ -146,9 +162,8 @@ def _money(money: Funding) -> str:
 
 
 def _part(content: PracticeContent, name: str) -> Part:
-    title, level = heading(name), LEVELS.get(name)
+    above, level = heading(name), LEVELS.get(name)
     if level and getattr(content, level):
-        title += f" ({value(content, level, {})})"
-    if name in content.formatted:
-        return Part(title, readable_text(content, name), getattr(content, name))
-    return Part(title, value(content, name, {}))
+        above += f" ({value(content, level, {})})"
+    markdown = getattr(content, name) if name in content.formatted else None
+    return Part(above, value(content, name, {}), markdown)

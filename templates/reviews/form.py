@@ -4,37 +4,26 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    InputBlock,
-)
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.practices import (
+from bot.domain.practices import Label, Practice, Review, Verdict
+from bot.domain.practices.reviews import (
     MAX_COMMENT,
     MAX_REMARK,
     REMARKABLE,
     Answer,
     Criterion,
-    Label,
     Opinion,
-    Practice,
-    Review,
-    Verdict,
 )
 from templates import forms
 from templates.messages import row, section
-from templates.practices import buttons
-from templates.practices import words as practice_words
+from templates.practices import buttons, words
 from templates.practices.buttons import button
-from templates.practices.cards import compare_button
-from templates.reviews import messages
-from templates.text import mrkdwn, pieces_of
 
 STEP_1 = "review_step_1"
 STEP_2 = "review_step_2"
 _NO_PATIENT = "names_no_patient"
-_LETTERS = {"sig_id": "g", "review_id": "r"}
 _NOTE = (
     "About ten minutes. The author reads what you ask to change, without your name or "
     "cluster; the rest is for those who decide. Answers are never added up."
@@ -43,14 +32,8 @@ _CHANGED = (
     ":warning: *The author saved a new text while you were writing.* Your review is in "
     "this form and not sent yet. Please look at what changed and send it again."
 )
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class About:
-    """What a form is about; travels in the view's ``private_metadata``."""
-
-    review_id: int
-    sig_id: int | None = None
+_ANSWERS = {str(each): each.word for each in Answer}
+_VERDICTS = {str(each): each.word for each in Verdict}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,32 +51,37 @@ class Answers:
         return replace(opinion, **self.values, remarks=kept)
 
 
-def step_1(
-    about: About, practice: Practice, opinion: Opinion, *, is_changed: bool = False
-) -> View:
+def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
     """Return the first step: the questions and the verdict."""
-    elements = [button("Read it", buttons.READ, practice)]
+    opinion, elements = review.opinion, [button("Read it", buttons.READ, practice)]
     if practice.revision > 1:
-        elements.append(compare_button(practice))
+        elements.append(buttons.compare(practice))
     blocks: list[Block] = [
         *([section(_CHANGED)] if is_changed else []),
-        section(f"*{practice.ref}* {mrkdwn(practice.content.title)}\n{_NOTE}"),
+        section(f"{words.headed(practice)}\n{_NOTE}"),
         *row(*elements, block_id="review_actions"),
-        *(_question(criterion, opinion) for criterion in Criterion),
+        *(
+            # Whether it is needed depends on the verdict, so the bot says it.
+            forms.menu(
+                each.value,
+                each.word,
+                _ANSWERS,
+                opinion.answers.get(each),
+                placeholder=None,
+                hint=_HINTS[each],
+            )
+            for each in Criterion
+        ),
         forms.radios(
-            "verdict", "What should happen with it?", messages.VERDICTS, opinion.verdict
+            "verdict", "What should happen with it?", _VERDICTS, opinion.verdict
         ),
         forms.menu(
-            "label",
-            "If accepted: as what?",
-            messages.LABELS,
-            opinion.label,
-            placeholder=None,
+            "label", "If accepted: as what?", _LABELS, opinion.label, placeholder=None
         ),
         *forms.many(
             "parts",
             "If you ask for changes: where?",
-            {name: practice_words.field(name) for name in REMARKABLE},
+            {name: words.field(name) for name in REMARKABLE},
             [name for name in REMARKABLE if name in opinion.remarks],
             placeholder=None,
             hint="On the next page you say what should change in each.",
@@ -114,13 +102,14 @@ def step_1(
             "it.",
         ),
     ]
-    return _modal(STEP_1, about, practice, blocks, submit="Go on")
+    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    return forms.dialog(STEP_1, meta, blocks, title=title, submit="Go on")
 
 
-def step_2(about: About, practice: Practice, opinion: Opinion) -> View:
+def step_2(practice: Practice, review: Review) -> View:
     """Return the second step: one comment for each field that should change."""
     note = (
-        f"*{practice.ref}* {mrkdwn(practice.content.title)}\nThe author's form opens "
+        f"{words.headed(practice)}\nThe author's form opens "
         "at these fields, with your words beside them."
     )
     blocks: list[Block] = [
@@ -128,51 +117,36 @@ def step_2(about: About, practice: Practice, opinion: Opinion) -> View:
         *(
             forms.text(
                 name,
-                practice_words.field(name),
-                opinion.remarks[name],
+                words.field(name),
+                review.opinion.remarks[name],
                 limit=MAX_REMARK,
                 lines=True,
                 hint="For example: since when? Which year is the figure from?",
                 required=True,
             )
             for name in REMARKABLE
-            if name in opinion.remarks
+            if name in review.opinion.remarks
         ),
     ]
-    return _modal(STEP_2, about, practice, blocks, submit="Ask for changes")
+    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    return forms.dialog(STEP_2, meta, blocks, title=title, submit="Ask for changes")
 
 
-def over(practice: Practice, opinion: Opinion, *, state: str) -> View:
+def not_needed(practice: Practice, opinion: Opinion) -> View:
     """Say that a review is not needed any more, and give back what was typed."""
     text = (
-        f"*{practice.ref}* is {state} since you began, so the review is not needed any "
-        "more. Nothing else happens; thank you for your time."
+        f"*{practice.ref}* is {practice.status.word} since you began, so the review is "
+        "not needed any more. Nothing else happens; thank you for your time."
     )
-    typed = [
-        *(
-            (practice_words.field(name), said)
-            for name, said in opinion.remarks.items()
-            if said
-        ),
-        *([("Your comment", opinion.comment)] if opinion.comment else []),
-    ]
+    said = {words.field(name): text for name, text in opinion.remarks.items()}
+    said["Your comment"] = opinion.comment
+    typed = [words.Part(name, text) for name, text in said.items() if text]
     blocks: list[Block] = [section(text)]
     if typed:
         blocks.append(section("What you wrote, should you want to keep it:"))
-    for name, said in typed:
-        pieces = [mrkdwn(piece) for piece in pieces_of(said)]
-        blocks += [section(f"*{mrkdwn(name)}*\n{pieces[0]}"), *map(section, pieces[1:])]
+    for part in typed:
+        blocks += part.blocks()
     return View(type="modal", title=practice.ref, close="Close", blocks=blocks)
-
-
-def about_of(review: Review) -> About:
-    """Return what the form of a review is about."""
-    return About(review_id=review.id, sig_id=review.sig_id)
-
-
-def read_about(view: Mapping[str, Any]) -> About:
-    """Read what the view is about."""
-    return forms.read_as(About, _LETTERS, view)
 
 
 def read_answers(view: Mapping[str, Any]) -> Answers:
@@ -198,25 +172,25 @@ def read_answers(view: Mapping[str, Any]) -> Answers:
     )
 
 
-def _question(criterion: Criterion, opinion: Opinion) -> InputBlock:
-    # Whether it is needed depends on the verdict, so the bot says it, not Slack.
-    return forms.menu(
-        criterion.value,
-        messages.QUESTIONS[criterion],
-        messages.ANSWERS,
-        opinion.answers.get(criterion),
-        placeholder=None,
-        hint=messages.HINTS[criterion],
-    )
+def read_id(view: Mapping[str, Any]) -> int:
+    """Read which review the view is about."""
+    return int(forms.unpacked(view)["r"])
 
 
-def _modal(
-    callback_id: str,
-    about: About,
-    practice: Practice,
-    blocks: Sequence[Block],
-    *,
-    submit: str,
-) -> View:
-    meta, title = forms.written(about, _LETTERS), f"Review {practice.ref}"
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+_HINTS: Mapping[str, str] = {
+    Criterion.RELEVANCE: "A need that others have too, or a strategy it serves.",
+    Criterion.DESIGN: "Aims, steps, those who take part, the time it took.",
+    Criterion.EVIDENCE: "Figures, a study, or at least a reason to expect it.",
+    Criterion.ETHICS: "Consent, privacy, no harm, conflicts of interest said.",
+    Criterion.EFFECTIVENESS: "Results against aims, and what it costs.",
+    Criterion.EQUITY: "Rural areas, older people, people with little money.",
+    Criterion.TRANSFERABILITY: "What is needed elsewhere is said.",
+    Criterion.SUSTAINABILITY: "Money, people and rules for the years to come.",
+    Criterion.COLLABORATION: "Health, research, companies, authorities.",
+    Criterion.PARTICIPATION: "Patients, staff or citizens took part.",
+}
+_LABELS: Mapping[str, str] = {
+    Label.GOOD: "Good practice: it works, and it is shown",
+    Label.PROMISING: "Promising practice: it works, evidence is still thin",
+    Label.LESSONS_LEARNT: "Lessons learnt: what went wrong teaches others",
+}

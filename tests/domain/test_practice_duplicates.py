@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from rapidfuzz import fuzz
 
 from bot.domain.practices import PracticeContent
-from bot.domain.practices.duplicates import THRESHOLD, folded, gist_of, similar
+from bot.domain.practices.duplicates import THRESHOLD, folded, gist_of, most_alike
 
 SAMPLE = Path(__file__).parents[2] / "bot" / "cli" / "sample_group.json"
 COMPARED = ("title", "title_original", "summary", "organisation", "country")
@@ -72,6 +72,10 @@ VARIATIONS = {
         c, title=c.title_original or c.title, title_original=None
     ),
 }
+
+
+def similar(content, others, limit=3):
+    return most_alike(folded(gist_of(content)), map(folded, others), limit)
 
 
 def test_no_two_practices_of_the_sample_look_alike():

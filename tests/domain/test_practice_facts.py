@@ -16,6 +16,8 @@ from bot.domain.practices import (
     Funding,
     PracticeContent,
     Scope,
+)
+from bot.domain.practices.checks import (
     check_as_of,
     check_details,
     contacts_in,

@@ -8,16 +8,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices import (
-    ADVISED,
-    FORMATTABLE,
-    LIMITS,
-    changed_fields,
-    check_lengths,
+from bot.domain.practices import FORMATTABLE, LIMITS, tidy
+from bot.domain.practices.checks import ADVISED, changed_fields, check_lengths
+from bot.domain.practices.formatting import (
     document_of,
     plain_document,
     readable_text,
-    tidy,
     with_document,
 )
 from bot.domain.practices.messages import MAX_BYTES, read_text_file

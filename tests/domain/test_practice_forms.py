@@ -25,17 +25,16 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.languages import LANGUAGES
 from bot.domain.practices import (
     LIMITS,
-    TARGET_GROUPS,
     EvidenceLevel,
     Funding,
     PracticeContent,
     PracticeType,
     Scope,
-    Stage,
     TransferReadiness,
     TwinningRole,
     tidy,
 )
+from bot.domain.practices.choices import TARGET_GROUPS, Stage
 from bot.domain.practices.outside import MAX_BYTES, read
 from bot.domain.registers.themes import DEFAULT_THEMES
 from templates.practices import forms_outside

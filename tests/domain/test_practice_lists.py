@@ -10,7 +10,7 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import PracticeStatus
-from bot.domain.practices.listing import Filters, Known, parse, suggest, waiting
+from bot.domain.practices.listing import Filters, Known, parse, waiting
 from bot.domain.registers.themes import DEFAULT_THEMES
 
 from factories import NOW, a_content, a_practice
@@ -194,8 +194,8 @@ def test_the_practice_of_the_month_waits_the_longest():
     ]
 
     assert [each.number for each in waiting(practices, set())] == [2, 3, 1]
-    assert suggest(practices, {2}).number == 3
-    assert suggest(practices, {1, 2, 3}) is None
+    assert waiting(practices, {2})[0].number == 3
+    assert waiting(practices, {1, 2, 3}) == ()
 
 
 def test_one_without_a_day_was_accepted_before_the_others_and_ties_go_by_number():
@@ -221,4 +221,3 @@ def test_nothing_is_suggested_that_was_presented_or_is_not_accepted(kinds, prese
         for each in practices
         if each.status in {"accepted", "published"} and each.id not in presented
     }
-    assert suggest(practices, presented) == next(iter(found), None)

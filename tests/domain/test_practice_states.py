@@ -7,16 +7,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidTransitionError
-from bot.domain.practices import (
-    STATUS_WORDS,
-    TRANSITIONS,
-    Label,
-    PracticeEvent,
-    PracticeStatus,
-    after,
-    change_of,
-    is_possible,
-)
+from bot.domain.practices import STATUS_WORDS, Label, PracticeStatus
+from bot.domain.practices.practice import PracticeEvent, after, change_of, is_possible
 
 from factories import NOW, a_content, a_practice
 
@@ -47,7 +39,7 @@ EXPECTED = {
 @pytest.mark.parametrize("event", list(PracticeEvent))
 @pytest.mark.parametrize("status", list(PracticeStatus))
 def test_every_pair_of_state_and_event(status, event):
-    sources, target = EXPECTED[event.value]
+    sources, target = EXPECTED[event.name.lower()]
 
     if status.value in sources.split():
         assert is_possible(event, status)
@@ -60,13 +52,12 @@ def test_every_pair_of_state_and_event(status, event):
 
 
 def test_every_event_is_done_by_somebody_and_leaves_a_trace():
-    assert set(TRANSITIONS) == set(PracticeEvent)
-    verbs = [each.verb for each in TRANSITIONS.values()]
+    verbs = [each.value.verb for each in PracticeEvent]
     assert len(set(verbs)) == len(verbs)
     by_nobody = {
         event
-        for event, each in TRANSITIONS.items()
-        if not each.by_author and each.permission is None
+        for event in PracticeEvent
+        if not event.value.by_author and event.value.permission is None
     }
     assert by_nobody == {PracticeEvent.PUBLISH}
 
@@ -91,7 +82,7 @@ def test_any_sequence_of_steps_stays_on_the_table(is_idea, steps):
     practice = draft.share(7, NOW) if is_idea else draft.submit(7, NOW)
 
     for name in steps:
-        event = PracticeEvent(name)
+        event = PracticeEvent[name.upper()]
         if name == "edit":
             event = change_of(practice.status)
         if not is_possible(event, practice.status):

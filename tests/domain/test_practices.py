@@ -9,12 +9,11 @@ from bot.domain.practices import (
     PracticeContent,
     PracticeStatus,
     Visibility,
-    changed_fields,
     check_limits,
     check_submission,
-    is_web_link,
     tidy,
 )
+from bot.domain.practices.checks import changed_fields, is_web_link
 
 from factories import NOW, a_consent, a_content, a_practice
 

@@ -10,24 +10,25 @@ from hypothesis import strategies as st
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Role
 from bot.domain.practices import (
-    Answer,
-    Candidate,
-    Criterion,
     Label,
-    Opinion,
-    Outcome,
-    PieceKind,
     Review,
     ReviewKind,
     ReviewState,
     Verdict,
+    remarks_of,
+)
+from bot.domain.practices.differences import PieceKind, differences
+from bot.domain.practices.reviews import (
+    Answer,
+    Candidate,
+    Criterion,
+    Opinion,
+    Outcome,
     check_opinion,
     choose,
-    differences,
     label_of,
     outcome,
     parse_label,
-    remarks_of,
     require_independent,
     tidy_opinion,
 )

@@ -17,12 +17,13 @@ from hostile_texts import (
 )
 from review_board import DECLARED, Board
 
-from bot.domain.practices import check_details, check_lengths, tidy
+from bot.domain.practices import tidy
+from bot.domain.practices.checks import check_details, check_lengths
 from bot.domain.text import normalise
 from bot.services import practices, whitepaper
 from templates.practices import cards, form
+from templates.practices.fields import Choices
 from templates.practices.form import Form
-from templates.practices.inputs import Choices
 
 from factories import NOW, a_content
 

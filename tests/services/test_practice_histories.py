@@ -7,7 +7,8 @@ from hypothesis import strategies as st
 from review_board import ACCEPT, CAST, CHANGES, DECLINE, Board
 
 from bot.domain.errors import ConvenorError, NotFoundError
-from bot.domain.practices import DECIDED, TRANSITIONS, PracticeStatus
+from bot.domain.practices import PracticeStatus
+from bot.domain.practices.practice import DECIDED, PracticeEvent
 from bot.services import practices
 from bot.services.work import Work
 from storage import practices as rows
@@ -128,7 +129,7 @@ class History:
             ]
             # One change of the row, one event; the draft was the first version.
             assert len(verbs) == practice.version - 1
-            assert set(verbs) <= {each.verb for each in TRANSITIONS.values()}
+            assert set(verbs) <= {each.value.verb for each in PracticeEvent}
             is_replaced = practice.status is PracticeStatus.SUPERSEDED
             assert (practice.superseded_by is not None) == is_replaced
             assert practice.superseded_by != practice.number

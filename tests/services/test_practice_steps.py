@@ -12,12 +12,8 @@ from bot.domain.errors import (
     NotAllowedError,
     NotFoundError,
 )
-from bot.domain.practices import (
-    Label,
-    PracticeEvent,
-    PracticeStatus,
-    Visibility,
-)
+from bot.domain.practices import Label, PracticeStatus, Visibility
+from bot.domain.practices.practice import PracticeEvent
 from bot.domain.whitepaper import Edition
 from bot.services import practices, whitepaper
 from bot.services.whitepaper import publishing

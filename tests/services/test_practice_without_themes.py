@@ -7,8 +7,8 @@ from bot.domain.errors import InvalidInputError
 from bot.playground import checks
 from bot.services import practices
 from templates.practices import form, forms_outside
+from templates.practices.fields import Choices
 from templates.practices.form import Form
-from templates.practices.inputs import Choices
 
 from factories import a_content
 

@@ -1,10 +1,12 @@
 """Use cases of reviews: who is asked, what verdicts lead to, who hears of it."""
 
+from contextlib import closing
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
-from review_board import ACCEPT, CHANGES, DECLINE, Board
+from review_board import ACCEPT, CHANGES, DECLARED, DECLINE, Board
 
 from bot.domain.errors import (
     InvalidInputError,
@@ -14,11 +16,12 @@ from bot.domain.errors import (
 )
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
-from bot.domain.practices import Label, Opinion, PracticeStatus, ReviewKind, ReviewState
+from bot.domain.practices import Label, PracticeStatus, ReviewKind, ReviewState
+from bot.domain.practices.reviews import Opinion
 from bot.services import practices, reviews
 from bot.services.reviews import Sent
 
-from factories import NOW
+from factories import NOW, a_content
 
 
 @pytest.fixture
@@ -421,3 +424,25 @@ def test_a_nudge_says_nothing_when_the_review_is_there(board):
 
     assert reviews.task_of(board.database, message) is None
     assert len(nudges(board, "cancelled")) == 2
+
+
+def test_a_form_that_is_sent_twice_at_once_asks_its_reviewers_once(
+    postgresql_url, engines
+):
+    with closing(engines.open(postgresql_url)) as database:
+        board = Board(database)
+        given = (database, board.clock, board.people["author"])
+        send = partial(
+            practices.submit, *given, nonce="n", declaration=DECLARED, needed=1
+        )
+        practices.save_draft(*given, nonce="n", change=lambda _: a_content())
+
+        def overtaken(content):
+            send(change=lambda _: content)
+            return content
+
+        assert send(change=overtaken).number == 1
+        assert len(board.messages("review_asked")) == 1
+        assert board.rows("SELECT 1 FROM audit_event WHERE verb = 'submitted'") == [
+            (1,)
+        ]

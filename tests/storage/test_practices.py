@@ -22,11 +22,11 @@ from bot.domain.practices import (
     Provenance,
     PublicationConsent,
     Scope,
-    Stage,
     TransferReadiness,
     TwinningRole,
     Visibility,
 )
+from bot.domain.practices.choices import Stage
 from bot.domain.references import Kind
 from bot.domain.sigs import Person, Sig
 from storage import clusters, members, networks, practices, sigs, themes

@@ -18,14 +18,14 @@ from bot.domain.practices import (
     Review,
     ReviewState,
     Scope,
-    Stage,
     TransferReadiness,
     TwinningRole,
     Visibility,
 )
+from bot.domain.practices.choices import Stage
 from storage import practices as practice_rows
 from storage import reviews
-from storage.practices import versions
+from storage.practices import loading, versions
 
 from factories import NOW, a_content
 
@@ -114,11 +114,11 @@ def test_an_earlier_text_is_read_with_its_themes(board):
     board.edit("author", practice, title="Other", themes=("funding",))
     with board.database.read() as session:
         newest = practice_rows.by_id(session, practice.id)
-        first = versions.text(session, newest, 1)
+        first = loading.text(session, newest, 1)
         with pytest.raises(
             NotFoundError, match="P-1 has no version 3; its newest is 2"
         ):
-            versions.text(session, newest, 3)
+            loading.text(session, newest, 3)
 
     assert first.themes == ("telehealth", "ai")
     assert first.title == a_content().title
@@ -143,7 +143,6 @@ def test_what_a_reviewer_says_comes_back(board):
     with board.database.begin() as session:
         saved = reviews.save(session, said)
         found = reviews.get(session, board.sig.id, review.id)
-        assert reviews.by_id(session, 99) is None
         with pytest.raises(NotFoundError):
             reviews.get(session, board.sig.id + 1, review.id)
 

@@ -27,8 +27,8 @@ from paper_readers import READERS, folded
 
 from bot.domain.clusters import Theme
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices import LIMITS, PracticeStatus, check_details, tidy
-from bot.domain.practices.checks import changed_fields
+from bot.domain.practices import LIMITS, PracticeStatus, tidy
+from bot.domain.practices.checks import changed_fields, check_details
 from bot.domain.practices.formatting import with_document
 from bot.domain.practices.listing import Filters
 from bot.domain.practices.messages import practice_of, read_text_file
@@ -36,16 +36,7 @@ from bot.domain.practices.outside import read
 from bot.domain.practices.search import Found, Labels, hit_of, is_query, parse_query
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
-from templates.practices import (
-    asides,
-    cards,
-    changes,
-    collecting,
-    files,
-    listing,
-    news,
-    search,
-)
+from templates.practices import asides, cards, changes, files, imports, listing, news
 from templates.practices.form import Form
 
 from factories import a_content
@@ -169,7 +160,6 @@ def test_the_paper_holds(arrived):
 def test_slack_shows_text(arrived):
     for text, practice, _ in arrived:
         before = a_content(summary=text[:160])
-        shown = changes.Shown(practice_id=1, first=1)
         fields = changed_fields(before, practice.content)
         draft = replace(practice, number=None, status=PracticeStatus.DRAFT)
         remarks = {"evidence": (text[:500],), "": (text[:500],)}
@@ -182,7 +172,8 @@ def test_slack_shows_text(arrived):
                     changes.compare_view(
                         practice,
                         before,
-                        shown=replace(shown, offset=offset),
+                        first=1,
+                        offset=offset,
                         fields=fields,
                         themes=THEMES,
                     )
@@ -193,7 +184,7 @@ def test_slack_shows_text(arrived):
                 cards.announcement(practice),
                 cards.card(practice),
                 cards.mine([practice, draft]),
-                collecting.cut_off(draft),
+                imports.cut_off(draft),
                 listing.listing([practice], Filters(), total=1, themes=THEMES),
                 listing.suggestion(practice, waiting=2),
                 news.changes(practice, remarks),
@@ -208,7 +199,7 @@ def test_slack_shows_text(arrived):
 def found_by(text, practice):
     query = parse_query(" ".join(text[:150].split()[:12]))
     hit = hit_of(practice, Labels({}, {}), query)
-    return search.found(Found(query=query, total=1, hits=(hit,)))
+    return listing.found(Found(query=query, total=1, hits=(hit,)))
 
 
 def test_no_cell_of_the_table_is_a_formula_and_every_row_is_whole(arrived):

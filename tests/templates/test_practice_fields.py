@@ -1,14 +1,14 @@
 """What the form asks for is declared once; everything that shows it follows."""
 
+import runpy
+from pathlib import Path
+
 import pytest
 
-from bot.domain.practices import (
-    DETAIL_FIELDS,
-    LIMITS,
-    STEP_1_FIELDS,
-    STEP_2_FIELDS,
-)
+from bot.domain.practices import LIMITS, values
 from bot.domain.practices.listing import Filters
+from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
+from bot.domain.records import Asks
 from templates.practices import cards, files, forms_outside
 
 from factories import a_content, a_practice
@@ -32,3 +32,26 @@ def test_people_without_slack_are_asked_for_the_same():
 
     assert {*ASKED} - asked == {"cluster", "nuts", "funding"}
     assert {"funding_total", "funding_currency"} < asked
+
+
+@pytest.mark.parametrize(
+    ("notes", "form"),
+    [
+        ('Label("Training")', "DETAIL_FIELDS"),
+        ('Label("Training"), Asks(first=True)', "STEP_2_FIELDS"),
+        ('Label("Training", needed="its training")', "STEP_2_FIELDS"),
+    ],
+)
+def test_a_new_field_is_asked_and_shown_by_its_declaration(tmp_path, notes, form):
+    new = f"    training: Annotated[str | None, Words(500), {notes}] = None\n"
+    source = Path(values.__file__).read_text("utf-8")
+    grown = tmp_path / "values.py"
+    grown.write_text(
+        source.replace("    formatted: ", f"{new}    formatted: "), "utf-8"
+    )
+
+    found = runpy.run_path(str(grown), {"Asks": Asks})
+
+    lists = ("STEP_1_FIELDS", "STEP_2_FIELDS", "DETAIL_FIELDS", "PARTS")
+    assert [name for name in lists if "training" in found[name]] == [form, "PARTS"]
+    assert ("training" in found["ASKED_LATER"]) is ("needed" in notes)

@@ -20,7 +20,7 @@ from bot.domain.sigs import Sig
 from bot.domain.text import decode_slack
 from bot.playground import checks
 from templates import labels
-from templates.practices import cards, collecting, files, imports, listing
+from templates.practices import cards, files, imports, listing
 from templates.practices.files import Format
 from templates.practices.imports import File
 from templates.reports import Upload
@@ -297,12 +297,12 @@ def test_asking_for_a_group_keeps_the_message():
     content = a_content(title="Title", description="One\n\nTwo", links=("https://a.b",))
     groups = [Sig(id=n, name="&" * 200) for n in range(1, 150)]
 
-    view = collecting.which_group(groups, nonce="n" * 40, content=content)
+    view = imports.which_group(groups, nonce="n" * 40, content=content)
 
     view_is_fine(view)
-    view_is_fine(collecting.which_group(groups))
-    view_is_fine(collecting.saving())
-    view_is_fine(collecting.not_saved("<!channel>" * 500))
+    view_is_fine(imports.which_group(groups))
+    view_is_fine(imports.saving())
+    view_is_fine(imports.not_saved("<!channel>" * 500))
     blocks = {block.block_id: block.to_dict() for block in view.blocks}
     state = {
         "group": {"value": {"selected_option": {"value": "3"}}},
@@ -314,7 +314,7 @@ def test_asking_for_a_group_keeps_the_message():
             }
         },
     }
-    asked = collecting.read_asked(view.to_dict() | {"state": {"values": state}})
+    asked = imports.read_asked(view.to_dict() | {"state": {"values": state}})
     assert (asked.sig_id, asked.nonce) == (3, "n" * 40)
     assert asked.content.title == "Title"
     assert asked.content.description == "One\n\nTwo"

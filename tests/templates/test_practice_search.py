@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.practices import LIMITS
+from bot.domain.practices import LIMITS, PracticeStatus
 from bot.domain.practices.search import COUNTED, Found, Labels, hit_of, parse_query
 from bot.domain.text import normalise_line
 from bot.playground.checks import check_message
-from templates.practices import search as views
+from templates.practices import listing as views
 
 from factories import a_content, a_practice
 
@@ -62,7 +62,10 @@ def test_a_draft_goes_on_and_a_practice_without_a_title_says_so():
     content = a_content(title="")
     (row,) = rows(
         views.found(
-            a_page("paper", a_practice(content=content, number=None, status="draft"))
+            a_page(
+                "paper",
+                a_practice(content=content, number=None, status=PracticeStatus.DRAFT),
+            )
         )
     )
 

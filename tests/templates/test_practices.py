@@ -15,7 +15,6 @@ from bot.domain.practices import (
     Declaration,
     Funding,
     PracticeContent,
-    PracticeEvent,
     PracticeStatus,
     PracticeType,
     Scope,
@@ -23,11 +22,12 @@ from bot.domain.practices import (
     Visibility,
     tidy,
 )
+from bot.domain.practices.practice import PracticeEvent
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.playground import checks
 from templates.practices import asides, cards, form, news
+from templates.practices.fields import Choices
 from templates.practices.form import Form
-from templates.practices.inputs import Choices
 
 from factories import a_content, a_practice
 

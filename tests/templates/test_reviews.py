@@ -8,24 +8,25 @@ from hypothesis import strategies as st
 
 from bot.domain.clusters import Cluster, Theme
 from bot.domain.practices import (
-    REMARKABLE,
-    Answer,
-    Criterion,
     Label,
-    Opinion,
     PracticeStatus,
     Review,
     ReviewKind,
     ReviewState,
     Verdict,
-    changed_fields,
+)
+from bot.domain.practices.checks import changed_fields
+from bot.domain.practices.reviews import (
+    REMARKABLE,
+    Answer,
+    Criterion,
+    Opinion,
     check_opinion,
     tidy_opinion,
 )
 from bot.playground import checks
-from templates.practices import cards, changes, decisions, form, inputs, news, words
+from templates.practices import asides, cards, changes, fields, form, news, words
 from templates.practices.buttons import Target, read_target, value_of
-from templates.practices.changes import Shown
 from templates.practices.form import Form
 from templates.reviews import form as review_form
 from templates.reviews import messages
@@ -36,7 +37,6 @@ NASTY = st.text(
     st.characters() | st.sampled_from("&<>*_~`|@#!\n\u0301\U0001f468\u200d"),
     max_size=300,
 )
-ABOUT = review_form.About(review_id=3, sig_id=1)
 FULL = Opinion(
     answers=dict.fromkeys(Criterion, Answer.PARTLY),
     verdict=Verdict.CHANGES,
@@ -77,12 +77,14 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
     review = a_review(opinion=opinion, revision=2)
     cluster = Cluster(id=4, key="cl", name=other[:150], country="DK")
 
-    view_is_fine(review_form.step_1(ABOUT, practice, opinion, is_changed=True))
-    view_is_fine(review_form.step_2(ABOUT, practice, opinion))
-    view_is_fine(review_form.over(practice, opinion, state="withdrawn"))
+    view_is_fine(
+        review_form.step_1(practice, a_review(id=3, opinion=opinion), is_changed=True)
+    )
+    view_is_fine(review_form.step_2(practice, a_review(id=3, opinion=opinion)))
+    view_is_fine(review_form.not_needed(practice, opinion))
     view_is_fine(messages.said_view(practice, [review] * 3, {4: cluster}))
-    view_is_fine(decisions.reject_form(practice, reason=typed * 3))
-    view_is_fine(decisions.supersede_form(practice, newer=typed))
+    view_is_fine(asides.reject_form(practice, reason=typed * 3))
+    view_is_fine(asides.supersede_form(practice, newer=typed))
     for post in (
         messages.asked(practice, review),
         messages.asked(practice, replace(review, kind=ReviewKind.REFEREE)),
@@ -111,12 +113,11 @@ def test_any_two_versions_can_be_shown(texts):
     fields = changed_fields(before, practice.content)
 
     for offset in range(0, len(fields), changes.PAGE):
-        shown = Shown(practice_id=1, first=1, offset=offset, sig_id=1)
         view = changes.compare_view(
-            practice, before, shown=shown, fields=fields, themes={}
+            practice, before, first=1, offset=offset, fields=fields, themes={}
         )
         view_is_fine(view)
-        assert changes.read_shown(view.to_dict()) == shown
+        assert changes.read_shown(view.to_dict()) == (1, 1)
 
 
 def texts_of(view):
@@ -135,7 +136,7 @@ def compared(old, new):
     return changes.compare_view(
         practice,
         a_content(description=old),
-        shown=Shown(practice_id=1, first=1),
+        first=1,
         fields=("description",),
         themes={},
     )
@@ -175,7 +176,8 @@ def test_pages_of_changes_lead_to_each_other():
         view = changes.compare_view(
             practice,
             practice.content,
-            shown=Shown(practice_id=1, first=1, offset=offset),
+            first=1,
+            offset=offset,
             fields=names,
             themes={},
         )
@@ -249,12 +251,16 @@ def state_of(view):
 )
 def test_an_untouched_form_gives_back_what_it_showed(opinion):
     practice = a_practice()
-    first = state_of(review_form.step_1(ABOUT, practice, opinion).to_dict())
-    assert review_form.read_about(first) == ABOUT
+    first = state_of(
+        review_form.step_1(practice, a_review(id=3, opinion=opinion)).to_dict()
+    )
+    assert review_form.read_id(first) == 3
 
     read = review_form.read_answers(first).onto(opinion)
     if opinion.remarks:
-        second = state_of(review_form.step_2(ABOUT, practice, read).to_dict())
+        second = state_of(
+            review_form.step_2(practice, a_review(id=3, opinion=read)).to_dict()
+        )
         read = review_form.read_answers(second).onto(read)
 
     assert tidy_opinion(read) == opinion
@@ -262,7 +268,7 @@ def test_an_untouched_form_gives_back_what_it_showed(opinion):
 
 
 def test_every_field_that_can_be_remarked_on_has_a_hint_that_says_it():
-    choices = inputs.Choices(
+    choices = fields.Choices(
         themes=(Theme(slug="one", label="Theme one", position=1),),
         remarks={name: (f"About {name}.",) for name in REMARKABLE},
     )
@@ -286,7 +292,7 @@ def test_every_field_that_can_be_remarked_on_has_a_hint_that_says_it():
     ],
 )
 def test_the_form_opens_where_something_should_change(remarks, step):
-    choices = inputs.Choices(themes=(), remarks=remarks)
+    choices = fields.Choices(themes=(), remarks=remarks)
     about = Form(nonce="n", practice_id=1, number=7)
 
     view = form.opened(about, a_content(), choices)

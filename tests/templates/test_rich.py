@@ -5,8 +5,8 @@ from formatted import BLOCKS
 from hypothesis import given
 from paper_readers import READERS
 
-from bot.domain.rich_text import tidy, to_markdown
-from templates.rich import markdown_rich, readable
+from bot.domain.rich_text import from_markdown, readable, tidy, to_markdown
+from templates.rich import markdown_rich
 
 ALLOWED = {"p", "br", "ul", "ol", "li", "em", "strong", "a", "blockquote"}
 
@@ -47,6 +47,6 @@ def test_a_list_after_a_label_begins_on_a_line_of_its_own():
 
 
 def test_plain_places_show_the_text_without_its_signs():
-    assert readable("**a**\n\n- b\n- [c](<https://example.org>)") == (
+    assert readable(from_markdown("**a**\n\n- b\n- [c](<https://example.org>)")) == (
         "a\n• b\n• c (https://example.org)"
     )

@@ -7,9 +7,10 @@ from who_may.asking import Answers, Case, Helper, Sifts, Table, Theirs, asks
 from who_may.scene import TODAY, a_text
 
 from bot.domain.permissions import Permission
-from bot.domain.practices import Idea, PracticeEvent
+from bot.domain.practices import Idea
 from bot.domain.practices.outside import Reading
 from bot.domain.practices.outside.answers import Outside
+from bot.domain.practices.practice import PracticeEvent
 from bot.domain.whitepaper import Edition
 from storage import practices as rows
 
@@ -129,7 +130,7 @@ READING: Table = {
     "practices.searching.search": (
         Case(SHOWS, lambda _s, _w: {"words": "accepted about"}),
     ),
-    "practices.searching.reach_of": (
+    "practices.reading.reach_of": (
         Case(Helper(words="tells which states the caller reads")),
     ),
     "practices.telling.refresh": (asks(READ, arguments=value("accepted")),),
@@ -199,11 +200,9 @@ WRITING: Table = {
     ),
     "practices.reading.require_steppable": (
         asks(REJECT, arguments=value("waiting", event=PracticeEvent.REJECT)),
+        asks(WITHDRAW, arguments=value("waiting", event=PracticeEvent.WITHDRAW)),
     ),
     "practices.reading.require_editable": (asks(ACCEPT, arguments=value("waiting")),),
-    "practices.reading.require_withdrawable": (
-        asks(WITHDRAW, arguments=value("waiting")),
-    ),
     "practices.writing.choices": (asks(SUBMIT),),
     "practices.writing.save_draft": (asks(SUBMIT, arguments=written),),
     "practices.writing.submit": (asks(SUBMIT, arguments=sent),),

@@ -1,17 +1,29 @@
-"""What a practice must contain: limits, required fields, dates, links, consent."""
+"""What a practice must contain: limits, needed fields, dates, links, money, consent."""
 
 import re
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, fields, replace
+from datetime import date
 from urllib.parse import urlsplit
 
-from bot.domain.countries import COUNTRIES
-from bot.domain.dates import partial
+from bot.domain import money, nuts
+from bot.domain.contact_details import contact_details
+from bot.domain.countries import COUNTRIES, to_nuts_prefix
+from bot.domain.dates import first_day, partial
 from bot.domain.errors import InvalidInputError
+from bot.domain.money import CURRENCIES
 from bot.domain.practices.choices import Attribution, Visibility
 from bot.domain.practices.formatting import readable_text, tidy_formatted
-from bot.domain.practices.values import FIELDS, FORMATTABLE, PracticeContent
-from bot.domain.records import Line, Words
+from bot.domain.practices.values import (
+    FIELDS,
+    FORMATTABLE,
+    HIGHEST_TRL,
+    Funding,
+    PracticeContent,
+)
+from bot.domain.records import Line, Words, declared
+from bot.domain.registers.places import check_nuts
 from bot.domain.text import normalise, normalise_line
 
 # These come from a menu, and nobody types them.
@@ -54,36 +66,31 @@ def tidy(content: PracticeContent) -> PracticeContent:
     """Return the content with every text normalised as it is stored."""
     changes: dict[str, object] = {}
     for name in LIMITS:
-        value = getattr(content, name)
         is_formatted = name in FORMATTABLE and name in content.formatted
-        if value is not None and not is_formatted:
+        if (value := getattr(content, name)) and not is_formatted:
             is_line = isinstance(FIELDS[name].kind, Line)
             changes[name] = normalise_line(value) if is_line else normalise(value)
-    changes |= {
-        name: _stored(value) for name in DATES if (value := getattr(content, name))
-    }
-    changes["links"] = tuple(
-        link for link in (normalise_line(raw) for raw in content.links) if link
-    )
+    for name in DATES:
+        if value := getattr(content, name):
+            with suppress(ValueError):  # what is no date stays as it was typed
+                changes[name] = partial(value)
+    changes["links"] = tuple(filter(None, map(normalise_line, content.links)))
     changes["themes"] = tuple(dict.fromkeys(content.themes))
     return tidy_formatted(replace(content, **changes))  # type: ignore[arg-type]
 
 
-def _stored(typed: str | None) -> str | None:
-    """Return a date as it is stored; what is none stays as it was typed."""
-    try:
-        return typed and partial(typed)
-    except ValueError:
-        return typed
+def check_length(name: str, text: str, limit: int) -> dict[str, str]:
+    """Return the problem of a field whose text is too long, if it is."""
+    said = f"That is {len(text)} characters; {limit} fit here."
+    return {name: said} if len(text) > limit else {}
 
 
 def check_lengths(content: PracticeContent) -> dict[str, str]:
     """Return the texts that are too long, even for a draft: field to sentence."""
-    return {
-        name: f"That is {len(value)} characters; {limit} fit here."
-        for name, limit in LIMITS.items()
-        if len(value := readable_text(content, name)) > limit
-    }
+    problems: dict[str, str] = {}
+    for name, limit in LIMITS.items():
+        problems |= check_length(name, readable_text(content, name), limit)
+    return problems
 
 
 def check_limits(content: PracticeContent) -> dict[str, str]:
@@ -120,7 +127,8 @@ def _check_dates(content: PracticeContent) -> dict[str, str]:
     problems = {}
     for name in DATES:
         try:
-            partial(getattr(content, name) or "2021")
+            if value := getattr(content, name):
+                partial(value)
         except ValueError as error:
             problems[name] = str(error)
     if not problems and content.start and content.end:
@@ -213,3 +221,112 @@ def _missing(content: PracticeContent, declaration: Declaration) -> Iterator[str
             "Please tick that no patient can be recognised in it, or take out what "
             "tells who it is."
         )
+
+
+def read_funding(
+    said: Mapping[str, str | None], country: str | None = None
+) -> tuple[Funding | None, dict[str, str]]:
+    """Return the money as it was typed, and what is wrong with its amounts.
+
+    ``said`` has the code of the currency; where it is missing, a sign at an amount
+    says it. ``country`` tells whose crowns are meant.
+    """
+    amounts: dict[str, int] = {}
+    problems: dict[str, str] = {}
+    currency = said.get("currency")
+    for name in ("total", "eu"):
+        typed = said.get(name)
+        if not typed:
+            continue
+        try:
+            amounts[name], possible = money.read(typed, country)
+        except ValueError as error:
+            problems[f"funding_{name}"] = str(error)
+            continue
+        if possible and currency not in {None, *possible}:
+            problems[f"funding_{name}"] = f"The currency is {currency}, not that here."
+        elif len(possible) > 1 and currency is None:
+            listed = ", ".join(possible)
+            problems[f"funding_{name}"] = f"Please say the currency, one of: {listed}."
+        elif possible and currency is None:
+            (currency,) = possible
+    if not any(said.values()):
+        return None, problems
+    return Funding(
+        **amounts,
+        currency=currency,
+        programme=said.get("programme") or None,
+        grant=said.get("grant") or None,
+    ), problems
+
+
+def check_funding(funding: Funding | None) -> dict[str, str]:
+    """Return what is wrong with the money, by the names of its fields in the form."""
+    if funding is None:
+        return {}
+    problems = {}
+    has_amount = funding.total is not None or funding.eu is not None
+    if has_amount and funding.currency is None:
+        problems["funding_currency"] = "Please choose the currency of the amounts."
+    elif funding.currency is not None and funding.currency not in CURRENCIES:
+        problems["funding_currency"] = "I do not know this currency (ISO 4217)."
+    if funding.total is not None and (funding.eu or 0) > funding.total:
+        problems["funding_eu"] = "The part from the EU is larger than the total."
+    for each in declared(Funding):
+        if isinstance(each.kind, Line):
+            text = getattr(funding, each.attribute) or ""
+            problems |= check_length(f"funding_{each.attribute}", text, each.kind.limit)
+    return problems
+
+
+def check_as_of(content: PracticeContent, day: date) -> dict[str, str]:
+    """Return a problem where the facts are said to be of a day that is still to come.
+
+    Of a year or a month only the beginning has to be there.
+    """
+    said = content.valid_as_of
+    if said and first_day(said) and said > day.isoformat()[: len(said)]:
+        shown = f"{day.day}.{day.month}.{day.year}"
+        sentence = f"Facts are of today ({shown}) at the latest, not of the future."
+        return {"valid_as_of": sentence}
+    return {}
+
+
+def check_details(content: PracticeContent) -> dict[str, str]:
+    """Return what is wrong with the facts that few people give."""
+    problems = check_lengths(content) | check_funding(content.funding)
+    if content.nuts is not None:
+        said = check_nuts(content.nuts, content.country, content.nuts_version)
+        problems |= {"nuts": said} if said else {}
+    if content.trl is not None and not 1 <= content.trl <= HIGHEST_TRL:
+        problems["trl"] = f"Levels go from 1 to {HIGHEST_TRL}."
+    return problems
+
+
+def with_region(content: PracticeContent, code: str | None) -> PracticeContent:
+    """Return the content with this region (NUTS), whose name is kept if it stays."""
+    code = (code or "").strip().upper() or None
+    if code == content.nuts:
+        return content
+    edition = nuts.edition_of(code) if code else None
+    return replace(content, nuts=code, nuts_name=None, nuts_version=edition)
+
+
+def without_other_region(content: PracticeContent) -> PracticeContent:
+    """Return the content without a region that lies in another country."""
+    prefix = to_nuts_prefix(content.country) if content.country else None
+    if content.nuts is None or content.nuts[:2] == prefix:
+        return content
+    return with_region(content, None)
+
+
+def contacts_in(content: PracticeContent) -> dict[str, tuple[str, ...]]:
+    """Return what looks like contact details or numbers of people, by field.
+
+    Links are addresses by nature, and a grant is a number.
+    """
+    texts = {name: readable_text(content, name) for name in LIMITS}
+    if content.funding is not None:
+        texts["funding_programme"] = content.funding.programme or ""
+    found = {name: contact_details(text) for name, text in texts.items() if text}
+    return {name: details for name, details in found.items() if details}

@@ -15,7 +15,7 @@ _SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
 _PAIRS = 100_000
 
 
-class Kind(StrEnum):
+class PieceKind(StrEnum):
     """What became of a piece of text."""
 
     SAME = "same"
@@ -27,7 +27,7 @@ class Kind(StrEnum):
 class Piece:
     """Words that stayed, went or came."""
 
-    kind: Kind
+    kind: PieceKind
     text: str
 
 
@@ -42,10 +42,10 @@ def differences(before: str, after: str) -> tuple[Piece, ...]:
     pieces = []
     for tag, i1, i2, j1, j2 in matcher.get_opcodes():
         if tag == "equal":
-            pieces.append(Piece(Kind.SAME, "".join(old[i1:i2])))
+            pieces.append(Piece(PieceKind.SAME, "".join(old[i1:i2])))
             continue
-        pieces.append(Piece(Kind.REMOVED, "".join(old[i1:i2])))
-        pieces.append(Piece(Kind.ADDED, "".join(new[j1:j2])))
+        pieces.append(Piece(PieceKind.REMOVED, "".join(old[i1:i2])))
+        pieces.append(Piece(PieceKind.ADDED, "".join(new[j1:j2])))
     return tuple(piece for piece in pieces if piece.text)
 
 

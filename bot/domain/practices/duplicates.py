@@ -61,13 +61,6 @@ def gist_of(
     )
 
 
-def similar(
-    content: PracticeContent, others: Iterable[Gist], limit: int = 3
-) -> tuple[Likeness, ...]:
-    """Return which others this text looks like, the most alike first."""
-    return most_alike(folded(gist_of(content)), map(folded, others), limit)
-
-
 def folded(gist: Gist) -> Gist:
     """Return it with the folded words of each text in alphabetical order.
 

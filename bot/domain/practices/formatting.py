@@ -4,7 +4,6 @@ Such a text is stored as Markdown and named in ``PracticeContent.formatted``. A 
 without formatting is stored as it was typed, so signs such as ``*`` stay signs.
 """
 
-from collections.abc import Iterable
 from dataclasses import replace
 
 from bot.domain.practices.values import FORMATTABLE, PracticeContent
@@ -39,9 +38,11 @@ def with_document(
     Where it says the same as before nothing changes, not even an empty line: an
     editor that shows a text and gives it back has not edited it.
     """
-    if _is_same(content, name, document):
-        return content
-    return _written(content, name, document)
+    before = document_of(content, name)
+    # An editor makes links of the addresses in a text that nobody touched.
+    is_bare = name not in content.formatted and _has_no_style(document)
+    is_same = _text(before) == _text(document) if is_bare else before == document
+    return content if is_same else _written(content, name, document)
 
 
 def tidy_formatted(content: PracticeContent) -> PracticeContent:
@@ -65,20 +66,13 @@ def _written(
     content: PracticeContent, name: str, document: Document
 ) -> PracticeContent:
     """Return the content with this text; Markdown cannot express every style."""
-    if _is_plain(document) and document == plain_document(text := _text(document)):
-        return _with(content, name, text=text, is_formatted=False)
-    text = to_markdown(document)
-    is_formatted = not _is_plain(from_markdown(text))
-    text = text if is_formatted else _text(document)
-    return _with(content, name, text=text, is_formatted=is_formatted)
-
-
-def _is_same(content: PracticeContent, name: str, document: Document) -> bool:
-    before = document_of(content, name)
-    if name in content.formatted or not _has_no_style(document):
-        return before == document
-    # An editor makes links of the addresses in a text that nobody touched.
-    return _text(before) == _text(document)
+    text, formatted = _text(document), {*content.formatted} - {name}
+    if not (_is_plain(document) and document == plain_document(text)):
+        markdown = to_markdown(document)
+        if not _is_plain(from_markdown(markdown)):
+            text, formatted = markdown, formatted | {name}
+    ordered = tuple(each for each in FORMATTABLE if each in formatted)
+    return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]
 
 
 def _is_plain(document: Document) -> bool:
@@ -87,27 +81,12 @@ def _is_plain(document: Document) -> bool:
 
 
 def _has_no_style(document: Document) -> bool:
-    return all(
-        block.kind is BlockKind.PARAGRAPH
-        and all(span.like(Span("", url=_bare(span))) for span in block.spans)
-        for block in document
+    """Whether there are only paragraphs, and only links that show their address."""
+    spans = (span for block in document for span in block.spans)
+    return all(block.kind is BlockKind.PARAGRAPH for block in document) and all(
+        each in {Span(each.text), Span(each.text, url=each.text)} for each in spans
     )
-
-
-def _bare(span: Span) -> str | None:
-    """Return the address of a link that shows nothing else."""
-    return span.url if span.url == span.text else None
 
 
 def _text(document: Document) -> str:
     return "\n\n".join(block.text for block in document)
-
-
-def _with(
-    content: PracticeContent, name: str, *, text: str, is_formatted: bool
-) -> PracticeContent:
-    formatted: Iterable[str] = {*content.formatted} - {name}
-    if is_formatted:
-        formatted = {*formatted, name}
-    ordered = tuple(each for each in FORMATTABLE if each in formatted)
-    return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]

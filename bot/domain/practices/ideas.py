@@ -2,14 +2,13 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass, fields, replace
-from datetime import date, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain import country_names
 from bot.domain.clusters import Cluster
-from bot.domain.practices.checks import LIMITS
+from bot.domain.practices.checks import LIMITS, with_region, without_other_region
 from bot.domain.practices.choices import Scope
-from bot.domain.practices.facts import with_region, without_other_region
 from bot.domain.practices.practice import Practice
 from bot.domain.practices.values import (
     ASKED_LATER,
@@ -88,8 +87,8 @@ def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
     """Return when somebody is asked next: on a Tuesday, so never twice in a week."""
     today = now.astimezone(zone).date()
     ahead = (_TUESDAY - today.weekday()) % 7
-    moment = _at(today + timedelta(days=ahead), zone)
-    return moment if moment > now else _at(today + timedelta(days=ahead + 7), zone)
+    moment = datetime.combine(today + timedelta(days=ahead), _MORNING, zone)
+    return moment if moment > now else moment + timedelta(weeks=1)
 
 
 def is_time(shared_at: datetime, moment: datetime) -> bool:
@@ -138,13 +137,9 @@ def laid_over(content: PracticeContent, below: PracticeContent) -> PracticeConte
 
 def _placed(content: PracticeContent, where: str) -> PracticeContent:
     """Return the text with the country that is named, and the place if that is more."""
-    country = next(iter(country_names.meant(where)), content.country)
+    country = next(iter(country_names.meant(where) if where else ()), content.country)
     placed = without_other_region(replace(content, country=country))
     if not where or country_names.is_one(where):
         return placed
     named = shortened(where, FIELDS["nuts_name"].kind.limit)
     return replace(with_region(placed, None), nuts_name=named)
-
-
-def _at(day: date, zone: ZoneInfo) -> datetime:
-    return datetime.combine(day, _MORNING, zone)

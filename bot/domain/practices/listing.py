@@ -14,8 +14,7 @@ from bot.domain import names
 from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices.practice import Practice
-from bot.domain.practices.states import DECIDED, STATUS_WORDS, PracticeStatus
+from bot.domain.practices.practice import DECIDED, Practice, PracticeStatus
 from bot.domain.text import normalise_line
 
 MINE = "mine"
@@ -27,6 +26,7 @@ _LISTED = 15
 _PLURALS = {"themes": "theme", "clusters": "cluster", "countries": "country"}
 # The names of filters, and what they are of; the sign after the name ends it.
 _NAMES = ("theme", "country", "cluster", "status")
+_THERE_ARE = f"There are: {MINE}, {', '.join(f'{name}:…' for name in _NAMES)}."
 _FILTER = re.compile(r"(?:^|(?<=\s))([^\W\d_]+)\s*:\s*")
 _QUOTES = "\"'“”„‘’«»"  # noqa: RUF001 - people paste them
 
@@ -57,11 +57,6 @@ class Filters:
     statuses: tuple[PracticeStatus, ...] = ()
 
     @property
-    def is_empty(self) -> bool:
-        """Whether everything passes."""
-        return not self.text
-
-    @property
     def text(self) -> str:
         """The filters as one may type them, always in the same order."""
         parts = [MINE] if self.mine else []
@@ -74,12 +69,11 @@ class Filters:
     @property
     def words(self) -> tuple[str, ...]:
         """What is asked for, each part in words."""
-        statuses = [STATUS_WORDS[status] for status in self.statuses]
         parts = (
             ("theme", list(self.themes.values())),
             ("country", list(self.countries.values())),
             ("cluster", [name for _, name in self.clusters.values()]),
-            ("status", statuses),
+            ("status", [status.word for status in self.statuses]),
         )
         said = [f"{name}: {' or '.join(found)}" for name, found in parts if found]
         return ("yours", *said) if self.mine else tuple(said)
@@ -111,62 +105,37 @@ def parse(text: str, known: Known) -> Filters:
         raise _refused(f"Up to {_MOST} filters fit into one list.")
     starts = [match.start() for match in found] + [len(line)]
     asked: dict[str, list[str]] = {name: [] for name in _NAMES}
-    is_mine = _bare(line[: starts[0]])
+    head = line[: starts[0]].split()
+    if other := next((word for word in head if word.casefold() != MINE), None):
+        said = f"I do not know the filter “{other[:_SHOWN]}”. {_THERE_ARE}"
+        raise _refused(f"{said} Write for example {_EXAMPLE}.")
+    is_mine = bool(head)
     for match, end in zip(found, starts[1:], strict=True):
         value = line[match.end() : end].strip()
         # `country:EE mine`: the word may stand anywhere between filters.
         if value.casefold().endswith(f" {MINE}"):
             is_mine, value = True, value[: -len(MINE)].strip()
-        asked[_name(match[1])].append(value.strip(_QUOTES).strip())
-    return _filters(asked, known, is_mine=is_mine)
-
-
-def _filters(
-    asked: Mapping[str, Sequence[str]], known: Known, *, is_mine: bool
-) -> Filters:
+        name = _PLURALS.get(match[1].casefold(), match[1].casefold())
+        if name not in asked:
+            said = f"I do not know the filter “{match[1][:_SHOWN]}:”."
+            raise _refused(f"{said} {_THERE_ARE}")
+        asked[name].append(value.strip(_QUOTES).strip())
     themes = [_theme(value, known.themes) for value in asked["theme"]]
     clusters = [_cluster(value, known.clusters) for value in asked["cluster"]]
-    codes = [_country(value) for value in asked["country"]]
-    statuses = [_status(value) for value in asked["status"]]
     return Filters(
         mine=is_mine,
         themes={theme.slug: theme.label for theme in themes},
-        countries={code: COUNTRIES[code] for code in codes},
+        countries={code: COUNTRIES[code] for code in map(_country, asked["country"])},
         clusters={each.id: (each.key, each.name) for each in clusters},
-        statuses=tuple(dict.fromkeys(statuses)),
+        statuses=tuple(dict.fromkeys(map(_status, asked["status"]))),
     )
-
-
-def _bare(head: str) -> bool:
-    """Read what stands before the first filter: nothing, or ``mine``."""
-    words = head.split()
-    for word in words:
-        if word.casefold() != MINE:
-            raise _refused(
-                f"I do not know the filter “{word[:_SHOWN]}”. There are: {MINE}, "
-                f"{', '.join(f'{name}:…' for name in _NAMES)}. Write for example "
-                f"{_EXAMPLE}."
-            )
-    return bool(words)
-
-
-def _name(typed: str) -> str:
-    name = typed.casefold()
-    name = _PLURALS.get(name, name)
-    if name not in _NAMES:
-        raise _refused(
-            f"I do not know the filter “{typed[:_SHOWN]}:”. There are: {MINE}, "
-            f"{', '.join(f'{each}:…' for each in _NAMES)}."
-        )
-    return name
 
 
 def _theme(value: str, themes: Sequence[Theme]) -> Theme:
     by_slug = {theme.slug: theme for theme in themes}
-    ways = [(theme.slug, theme.slug) for theme in themes]
-    ways += [(theme.label, theme.slug) for theme in themes]
+    called = {theme.slug: (theme.slug, theme.label) for theme in themes}
     there = [each.slug for each in themes if each.merged_into is None]
-    found = by_slug[_find("theme", value, ways=ways, known=by_slug, there=there)]
+    found = by_slug[_find("theme", value, called=called, there=there)]
     seen = set[str]()
     while found.merged_into in by_slug and found.slug not in seen:
         seen.add(found.slug)
@@ -175,64 +144,51 @@ def _theme(value: str, themes: Sequence[Theme]) -> Theme:
 
 
 def _cluster(value: str, clusters: Sequence[Cluster]) -> Cluster:
-    by_key = {cluster.key: cluster for cluster in clusters}
-    ways = [(cluster.key, cluster.key) for cluster in clusters]
-    for cluster in clusters:
-        also = (cluster.name, cluster.acronym, cluster.name_original)
-        ways += [(name, cluster.key) for name in also if name]
-    there = [cluster.name for cluster in clusters]
-    named = {cluster.key: cluster.name for cluster in clusters}
-    return by_key[_find("cluster", value, ways=ways, known=named, there=there)]
+    called = {e.key: (e.name, e.acronym, e.name_original) for e in clusters}
+    key = _find("cluster", value, called=called, there=[e.name for e in clusters])
+    return next(each for each in clusters if each.key == key)
 
 
 def _country(value: str) -> str:
     code = from_nuts_prefix(value) if len(value) == len("EE") else ""
     if code in COUNTRIES:
         return code
-    ways = [(name, code) for code, name in COUNTRIES.items()]
+    called = {code: (name,) for code, name in COUNTRIES.items()}
     near = [*names.close(value, COUNTRIES.values()), "EE", "Estonia"]
-    return _find(
-        "country", value, ways=ways, known=COUNTRIES, there=near, is_example=True
-    )
+    return _find("country", value, called=called, there=near)
 
 
 def _status(value: str) -> PracticeStatus:
-    ways = [(status.value, str(status)) for status in PracticeStatus]
-    ways += [(words, str(status)) for status, words in STATUS_WORDS.items()]
-    known = {str(status): words for status, words in STATUS_WORDS.items()}
-    found = _find("status", value, ways=ways, known=known, there=list(known))
-    return PracticeStatus(found)
+    called = {str(each): (each.word,) for each in PracticeStatus}
+    return PracticeStatus(_find("status", value, called=called, there=[*called]))
 
 
 def _find(
     name: str,
     value: str,
     *,
-    ways: Collection[tuple[str, str]],
-    known: Mapping[str, object],
+    called: Mapping[str, Sequence[str | None]],
     there: Sequence[str],
-    is_example: bool = False,
 ) -> str:
-    """Return what a value stands for, of what is ``known`` by it; else say what is."""
-    if value in known:
+    """Return what a value stands for, by all that each is ``called``, the usual first.
+
+    Else say what is ``there``; countries are too many, so these are examples.
+    """
+    if value in called:
         return value
+    is_country = name == "country"
+    ways = [(key, key) for key in called if not is_country]
+    ways += [(way, key) for key, known in called.items() for way in known if way]
     found = names.matches(value, ways) if names.keys(value) else ()
     if len(found) == 1:
         return found[0]
     if found:
-        fit = [key if name == "theme" else str(known[key]) for key in found]
+        fit = [str(called[key][0]) for key in found]
         raise _refused(f"“{value[:_SHOWN]}” fits more than one {name}: {_listed(fit)}.")
-    raise _unknown(name, value, there=there, is_example=is_example)
-
-
-def _unknown(
-    name: str, value: str, *, there: Sequence[str], is_example: bool
-) -> InvalidInputError:
     what = f"the {name} “{value[:_SHOWN]}”" if value else f"which {name} you mean"
-    said = f"There are: {_listed(there)}." if there else "This group has none yet."
-    if is_example:
-        said = f"Write for example {_listed(there)}."
-    return _refused(f"I do not know {what}. {said}")
+    begins = "Write for example" if is_country else "There are:"
+    said = f"{begins} {_listed(there)}." if there else "This group has none yet."
+    raise _refused(f"I do not know {what}. {said}")
 
 
 def _listed(found: Sequence[str]) -> str:
@@ -261,15 +217,5 @@ def waiting(
         for practice in practices
         if practice.status in DECIDED and practice.id not in presented
     ]
-    return tuple(sorted(found, key=_since))
-
-
-def suggest(
-    practices: Iterable[Practice], presented: Collection[int]
-) -> Practice | None:
-    """Return the practice of the month, or None when all were presented."""
-    return next(iter(waiting(practices, presented)), None)
-
-
-def _since(practice: Practice) -> tuple[datetime, int]:
-    return (practice.accepted_at or _ALWAYS, practice.number or 0)
+    found.sort(key=lambda each: (each.accepted_at or _ALWAYS, each.number or 0))
+    return tuple(found)

@@ -22,7 +22,7 @@ from bot.domain.rich_text import (
     readable,
     tidy,
 )
-from bot.domain.rich_text.slack import Names
+from bot.domain.rich_text.blocks import Names
 from bot.domain.text import decode_slack, normalise_line, shortened
 
 Json = Mapping[str, Any]

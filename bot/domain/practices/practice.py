@@ -1,18 +1,26 @@
-"""A practice with its consent, and how a step of its life changes it."""
+"""A practice with its consent, and its life: what may happen, when, and by whom.
+
+::
+
+    draft --share--> idea --complete--> idea (it stays one, with more in its text)
+    draft, idea --submit--> submitted --take up--> under review
+    under review --ask--> changes requested --resubmit--> submitted
+    submitted, under review --accept, rule--> accepted --publish--> published
+    submitted to published --edit--> submitted (the accepted text stays printed)
+    submitted, under review, changes requested --reject--> rejected
+        (or back to accepted, where an earlier text was)
+    accepted, published --supersede--> superseded
+    any but a draft --withdraw--> withdrawn (a draft is thrown away)
+"""
 
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime
+from enum import Enum
 from typing import Annotated
 
 from bot.domain.errors import InvalidTransitionError
+from bot.domain.permissions import Permission
 from bot.domain.practices.choices import Attribution, Visibility
-from bot.domain.practices.states import (
-    DECIDED,
-    PracticeEvent,
-    PracticeStatus,
-    after,
-    change_of,
-)
 from bot.domain.practices.values import ASKED_LATER, PracticeContent
 from bot.domain.records import (
     CLUSTER,
@@ -32,6 +40,175 @@ from bot.domain.records import (
     Words,
 )
 from bot.domain.references import Kind, label
+
+
+class PracticeStatus(Worded):
+    """Where a practice stands; its word completes "it is ..."."""
+
+    DRAFT = "draft", "a draft"
+    IDEA = "idea", "an idea"
+    SUBMITTED = "submitted", "waiting for acceptance"
+    UNDER_REVIEW = "under_review", "under review"
+    CHANGES_REQUESTED = "changes_requested", "back with its author for changes"
+    ACCEPTED = "accepted", "accepted"
+    PUBLISHED = "published", "published"
+    REJECTED = "rejected", "not accepted"
+    WITHDRAWN = "withdrawn", "withdrawn"
+    SUPERSEDED = "superseded", "replaced by a newer one"
+
+
+STATUS_WORDS = {each: each.word for each in PracticeStatus}
+_S = PracticeStatus
+# Reviewers can say what they think of it.
+IN_REVIEW = frozenset({_S.SUBMITTED, _S.UNDER_REVIEW})
+# In these states a newer text waits; one that was accepted earlier is still printed.
+BEING_REVISED = IN_REVIEW | {_S.CHANGES_REQUESTED}
+DECIDED = frozenset({_S.ACCEPTED, _S.PUBLISHED})
+EDITABLE = BEING_REVISED | DECIDED | {_S.IDEA}
+# What the group did not take, or no longer has: nobody is shown its title.
+GONE = frozenset({_S.WITHDRAWN, _S.REJECTED})
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Transition:
+    """One line of the table.
+
+    ``by_author`` lets its author do it, ``permission`` others; with neither only the
+    program does it. ``done`` completes "it cannot be ... now"; ``verb`` is what the
+    audit trail says.
+    """
+
+    sources: frozenset[PracticeStatus]
+    target: PracticeStatus
+    done: str
+    verb: str
+    by_author: bool = False
+    permission: Permission | None = None
+
+
+class PracticeEvent(Enum):
+    """What can happen to a practice."""
+
+    SHARE = Transition(
+        sources=frozenset({_S.DRAFT}),
+        target=_S.IDEA,
+        done="shared as an idea",
+        verb="shared",
+        by_author=True,
+    )
+    COMPLETE = Transition(
+        sources=frozenset({_S.IDEA}),
+        target=_S.IDEA,
+        done="completed",
+        verb="completed",
+        by_author=True,
+        permission=Permission.ACCEPT_PRACTICE,
+    )
+    SUBMIT = Transition(
+        sources=frozenset({_S.DRAFT, _S.IDEA}),
+        target=_S.SUBMITTED,
+        done="submitted",
+        verb="submitted",
+        by_author=True,
+    )
+    TAKE_UP = Transition(
+        sources=frozenset({_S.SUBMITTED}),
+        target=_S.UNDER_REVIEW,
+        done="reviewed",
+        verb="took up",
+        permission=Permission.REVIEW_PRACTICE,
+    )
+    ASK = Transition(
+        sources=frozenset({_S.UNDER_REVIEW}),
+        target=_S.CHANGES_REQUESTED,
+        done="sent back for changes",
+        verb="asked for changes",
+        permission=Permission.REVIEW_PRACTICE,
+    )
+    RESUBMIT = Transition(
+        sources=frozenset({_S.CHANGES_REQUESTED}),
+        target=_S.SUBMITTED,
+        done="changed",
+        verb="resubmitted",
+        by_author=True,
+        permission=Permission.ACCEPT_PRACTICE,
+    )
+    ACCEPT = Transition(
+        sources=frozenset({_S.UNDER_REVIEW}),
+        target=_S.ACCEPTED,
+        done="accepted",
+        verb="accepted",
+        permission=Permission.REVIEW_PRACTICE,
+    )
+    RULE = Transition(
+        sources=IN_REVIEW,
+        target=_S.ACCEPTED,
+        done="accepted",
+        verb="ruled",
+        permission=Permission.ACCEPT_PRACTICE,
+    )
+    REJECT = Transition(
+        sources=BEING_REVISED,
+        target=_S.REJECTED,
+        done="rejected",
+        verb="rejected",
+        permission=Permission.REJECT_PRACTICE,
+    )
+    PUBLISH = Transition(
+        sources=frozenset({_S.ACCEPTED}),
+        target=_S.PUBLISHED,
+        done="published",
+        verb="published",
+    )
+    EDIT = Transition(
+        sources=IN_REVIEW | DECIDED,
+        target=_S.SUBMITTED,
+        done="changed",
+        verb="edited",
+        by_author=True,
+        permission=Permission.ACCEPT_PRACTICE,
+    )
+    WITHDRAW = Transition(
+        sources=frozenset(_S) - {_S.DRAFT, _S.WITHDRAWN},
+        target=_S.WITHDRAWN,
+        done="withdrawn",
+        verb="withdrew",
+        by_author=True,
+        permission=Permission.WITHDRAW_PRACTICE,
+    )
+    SUPERSEDE = Transition(
+        sources=DECIDED,
+        target=_S.SUPERSEDED,
+        done="replaced",
+        verb="superseded",
+        permission=Permission.SUPERSEDE_PRACTICE,
+    )
+
+
+def is_possible(event: PracticeEvent, status: PracticeStatus) -> bool:
+    """Whether the state allows it."""
+    return status in event.value.sources
+
+
+def after(event: PracticeEvent, status: PracticeStatus, name: str) -> PracticeStatus:
+    """Return the state that follows.
+
+    Raises:
+        InvalidTransitionError: the table does not know this step; says where the
+            practice ``name`` stands.
+    """
+    if not is_possible(event, status):
+        message = f"{name} is {status.word}, so it cannot be {event.value.done} now."
+        raise InvalidTransitionError(message)
+    return event.value.target
+
+
+def change_of(status: PracticeStatus) -> PracticeEvent:
+    """Return the event that a new text of a practice in this state is."""
+    if status is PracticeStatus.IDEA:
+        return PracticeEvent.COMPLETE
+    is_asked = status is PracticeStatus.CHANGES_REQUESTED
+    return PracticeEvent.RESUBMIT if is_asked else PracticeEvent.EDIT
 
 
 class Label(Worded):
@@ -121,8 +298,7 @@ class Practice:
         """Whether a text waits while an earlier one is printed."""
         return self.accepted_revision not in {None, self.revision}
 
-    # Each step below raises InvalidTransitionError where the table in ``states``
-    # does not know it.
+    # Each step below raises InvalidTransitionError where the table does not know it.
 
     def share(self, number: int, now: datetime) -> "Practice":
         """Return it as an idea."""

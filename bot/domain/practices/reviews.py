@@ -6,14 +6,16 @@ up: there is no score.
 """
 
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
 from enum import StrEnum
 
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Role
+from bot.domain.practices.checks import check_length
 from bot.domain.practices.practice import Label, Practice
 from bot.domain.practices.values import STEP_1_FIELDS, STEP_2_FIELDS
+from bot.domain.records import Worded
 from bot.domain.text import normalise
 
 DEFAULT_REVIEWS = 2
@@ -28,35 +30,35 @@ REMARKABLE = tuple(
 )
 
 
-class Criterion(StrEnum):
-    """What a reviewer looks at."""
+class Criterion(Worded):
+    """What a reviewer looks at, as a question that a colleague can answer."""
 
-    RELEVANCE = "relevance"
-    DESIGN = "design"
-    EVIDENCE = "evidence"
-    ETHICS = "ethics"
-    EFFECTIVENESS = "effectiveness"
-    EQUITY = "equity"
-    TRANSFERABILITY = "transferability"
-    SUSTAINABILITY = "sustainability"
-    COLLABORATION = "collaboration"
-    PARTICIPATION = "participation"
+    RELEVANCE = "relevance", "Does it matter to other regions?"
+    DESIGN = "design", "Is it clear what is done, and for whom?"
+    EVIDENCE = "evidence", "Does it rest on evidence or a sound idea?"
+    ETHICS = "ethics", "Does it respect people and their data?"
+    EFFECTIVENESS = "effectiveness", "Does it work, for a fair effort?"
+    EQUITY = "equity", "Does it reach those who need it most?"
+    TRANSFERABILITY = "transferability", "Can others take it over?"
+    SUSTAINABILITY = "sustainability", "Will it go on without its first funding?"
+    COLLABORATION = "collaboration", "Do sectors work together in it?"
+    PARTICIPATION = "participation", "Had those concerned a say in it?"
 
 
-class Answer(StrEnum):
+class Answer(Worded):
     """What a reviewer says about one criterion."""
 
-    YES = "yes"
-    PARTLY = "partly"
-    NO = "no"
+    YES = "yes", "Yes"
+    PARTLY = "partly", "Partly"
+    NO = "no", "No"
 
 
-class Verdict(StrEnum):
+class Verdict(Worded):
     """What a reviewer would do with the practice."""
 
-    ACCEPT = "accept"
-    CHANGES = "changes"
-    DECLINE = "decline"
+    ACCEPT = "accept", "Accept it"
+    CHANGES = "changes", "Ask for changes"
+    DECLINE = "decline", "Do not accept it"
 
 
 class ReviewKind(StrEnum):
@@ -254,14 +256,9 @@ def tidy_opinion(opinion: Opinion) -> Opinion:
         for name, text in opinion.remarks.items()
         if is_changes and name in REMARKABLE
     }
-    return Opinion(
-        answers=dict(opinion.answers),
-        verdict=opinion.verdict,
-        label=opinion.label if opinion.verdict is Verdict.ACCEPT else None,
-        names_no_patient=opinion.names_no_patient,
-        remarks=remarks,
-        comment=normalise(opinion.comment),
-    )
+    label = opinion.label if opinion.verdict is Verdict.ACCEPT else None
+    comment = normalise(opinion.comment)
+    return replace(opinion, label=label, remarks=remarks, comment=comment)
 
 
 def check_checklist(opinion: Opinion) -> dict[str, str]:
@@ -284,9 +281,7 @@ def check_checklist(opinion: Opinion) -> dict[str, str]:
         problems["parts"] = "Please choose what should change."
     elif opinion.verdict is Verdict.DECLINE and not opinion.comment:
         problems["comment"] = "Please say why, in a sentence or two."
-    if len(opinion.comment) > MAX_COMMENT:
-        problems["comment"] = _too_long(opinion.comment, MAX_COMMENT)
-    return problems
+    return problems | check_length("comment", opinion.comment, MAX_COMMENT)
 
 
 def check_opinion(opinion: Opinion) -> dict[str, str]:
@@ -295,13 +290,8 @@ def check_opinion(opinion: Opinion) -> dict[str, str]:
     for name, text in opinion.remarks.items():
         if not text:
             problems[name] = "Please say what should change here."
-        elif len(text) > MAX_REMARK:
-            problems[name] = _too_long(text, MAX_REMARK)
+        problems |= check_length(name, text, MAX_REMARK)
     return problems
-
-
-def _too_long(text: str, limit: int) -> str:
-    return f"That is {len(text)} characters; {limit} fit here."
 
 
 def parse_label(typed: str) -> Label | None:

@@ -9,7 +9,7 @@ import re
 import unicodedata
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -19,9 +19,8 @@ from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.choices import Visibility
-from bot.domain.practices.practice import Practice
-from bot.domain.practices.states import PracticeStatus
-from bot.domain.rich_text import from_markdown, readable
+from bot.domain.practices.formatting import readable_text
+from bot.domain.practices.practice import Practice, PracticeStatus
 from bot.domain.text import normalise_line
 
 MAX_QUERY = 200
@@ -90,7 +89,7 @@ class Query:
         # Most texts have none of them, and to look for letters is fast.
         if sum(word in folded or word in in_one for word in self.words) <= more_than:
             return 0
-        return len(self.met_by(_folded_words(folded)))
+        return len(self.met_by(words_of(folded)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -100,6 +99,10 @@ class Reach:
     person_id: int
     own: frozenset[State]
     others: frozenset[State]
+
+    def __contains__(self, practice: Practice) -> bool:
+        states = self.own if practice.author_id == self.person_id else self.others
+        return (practice.status, practice.content.visibility) in states
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,7 +125,7 @@ class Found:
     query: Query
     total: int
     offset: int = 0
-    hits: tuple[Hit, ...] = field(default=())
+    hits: tuple[Hit, ...] = ()
 
     @property
     def is_counted(self) -> bool:
@@ -191,12 +194,9 @@ def _in_ascii(signs: str) -> str:
 
 def words_of(text: str) -> list[str]:
     """Return the folded words of a text, compounds also in one word."""
-    return _folded_words(fold(text))
-
-
-def _folded_words(folded: str) -> list[str]:
-    joined = [first + rest for first, rest in _COMPOUND.findall(folded)]
-    return _WORD.findall(folded) + joined
+    folded = fold(text)
+    compounds = _COMPOUND.findall(folded) if "-" in folded else ()
+    return _WORD.findall(folded) + [first + rest for first, rest in compounds]
 
 
 def joined_words_of(text: str) -> list[str]:
@@ -224,15 +224,10 @@ def terms_of(practice: Practice, labels: Labels) -> Terms:
 
 
 _PLACES = {
-    "title": "title",
-    "title_original": "title",
+    **dict.fromkeys(("title", "title_original"), "title"),
     "summary": "summary",
-    "themes": "facts",
-    "organisation": "facts",
-    "cluster": "facts",
-    "country": "facts",
-    "nuts_name": "facts",
-    "networks": "facts",
+    **dict.fromkeys(("themes", "networks", "organisation", "cluster"), "facts"),
+    **dict.fromkeys(("country", "nuts_name"), "facts"),
 }
 
 
@@ -250,26 +245,18 @@ def passages(practice: Practice, labels: Labels) -> Iterator[tuple[str, str]]:
     """Yield the texts of a practice that are searched, each with its field's name."""
     content = practice.content
     for name in _TEXTS:
-        if text := getattr(content, name):
-            yield name, _plain(text) if name in content.formatted else text
+        if getattr(content, name):
+            yield name, readable_text(content, name)
     money = content.funding
     others = {
-        "themes": _named(content.themes, labels.themes),
+        "themes": ", ".join(labels.themes.get(e, e) for e in content.themes),
         "cluster": practice.cluster_name,
         "country": COUNTRIES.get(content.country or "", content.country),
-        "networks": _named(content.networks, labels.networks),
+        "networks": ", ".join(labels.networks.get(e, e) for e in content.networks),
         "funding": f"{money.programme or ''} {money.grant or ''}" if money else None,
         "links": " ".join(link.partition("//")[2] for link in content.links),
     }
     yield from ((name, text) for name, text in others.items() if text)
-
-
-def _plain(formatted: str) -> str:
-    return readable(from_markdown(formatted))
-
-
-def _named(slugs: Iterable[str], labels: Mapping[str, str]) -> str:
-    return ", ".join(labels.get(slug, slug) for slug in slugs)
 
 
 def hit_of(practice: Practice, labels: Labels, query: Query) -> Hit:

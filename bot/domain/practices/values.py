@@ -34,6 +34,7 @@ from bot.domain.records import (
     RefersAll,
     Words,
     declared,
+    inputs,
 )
 
 FORMATTABLE = ("problem", "description", "evidence", "transfer")
@@ -295,30 +296,45 @@ class PracticeContent:
 
 
 FIELDS = {each.attribute: each for each in declared(PracticeContent)}
-# What the form asks for: in its two steps, and in the details that few people give.
+# What the form asks for, in its order: in two steps, and in the details that few give.
 STEP_1_FIELDS = (
     *("title", "summary", "problem", "description", "organisation", "country"),
     *("cluster", "themes", "stage", "start", "end"),
 )
-STEP_2_FIELDS = (
+_STEP_2 = (
     *("evidence", "evidence_level", "valid_as_of", "transfer", "transfer_readiness"),
     *("difficulties", "resources", "links"),
 )
-DETAIL_FIELDS = (
+_DETAILS = (
     *("title_original", "language", "type", "scope", "nuts", "stakeholders"),
     *("target_groups", "trl", "funding", "twinning_role", "looking_for"),
     "interest_disclosure",
 )
+# What is asked with the author's word or outside Slack, and what only files bring.
+_APART = (
+    *("attribution", "visibility", "submitter_role"),
+    *("nuts_name", "nuts_version", "networks", "provenance"),
+)
+# Any other field with a label finds its place by itself, after those that are named:
+# in the details, or in the second step where it is needed or ``Asks(first=True)``.
+_OTHERS = {
+    name: asks.first or bool(FIELDS[name].label.needed)
+    for name, asks in inputs(PracticeContent).items()
+    if name not in STEP_1_FIELDS + _STEP_2 + _DETAILS + _APART
+}
+STEP_2_FIELDS = (*_STEP_2, *(name for name in _OTHERS if _OTHERS[name]))
+DETAIL_FIELDS = (*_DETAILS, *(name for name in _OTHERS if not _OTHERS[name]))
 # What an idea may lack, in the order in which the next edition needs it; only the money
 # may be missing there.
 ASKED_LATER = (
     *("evidence", "resources", "transfer", "problem", "summary", "themes"),
     *("country", "organisation", "description", "title"),
+    *(name for name in _OTHERS if FIELDS[name].label.needed),
 )
 # What one reads below the summary, and what says how far two of these go.
 PARTS = (
     *("problem", "description", "stakeholders", "target_groups", "resources"),
     *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),
-    *("looking_for", "interest_disclosure"),
+    *("looking_for", "interest_disclosure", *_OTHERS),
 )
 LEVELS = {"evidence": "evidence_level", "transfer": "transfer_readiness"}

@@ -8,7 +8,7 @@ from functools import cache
 from markdown_it import MarkdownIt
 from markdown_it.token import Token
 
-from bot.domain.rich_text.values import Block, BlockKind, Document, Span, tidy
+from bot.domain.rich_text.blocks import Block, BlockKind, Document, Span, tidy
 
 _INDENT = 4
 _PLAIN_ADDRESS = re.compile(r"https?://[^\s<>\\]+")

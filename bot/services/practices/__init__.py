@@ -2,7 +2,6 @@
 
 from bot.services.practices.collecting import (
     Kept,
-    Sponsor,
     collect,
     form_for,
     groups,
@@ -23,20 +22,12 @@ from bot.services.practices.deciding import (
 )
 from bot.services.practices.editing import Edited, edit, keep_edit, resume
 from bot.services.practices.entering import (
-    Doubts,
     become_version,
     doubts,
     doubts_of_edit,
     doubts_of_idea,
 )
-from bot.services.practices.listing import (
-    Chosen,
-    Suggestion,
-    chosen,
-    export,
-    referred,
-    suggested,
-)
+from bot.services.practices.listing import chosen, export, referred, suggested
 from bot.services.practices.questions import (
     answer,
     ask_all,
@@ -46,32 +37,17 @@ from bot.services.practices.questions import (
     question_of,
 )
 from bot.services.practices.reading import (
-    Comparison,
     compare,
     find,
     listed,
     may_edit,
-    may_read,
     mine,
     possible,
     read,
-    require_editable,
     require_possible,
-    require_withdrawable,
+    require_steppable,
     version,
 )
-from bot.services.practices.searching import (
-    LookAlike,
-    look_alikes,
-    remember,
-    search,
-)
+from bot.services.practices.searching import look_alikes, remember, search
 from bot.services.practices.telling import announcement_of, for_message, refresh
-from bot.services.practices.writing import (
-    Check,
-    Choices,
-    choices,
-    save_draft,
-    share,
-    submit,
-)
+from bot.services.practices.writing import Check, choices, save_draft, share, submit

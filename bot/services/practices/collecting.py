@@ -20,14 +20,8 @@ from bot.domain.errors import (
 from bot.domain.members import asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.practices import (
-    Practice,
-    PracticeContent,
-    PracticeStatus,
-    check_lengths,
-    require_valid,
-    tidy,
-)
+from bot.domain.practices import Practice, PracticeContent, PracticeStatus, tidy
+from bot.domain.practices.checks import check_lengths, require_valid
 from bot.domain.practices.messages import nonce_of_file
 from bot.domain.practices.outside import Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
@@ -169,14 +163,12 @@ def collect_for(
 
 def _tell(work: Work, kept: Kept, person: Person) -> None:
     if kept.is_new:
-        tell(
-            work,
-            MessageKind.PRACTICE_IMPORTED,
-            kept.practice.id,
-            to=person.user_id,
-            key=f"practice:{kept.practice.id}:imported",
-            due=work.sig.when_awake(work.now, person.zone),
+        kind, about = MessageKind.PRACTICE_IMPORTED, kept.practice.id
+        key, due = (
+            f"practice:{about}:imported",
+            work.sig.when_awake(work.now, person.zone),
         )
+        tell(work, kind, about, to=person.user_id, key=key, due=due)
 
 
 @tells
@@ -195,15 +187,11 @@ def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
 def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:
     if not reading.is_fine:
         raise InvalidInputError({"file": "There is something to mend in this form."})
-    return tuple(
-        _keep(
-            work,
-            person_id,
-            nonce_of_file(reading.digest, person_id=person_id, place=place),
-            outside.content,
-        )
-        for place, outside in enumerate(reading.practices)
-    )
+    kept = []
+    for place, outside in enumerate(reading.practices):
+        nonce = nonce_of_file(reading.digest, person_id=person_id, place=place)
+        kept.append(_keep(work, person_id, nonce, outside.content))
+    return tuple(kept)
 
 
 def _keep(

@@ -1,7 +1,5 @@
 """Deciding about practices: accept alone, reject, withdraw, replace, publish."""
 
-from sqlmodel import Session
-
 from bot.domain.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -9,29 +7,16 @@ from bot.domain.errors import (
     StaleVersionError,
 )
 from bot.domain.permissions import Permission
-from bot.domain.practices import (
-    DECIDED,
-    EDITABLE,
-    Label,
-    Practice,
-    PracticeContent,
-    PracticeEvent,
-    PracticeStatus,
-    is_possible,
-    require_independent,
-)
+from bot.domain.practices import Label, Practice, PracticeStatus
+from bot.domain.practices.checks import check_length, require_valid
+from bot.domain.practices.practice import DECIDED, EDITABLE, PracticeEvent, is_possible
+from bot.domain.practices.reviews import require_independent
 from bot.domain.text import normalise
-from bot.services.practices.asking import close
-from bot.services.practices.reading import (
-    of_group,
-    require_own,
-    require_steppable,
-    require_withdrawable,
-)
-from bot.services.practices.telling import cancel_author_nudges, note
+from bot.services.practices.reading import locked, require_own, require_steppable
+from bot.services.practices.telling import cancel_nudges, close, step
 from bot.services.work import Asked, Work, reads, saves
 from storage import practices as rows
-from storage.practices import versions
+from storage.practices import loading, versions
 
 MAX_REASON = 500
 _DONE = {
@@ -52,7 +37,7 @@ def moved_on(
     A button whose step was done already is not: pressing it twice is pressing it once.
     Whoever may not do the step does not hear what became of the practice either.
     """
-    practice = of_group(work.caller, rows.by_id(work.session, practice_id))
+    practice = rows.by_id(work.session, practice_id)
     require_steppable(work.clock, work.caller, practice, event)
     is_done = practice.status in _DONE.get(event, ())
     is_other_text = revision is not None and revision != practice.revision
@@ -74,7 +59,7 @@ def accept(
     ``revision`` is the text that was read, where that is known. Editors decide about
     nothing that they or their cluster sent. Accepting again changes nothing.
     """
-    practice = of_group(work.caller, rows.lock(work.session, practice_id))
+    practice = locked(work, practice_id)
     if practice.status is PracticeStatus.ACCEPTED:
         return practice
     _require_unbiased(work, practice)
@@ -96,21 +81,21 @@ def reject(work: Asked, *, practice_id: int, reason: str) -> Practice:
     reason = normalise(reason)
     if not reason:
         raise InvalidInputError({"reason": "Please say why; its author reads it."})
-    if len(reason) > MAX_REASON:
-        said = f"That is {len(reason)} characters; {MAX_REASON} fit here."
-        raise InvalidInputError({"reason": said})
-    practice = of_group(work.caller, rows.lock(work.session, practice_id))
+    require_valid(check_length("reason", reason, MAX_REASON))
+    practice = locked(work, practice_id)
     if practice.reason == reason and practice.status not in EDITABLE - DECIDED:
         return practice
-    rejected = practice.reject(reason, _accepted_text(work.session, practice))
+    earlier = practice.accepted_revision if practice.has_newer_text else None
+    accepted = loading.text(work.session, practice, earlier) if earlier else None
+    rejected = practice.reject(reason, accepted)
     return _take(work, PracticeEvent.REJECT, practice, rejected)
 
 
 @saves(None)
 def withdraw(work: Asked, *, practice_id: int) -> Practice:
     """Take a practice out of the group's collection; doing it again changes nothing."""
-    practice = of_group(work.caller, rows.lock(work.session, practice_id))
-    require_withdrawable(work.clock, work.caller, practice)
+    practice = rows.lock(work.session, practice_id)
+    require_steppable(work.clock, work.caller, practice, PracticeEvent.WITHDRAW)
     if practice.status is PracticeStatus.WITHDRAWN:
         return practice
     return _take(work, PracticeEvent.WITHDRAW, practice, practice.withdraw())
@@ -133,7 +118,7 @@ def discard(work: Asked, *, nonce: str) -> None:
 @saves(Permission.SUPERSEDE_PRACTICE)
 def supersede(work: Asked, *, practice_id: int, newer: int) -> Practice:
     """Replace a practice by a newer one, which its page then leads to."""
-    practice = of_group(work.caller, rows.lock(work.session, practice_id))
+    practice = locked(work, practice_id)
     if practice.superseded_by == newer:
         return practice
     other = rows.get(work.session, work.sig.id, newer)
@@ -153,20 +138,15 @@ def publish(work: Work, practice_id: int) -> Practice:
     practice = rows.lock(work.session, practice_id)
     if practice.status is not PracticeStatus.ACCEPTED:
         return practice
-    published = rows.change_status(work.session, practice, practice.publish())
-    note(work, PracticeEvent.PUBLISH, published)
-    return published
+    return step(work, PracticeEvent.PUBLISH, practice, practice.publish())
 
 
 def _take(
     work: Work, event: PracticeEvent, before: Practice, after: Practice
 ) -> Practice:
     """Store a step, end the review of this text, and tell everybody concerned."""
-    is_same_text = after.content == before.content
-    store = rows.change_status if is_same_text else rows.revise
-    practice = store(work.session, before, after)
-    cancel_author_nudges(work.session, before)
-    note(work, event, practice)
+    practice = step(work, event, before, after)
+    cancel_nudges(work, before)
     close(work, practice, before.revision)
     return practice
 
@@ -179,19 +159,8 @@ def _require_unbiased(work: Asked, practice: Practice) -> None:
     """
     if work.may(Permission.REJECT_PRACTICE):
         return
+    person_id, cluster_id = work.caller.person.id, work.caller.actor.cluster_id
     try:
-        require_independent(
-            practice,
-            person_id=work.caller.person.id,
-            cluster_id=work.caller.actor.cluster_id,
-        )
+        require_independent(practice, person_id=person_id, cluster_id=cluster_id)
     except NotAllowedError as error:
-        message = f"{error} The chair can decide about it too."
-        raise NotAllowedError(message) from None
-
-
-def _accepted_text(session: Session, practice: Practice) -> PracticeContent | None:
-    """Return the text that was accepted before the one that waits."""
-    if not practice.has_newer_text or practice.accepted_revision is None:
-        return None
-    return versions.text(session, practice, practice.accepted_revision)
+        raise NotAllowedError(f"{error} The chair can decide about it too.") from None

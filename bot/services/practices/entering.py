@@ -6,26 +6,20 @@ from dataclasses import dataclass, field, replace
 from bot.domain.contact_details import signs_of, unknown
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
-from bot.domain.practices import (
-    DEFAULT_REVIEWS,
-    Declaration,
-    Idea,
-    Practice,
-    PracticeContent,
-    check_declaration,
-    contacts_in,
-    require_valid,
-    tidy,
-)
-from bot.domain.practices.ideas import laid_over
-from bot.services.practices.editing import editable, save_version, written
-from bot.services.practices.reading import may_edit, require_editable, require_own
+from bot.domain.practices.checks import Declaration, contacts_in, tidy
+from bot.domain.practices.ideas import Idea, laid_over
+from bot.domain.practices.practice import Practice
+from bot.domain.practices.reviews import DEFAULT_REVIEWS
+from bot.domain.practices.values import PracticeContent
+from bot.services.practices import reading
 from bot.services.practices.searching import look_alikes
 from bot.services.practices.writing import (
     Change,
     begun,
-    check_entry,
     record_consent,
+    require_entry,
+    save_version,
+    written,
 )
 from bot.services.work import Asked, reads, saves
 from storage import practices as rows
@@ -67,17 +61,19 @@ def doubts(
     who = work.caller
     draft = rows.by_nonce(work.session, work.sig.id, nonce)
     if draft is not None:
-        require_own(who, draft)
+        reading.require_own(who, draft)
         if draft.number is not None:
             return Doubts()
     before = draft.content if draft else begun(work, who.actor.cluster_id)
     content = tidy(change(before))
-    require_valid(check_entry(work, content) | check_declaration(content, declaration))
+    require_entry(work, content, declaration)
     if found := _warned(contacts_in(content), confirmed):
         return found
     found_alike = look_alikes(work, content, besides=draft.id if draft else None)
     practices = tuple(each.practice for each in found_alike)
-    editable = tuple(each.id for each in practices if may_edit(work.clock, who, each))
+    editable = tuple(
+        each.id for each in practices if reading.may_edit(work.clock, who, each)
+    )
     return Doubts(confirmed=confirmed, alike=practices, editable=editable)
 
 
@@ -91,19 +87,20 @@ def doubts_of_edit(
 ) -> Doubts:
     """Return which contact details a new text of a practice brings, to ask about."""
     practice = rows.by_id(work.session, practice_id)
-    require_editable(work.clock, work.caller, practice)
+    reading.require_editable(work.clock, work.caller, practice)
     content = tidy(change(written(work, practice)))
-    require_valid(check_entry(work, content))
+    require_entry(work, content)
     known = signs_of(contacts_in(practice.content))
     return _warned(contacts_in(content), confirmed, known)
 
 
 @reads(Permission.SUBMIT_PRACTICE)
 def doubts_of_idea(
-    work: Asked, *, idea: Idea, confirmed: frozenset[str] = frozenset()
+    _work: Asked, *, idea: Idea, confirmed: frozenset[str] = frozenset()
 ) -> Doubts:
     """Return which contact details an idea has, to ask before the group reads them."""
-    content = idea.onto(begun(work, work.caller.actor.cluster_id))
+    # The place becomes a country or a region, and no text.
+    content = replace(idea, where="").onto(PracticeContent())
     return _warned(contacts_in(content), confirmed)
 
 
@@ -121,22 +118,31 @@ def become_version(
     What the draft leaves empty stays as the practice has it. A second time nothing
     changes.
     """
-    practice = editable(work, practice_id)
+    practice = reading.editable(work, practice_id)
     draft = rows.by_nonce(work.session, work.sig.id, nonce)
     if draft is None:
         return practice
-    _require_free(work, draft, practice)
+    reading.require_own(work.caller, draft)
+    if draft.number is not None:
+        raise NotAllowedError(f"Your text was sent as {draft.ref} already.")
+    if versions.edit_of(work.session, practice.id, work.caller.person.id) is not None:
+        raise NotAllowedError(
+            f"You have a new version of {practice.ref} that is not sent yet. Finish "
+            f"that one first: /practice edit {practice.ref}. This text stays your "
+            "draft."
+        )
+    # About printing its author alone decides.
     is_author = practice.author_id == work.caller.person.id
-    content = _version(draft.content, practice.content, is_author=is_author)
-    problems = check_entry(work, content)
-    if is_author:
-        problems |= check_declaration(content, declaration)
-    require_valid(problems)
+    decides = draft.content if is_author else practice.content
+    content = replace(
+        laid_over(draft.content, practice.content),
+        attribution=decides.attribution,
+        visibility=decides.visibility,
+    )
+    require_entry(work, content, declaration if is_author else None)
     practice = save_version(work, practice, content, needed=needed)
-    if is_author:
-        record_consent(work, practice, declaration)
     versions.delete_draft(work.session, draft)
-    return rows.by_id(work.session, practice.id)
+    return record_consent(work, practice, declaration) if is_author else practice
 
 
 def _warned(
@@ -146,29 +152,3 @@ def _warned(
 ) -> Doubts:
     left = unknown(found, confirmed | known)
     return Doubts(warned=left, confirmed=confirmed | signs_of(left))
-
-
-def _require_free(work: Asked, draft: Practice, practice: Practice) -> None:
-    require_own(work.caller, draft)
-    if draft.number is not None:
-        message = f"Your text was sent as {draft.ref} already."
-        raise NotAllowedError(message)
-    if versions.edit_of(work.session, practice.id, work.caller.person.id) is not None:
-        message = (
-            f"You have a new version of {practice.ref} that is not sent yet. Finish "
-            f"that one first: /practice edit {practice.ref}. This text stays your "
-            "draft."
-        )
-        raise NotAllowedError(message)
-
-
-def _version(
-    draft: PracticeContent, before: PracticeContent, *, is_author: bool
-) -> PracticeContent:
-    """Lay the draft over the text; about printing its author alone decides."""
-    decides = draft if is_author else before
-    return replace(
-        laid_over(draft, before),
-        attribution=decides.attribution,
-        visibility=decides.visibility,
-    )

@@ -46,21 +46,23 @@ def chosen(work: Asked, *, filters: str) -> Chosen:
 
     Drafts are nobody else's: they come only where ``mine`` is asked for.
     """
-    return let_pass(work, filters)
+    return _let_pass(work, filters)
 
 
-def let_pass(work: Asked, filters: str) -> Chosen:
+def _let_pass(work: Asked, filters: str) -> Chosen:
     """Return the practices that the filters let pass.
 
     Raises:
         InvalidInputError: a filter or its value is not known.
     """
     readable, person_id = all_readable(work), work.caller.person.id
-    known = _known(work, readable)
-    asked = parse(filters, known)
-    drafts: tuple[Practice, ...] = ()
-    if asked.mine:
-        drafts = rows.drafts_of(work.session, work.sig.id, person_id)
+    clusters = cluster_rows.clusters(work.session, work.sig.id)
+    if not work.may(Permission.READ_GROUP):  # externals learn of no cluster by a filter
+        named = {each.cluster_id for each in readable}
+        clusters = tuple(each for each in clusters if each.id in named)
+    themes = theme_rows.all_themes(work.session, work.sig.id)
+    asked = parse(filters, Known(themes=themes, clusters=clusters))
+    drafts = rows.drafts_of(work.session, work.sig.id, person_id) if asked.mine else ()
     found = (*drafts, *readable)
     return Chosen(
         practices=tuple(
@@ -68,7 +70,7 @@ def let_pass(work: Asked, filters: str) -> Chosen:
         ),
         filters=asked,
         total=len(found),
-        themes={theme.slug: theme.label for theme in known.themes},
+        themes={theme.slug: theme.label for theme in themes},
     )
 
 
@@ -83,7 +85,7 @@ def suggested(work: Asked) -> Suggestion:
 @saves(None)
 def export(work: Asked, *, filters: str = "") -> Chosen:
     """Return the practices that a file is made of, and note who took them."""
-    found = let_pass(work, filters)
+    found = _let_pass(work, filters)
     numbered = tuple(each for each in found.practices if each.number)
     if not numbered:
         asked = f" with {', '.join(found.filters.words)}" if filters.strip() else ""
@@ -130,13 +132,3 @@ def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
                 if each.key in clusters
             ],
         }
-
-
-def _known(work: Asked, readable: tuple[Practice, ...]) -> Known:
-    """Return what can be asked for; externals learn of no cluster by a filter."""
-    clusters = cluster_rows.clusters(work.session, work.sig.id)
-    if not work.may(Permission.READ_GROUP):
-        named = {each.cluster_id for each in readable}
-        clusters = tuple(each for each in clusters if each.id in named)
-    themes = theme_rows.all_themes(work.session, work.sig.id)
-    return Known(themes=themes, clusters=clusters)

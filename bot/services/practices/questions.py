@@ -10,18 +10,8 @@ from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError, StaleVersionError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, may
-from bot.domain.practices import (
-    ASKED_LATER,
-    DEFAULT_REVIEWS,
-    Declaration,
-    Practice,
-    PracticeStatus,
-    check_declaration,
-    check_details,
-    check_limits,
-    require_valid,
-    tidy,
-)
+from bot.domain.practices import checks
+from bot.domain.practices.checks import Declaration
 from bot.domain.practices.ideas import (
     Question,
     is_time,
@@ -29,9 +19,12 @@ from bot.domain.practices.ideas import (
     next_morning,
     open_questions,
 )
-from bot.services.practices.editing import editable, save_version
-from bot.services.practices.reading import require_own
-from bot.services.practices.writing import Change, check_entry, hand_in, record_consent
+from bot.domain.practices.practice import Practice, PracticeStatus
+from bot.domain.practices.reviews import DEFAULT_REVIEWS
+from bot.domain.practices.values import ASKED_LATER
+from bot.services.practices import writing
+from bot.services.practices.reading import editable, require_own
+from bot.services.practices.writing import Change
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import members as member_rows
@@ -62,15 +55,16 @@ def question_of(work: Work, message: Message) -> Question | None:
     actor = member_rows.actor(work.session, work.sig.id, message.object_id)
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
-    return _first(work, message.object_id)
+    ideas = rows.ideas_of(work.session, work.sig.id, message.object_id)
+    due = (e for e in ideas if e.submitted_at and is_time(e.submitted_at, work.now))
+    return next(filter(None, (about(work, each) for each in due)), None)
 
 
 @tells
 def completed(work: Work, message: Message) -> Question | None:
     """Return the question whether an idea is right that an editor has completed."""
     practice = rows.by_id(work.session, message.object_id)
-    is_idea = practice.status is PracticeStatus.IDEA
-    return about(work, practice) if is_idea else None
+    return about(work, practice) if practice.status is PracticeStatus.IDEA else None
 
 
 @reads(Permission.SUBMIT_PRACTICE)
@@ -88,14 +82,14 @@ def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
     What they have begun to write in the whole form has it too.
     """
     practice = _own(work, practice_id)
-    content = tidy(change(practice.content))
-    require_valid(check_limits(content) | check_details(content))
+    content = checks.tidy(change(practice.content))
+    checks.require_valid(checks.check_limits(content) | checks.check_details(content))
     if kept := versions.edit_of(work.session, practice.id, work.caller.person.id):
-        text = tidy(change(kept.content))
+        text = checks.tidy(change(kept.content))
         revision = practice.revision + (content != practice.content)
         edit = replace(kept, content=text, revision=revision)
         versions.keep_edit(work.session, edit)
-    practice = save_version(work, practice, content, needed=0)
+    practice = writing.save_version(work, practice, content, needed=0)
     return about(work, practice)
 
 
@@ -105,9 +99,8 @@ def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
     practice = _own(work, practice_id)
     if field not in ASKED_LATER:
         raise InvalidInputError({"field": "There is no such question."})
-    unknown = tuple(dict.fromkeys((*practice.unknown, field)))
-    if unknown != practice.unknown:
-        after = replace(practice, unknown=unknown)
+    if field not in practice.unknown:
+        after = replace(practice, unknown=(*practice.unknown, field))
         practice = rows.change_status(work.session, practice, after)
     return about(work, practice)
 
@@ -133,10 +126,10 @@ def confirm(
         names_no_patient=True,
         printed_name=work.caller.person.display_name,
     )
-    content = practice.content
-    require_valid(check_entry(work, content) | check_declaration(content, declaration))
-    record_consent(work, practice, declaration)
-    return hand_in(work, practice, needed=needed)
+    writing.require_entry(work, practice.content, declaration)
+    return writing.hand_in(
+        work, writing.record_consent(work, practice, declaration), needed=needed
+    )
 
 
 def _wanted(session: Session, now: datetime) -> Iterator[Message]:
@@ -166,20 +159,9 @@ def _own(work: Asked, practice_id: int) -> Practice:
     return practice
 
 
-def _first(work: Work, person_id: int) -> Question | None:
-    """Return what is asked first of all that somebody's ideas lack."""
-    ideas = rows.ideas_of(work.session, work.sig.id, person_id)
-    known = (about(work, each) for each in ideas if _is_time(work, each))
-    return next(filter(None, known), None)
-
-
-def _is_time(work: Work, idea: Practice) -> bool:
-    return idea.submitted_at is not None and is_time(idea.submitted_at, work.now)
-
-
 def about(work: Work, practice: Practice) -> Question | None:
     """Return what is asked next about an idea."""
-    missing = check_entry(work, practice.content)
+    missing = writing.check_entry(work, practice.content)
     question = Question(practice=practice, licence=work.sig.licence)
     if not missing:
         return question

@@ -2,31 +2,31 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import product
 
 from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.permissions import Permission
-from bot.domain.practices import (
+from bot.domain.practices.checks import changed_fields
+from bot.domain.practices.choices import Visibility
+from bot.domain.practices.practice import (
     BEING_REVISED,
     DECIDED,
     EDITABLE,
     IN_REVIEW,
-    STATUS_WORDS,
-    TRANSITIONS,
     Practice,
-    PracticeContent,
     PracticeEvent,
     PracticeStatus,
-    Visibility,
     after,
-    changed_fields,
     is_possible,
 )
+from bot.domain.practices.search import Reach
+from bot.domain.practices.values import PracticeContent
 from bot.services.callers import Caller, require_access, require_permission
 from bot.services.work import Asked, reads
 from storage import practices as rows
 from storage import themes as theme_rows
-from storage.practices import versions
+from storage.practices import loading
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -49,19 +49,58 @@ class Comparison:
         return changed_fields(self.before, self.after)
 
 
+EVERY_STATE = frozenset(product(PracticeStatus, Visibility))
+_SHARED = DECIDED | {PracticeStatus.IDEA}
+# What somebody reads of others, by the first of these permissions that they have.
+_READS = {
+    Permission.ACCEPT_PRACTICE: EVERY_STATE,
+    Permission.REVIEW_PRACTICE: frozenset(product(_SHARED | BEING_REVISED, Visibility)),
+    Permission.READ_PRACTICES: frozenset(product(_SHARED | IN_REVIEW, Visibility)),
+}
+_PUBLIC = frozenset(product(DECIDED, [Visibility.PUBLIC]))
+
+
+def reach_of(clock: Clock, caller: Caller) -> Reach:
+    """Return what the caller may read; searching and reading both go by it."""
+    allowed = (states for each, states in _READS.items() if caller.may(clock, each))
+    others = next(allowed, _PUBLIC)
+    return Reach(person_id=caller.person.id, own=EVERY_STATE, others=others)
+
+
+def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
+    """Whether the caller may read this practice, of their group, in its state."""
+    return practice.sig_id == caller.sig.id and practice in reach_of(clock, caller)
+
+
+def _readable(work: Asked, practice: Practice) -> Practice:
+    """Return the text of a practice that the caller may read.
+
+    Raises:
+        NotFoundError: it is somebody else's draft.
+        NotAllowedError: externals read their own and what is public.
+    """
+    reach = reach_of(work.clock, work.caller)
+    if of_group(work.caller, practice) in reach:
+        return practice
+    if (printed := rows.by_id(work.session, practice.id, printable=True)) in reach:
+        return printed
+    who = "Its author and the editors" if practice.number else "Its author"
+    raise NotAllowedError(f"{who} can read {practice.ref} now, nobody else.")
+
+
 @reads(None)
 def read(work: Asked, *, practice_id: int) -> Practice:
     """Return a practice that the caller may read: the newest text, else the accepted.
 
     Externals read their own and what is public.
     """
-    return readable(work, practice_id)
+    return _readable(work, rows.by_id(work.session, practice_id))
 
 
 @reads(None)
 def find(work: Asked, *, number: int) -> Practice:
     """Return the practice with that number, if the caller may read it."""
-    return readable(work, rows.get(work.session, work.sig.id, number).id)
+    return _readable(work, rows.get(work.session, work.sig.id, number))
 
 
 @reads(None)
@@ -80,25 +119,23 @@ def listed(work: Asked) -> tuple[Practice, ...]:
     return all_readable(work)
 
 
-def readable(work: Asked, practice_id: int) -> Practice:
-    """Return the text of a practice that the caller may read.
-
-    Raises:
-        NotFoundError: there is none, or it is somebody else's draft.
-        NotAllowedError: externals read their own and what is public.
-    """
-    practice = of_group(work.caller, rows.by_id(work.session, practice_id))
-    for each in (practice, versions.printable(work.session, practice_id)):
-        if may_read(work.clock, work.caller, each):
-            return each
-    who = "Its author and the editors" if practice.number else "Its author"
-    raise NotAllowedError(f"{who} can read {practice.ref} now, nobody else.")
-
-
 def all_readable(work: Asked) -> tuple[Practice, ...]:
     """Return every practice that the caller may read, by number."""
+    reach = reach_of(work.clock, work.caller)
     numbered = rows.numbered(work.session, work.sig.id)
-    return tuple(each for each in numbered if may_read(work.clock, work.caller, each))
+    return tuple(each for each in numbered if each in reach)
+
+
+def locked(work: Asked, practice_id: int) -> Practice:
+    """Return a practice of the caller's group, locked until the work is done."""
+    return of_group(work.caller, rows.lock(work.session, practice_id))
+
+
+def editable(work: Asked, practice_id: int) -> Practice:
+    """Return a practice that the caller may change, locked until that is done."""
+    practice = rows.lock(work.session, practice_id)
+    require_editable(work.clock, work.caller, practice)
+    return practice
 
 
 def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
@@ -117,10 +154,9 @@ def possible(
     is_author = practice.author_id == caller.person.id
 
     def is_allowed(event: PracticeEvent) -> bool:
-        transition = TRANSITIONS[event]
-        if transition.by_author and is_author:
+        if event.value.by_author and is_author:
             return True
-        permission = transition.permission
+        permission = event.value.permission
         return permission is not None and caller.may(clock, permission)
 
     return frozenset(
@@ -155,7 +191,7 @@ def require_steppable(
     """
     of_group(caller, practice)
     require_access(clock, caller)
-    transition = TRANSITIONS[event]
+    transition = event.value
     is_author = practice.author_id == caller.person.id
     if transition.permission and not (transition.by_author and is_author):
         require_permission(clock, caller, transition.permission)
@@ -174,24 +210,8 @@ def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
     if not caller.may(clock, allowed):
         raise NotAllowedError(f"Only its author and editors can change {practice.ref}.")
     if practice.status not in EDITABLE | {PracticeStatus.DRAFT}:
-        state = STATUS_WORDS[practice.status]
-        raise NotAllowedError(
-            f"{practice.ref} is {state}, so it cannot be changed any more."
-        )
-
-
-def require_withdrawable(clock: Clock, caller: Caller, practice: Practice) -> None:
-    """Let pass whoever may withdraw this practice.
-
-    Raises:
-        NotFoundError: it is of another group, or somebody else's draft.
-        NotAllowedError: it is somebody else's, and the caller does not lead the group;
-            or an external's last day is over.
-    """
-    of_group(caller, practice)
-    require_access(clock, caller)
-    if practice.author_id != caller.person.id:
-        require_permission(clock, caller, Permission.WITHDRAW_PRACTICE)
+        said = f"{practice.ref} is {practice.status.word}"
+        raise NotAllowedError(f"{said}, so it cannot be changed any more.")
 
 
 def of_group(caller: Caller, practice: Practice) -> Practice:
@@ -216,31 +236,13 @@ def require_own(caller: Caller, draft: Practice) -> None:
         raise NotAllowedError("This draft belongs to somebody else.")
 
 
-def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
-    """Whether the caller may read this practice, of their group, in its state."""
-    if practice.sig_id != caller.sig.id:
-        return False
-    is_own = practice.author_id == caller.person.id
-    if is_own or caller.may(clock, Permission.ACCEPT_PRACTICE):
-        return True
-    decided = practice.status in DECIDED
-    is_shared = decided or practice.status is PracticeStatus.IDEA
-    if caller.may(clock, Permission.REVIEW_PRACTICE):
-        return is_shared or practice.status in BEING_REVISED
-    if caller.may(clock, Permission.READ_PRACTICES):
-        return is_shared or practice.status in IN_REVIEW
-    return decided and practice.content.visibility is Visibility.PUBLIC
-
-
 @reads(None)
 def compare(work: Asked, *, practice_id: int, version: int | None = None) -> Comparison:
     """Compare the newest version with an earlier one, by default the accepted one."""
     practice = _with_versions(work, practice_id)
     if practice.revision == 1:
-        message = (
-            f"{practice.ref} has one version only, so there is nothing to compare."
-        )
-        raise InvalidInputError({"version": message})
+        said = f"{practice.ref} has one version only, so there is nothing to compare."
+        raise InvalidInputError({"version": said})
     if version == practice.revision:
         message = f"Version {version} is the newest one; name an earlier one."
         raise InvalidInputError({"version": message})
@@ -251,7 +253,7 @@ def compare(work: Asked, *, practice_id: int, version: int | None = None) -> Com
         practice=practice,
         first=first,
         second=practice.revision,
-        before=versions.text(work.session, practice, first),
+        before=loading.text(work.session, practice, first),
         after=practice.content,
         themes={theme.slug: theme.label for theme in themes},
     )
@@ -263,12 +265,12 @@ def version(
 ) -> tuple[Practice, PracticeContent]:
     """Return a practice and one of its texts, in full."""
     practice = _with_versions(work, practice_id)
-    return practice, versions.text(work.session, practice, number)
+    return practice, loading.text(work.session, practice, number)
 
 
 def _with_versions(work: Asked, practice_id: int) -> Practice:
     """Return a practice; externals read what is public, and nobody else's versions."""
-    practice = readable(work, practice_id)
+    practice = _readable(work, rows.by_id(work.session, practice_id))
     if practice.author_id != work.caller.person.id:
         work.require(Permission.READ_PRACTICES)
     return practice

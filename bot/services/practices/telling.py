@@ -1,32 +1,32 @@
-"""What others are told about a practice, and what a message speaks of."""
+"""Who hears of a practice: the channel, its author, and those asked to review it."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime, timedelta
-
-from sqlmodel import Session
 
 from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import TABLE, Permission
-from bot.domain.practices import (
-    GONE,
+from bot.domain.permissions import TABLE, Permission, Role
+from bot.domain.practices.practice import GONE, Practice, PracticeEvent, PracticeStatus
+from bot.domain.practices.reviews import (
     NUDGE_DAYS,
-    TRANSITIONS,
-    Practice,
-    PracticeEvent,
-    PracticeStatus,
+    Candidate,
+    Opinion,
+    Review,
+    ReviewKind,
+    ReviewState,
+    choose,
+    is_independent,
 )
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work, saves
-from storage import calls, outbox
+from storage import calls, outbox, reviews
 from storage import members as member_rows
 from storage import practices as rows
 
 # After three days an announcement or a thank-you is no news any more.
 _USEFUL = timedelta(days=3)
 # A nudge that could not be sent is worth sending until the next one is near.
-NUDGE_USEFUL = timedelta(days=5)
-
+_NUDGE_USEFUL = timedelta(days=5)
 _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.TAKE_UP: MessageKind.PRACTICE_TAKEN_UP,
     PracticeEvent.ASK: MessageKind.PRACTICE_CHANGES,
@@ -40,8 +40,6 @@ _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.WITHDRAW: MessageKind.PRACTICE_WITHDRAWN,
     PracticeEvent.SUPERSEDE: MessageKind.PRACTICE_SUPERSEDED,
 }
-# The channel hears of a practice once; later its message changes.
-_ANNOUNCED = {PracticeEvent.SHARE, PracticeEvent.SUBMIT}
 # These are news for the author only when somebody else did it.
 _OWN = {
     PracticeEvent.COMPLETE,
@@ -50,29 +48,21 @@ _OWN = {
     PracticeEvent.WITHDRAW,
     PracticeEvent.SUPERSEDE,
 }
-
-
-def _is(status: PracticeStatus) -> Callable[[Practice], bool]:
-    return lambda practice: practice.status is status
-
-
-def _is_there(practice: Practice) -> bool:
-    return practice.status not in GONE
-
-
-# Whether a message is still true when it is sent; the others always are.
-_STILL_TRUE: Mapping[MessageKind, Callable[[Practice], bool]] = {
-    MessageKind.PRACTICE_SUBMITTED: _is_there,
-    MessageKind.PRACTICE_ACCEPTED: _is_there,
-    MessageKind.PRACTICE_EDITED: _is_there,
-    MessageKind.PRACTICE_TAKEN_UP: _is(PracticeStatus.UNDER_REVIEW),
-    MessageKind.PRACTICE_CHANGES: _is(PracticeStatus.CHANGES_REQUESTED),
-    MessageKind.PRACTICE_NUDGE: _is(PracticeStatus.CHANGES_REQUESTED),
-    MessageKind.PRACTICE_REJECTED: lambda practice: bool(practice.reason),
-    MessageKind.PRACTICE_WITHDRAWN: _is(PracticeStatus.WITHDRAWN),
-    MessageKind.PRACTICE_PUBLISHED: _is(PracticeStatus.PUBLISHED),
-    MessageKind.PRACTICE_SUPERSEDED: _is(PracticeStatus.SUPERSEDED),
+_THERE = frozenset(PracticeStatus) - GONE
+# In which states a message is still true when it is sent; the others always are.
+_STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
+    MessageKind.PRACTICE_SUBMITTED: _THERE,
+    MessageKind.PRACTICE_ACCEPTED: _THERE,
+    MessageKind.PRACTICE_EDITED: _THERE,
+    MessageKind.PRACTICE_TAKEN_UP: {PracticeStatus.UNDER_REVIEW},
+    MessageKind.PRACTICE_CHANGES: {PracticeStatus.CHANGES_REQUESTED},
+    MessageKind.PRACTICE_NUDGE: {PracticeStatus.CHANGES_REQUESTED},
+    MessageKind.PRACTICE_WITHDRAWN: {PracticeStatus.WITHDRAWN},
+    MessageKind.PRACTICE_PUBLISHED: {PracticeStatus.PUBLISHED},
+    MessageKind.PRACTICE_SUPERSEDED: {PracticeStatus.SUPERSEDED},
 }
+# The message that announced the practice in the channel.
+announcement_of = earlier(lambda message: _announcement_key(message.object_id))
 
 
 def spoken_of(work: Work, message: Message) -> Practice | None:
@@ -81,35 +71,50 @@ def spoken_of(work: Work, message: Message) -> Practice | None:
     A withdrawn practice is no news any more, but its announcement still has to say so.
     """
     practice = rows.by_id(work.session, message.object_id)
-    is_true = _STILL_TRUE.get(message.kind)
-    return practice if is_true is None or is_true(practice) else None
+    if message.kind is MessageKind.PRACTICE_REJECTED and not practice.reason:
+        return None
+    is_true = practice.status in _STILL_TRUE.get(message.kind, {practice.status})
+    return practice if is_true else None
 
 
 for_message = tells(spoken_of)
 
 
-# The message that announced the practice in the channel.
-announcement_of = earlier(lambda message: _announcement_key(message.object_id))
+def note(
+    work: Work, event: PracticeEvent, practice: Practice, *, is_new: bool = False
+) -> None:
+    """Record a step that was just stored, tell the author, and then the channel.
 
-
-def note(work: Work, event: PracticeEvent, practice: Practice) -> None:
-    """Record a step that was just stored, tell the author, and then the channel."""
-    work.log(TRANSITIONS[event].verb, "practice", practice.id)
+    The channel hears of a practice once, when it ``is_new``; later its message changes.
+    """
+    work.log(event.value.verb, "practice", practice.id)
     is_own = work.actor_id == practice.author_id and event in _OWN
-    place = f"practice:{practice.id}:v{practice.version}"
+    place, channel = f"practice:{practice.id}:v{practice.version}", work.sig.channel_id
     if event in _TO_AUTHOR and practice.number and not is_own:
         kind, author = _TO_AUTHOR[event], practice.author_user_id
         tell(work, kind, practice.id, to=author, key=f"{place}:{kind}:author")
     key = _announcement_key(practice.id)
-    is_news = event in _ANNOUNCED and outbox.by_key(work.session, key) is None
-    if is_news:
-        kind = MessageKind.PRACTICE_SUBMITTED
-        tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
+    # Of an idea that came from a file it has not heard yet.
+    if is_new or (
+        event is PracticeEvent.SUBMIT and not outbox.by_key(work.session, key)
+    ):
+        tell(work, MessageKind.PRACTICE_SUBMITTED, practice.id, to=channel, key=key)
     elif practice.number:
-        _refresh(work, practice, f"{place}:refresh")
+        kind = MessageKind.PRACTICE_REFRESH
+        tell(work, kind, practice.id, to=channel, key=f"{place}:refresh")
     for call in calls.of_practice(work.session, work.sig.id, practice.id):
-        kind, channel = MessageKind.CALL_REFRESH, work.sig.channel_id
-        tell(work, kind, call.id, to=channel, key=f"call:{call.id}:{place}")
+        key = f"call:{call.id}:{place}"
+        tell(work, MessageKind.CALL_REFRESH, call.id, to=channel, key=key)
+
+
+def step(
+    work: Work, event: PracticeEvent, before: Practice, after: Practice
+) -> Practice:
+    """Store a step of a practice's life, and tell of it."""
+    store = rows.change_status if after.content == before.content else rows.revise
+    practice = store(work.session, before, after)
+    note(work, event, practice)
+    return practice
 
 
 @saves(Permission.READ_PRACTICES)
@@ -122,36 +127,36 @@ def refresh(work: Asked, *, practice: Practice) -> None:
         raise NotFoundError("There is no such practice in this group.")
     if practice.number:
         place = f"practice:{practice.id}:v{practice.version}"
-        _refresh(work, practice, f"{place}:refresh:{work.now:%Y%m%d%H%M}")
-
-
-def _refresh(work: Work, practice: Practice, key: str) -> None:
-    """Let the channel's announcement say what is true now: title, state, buttons."""
-    kind = MessageKind.PRACTICE_REFRESH
-    tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
-
-
-def plan_author_nudges(work: Work, practice: Practice) -> None:
-    """Remind the author, in private and in the morning, of changes that were asked."""
-    if practice.author_id is None:
-        return
-    zone = member_rows.person(work.session, practice.author_id).zone
-    for days in NUDGE_DAYS:
-        tell(
-            work,
-            MessageKind.PRACTICE_NUDGE,
-            practice.id,
-            to=practice.author_user_id,
-            key=_nudge_key(practice, days),
-            due=work.sig.when_awake(work.now + timedelta(days=days), zone),
-            useful=NUDGE_USEFUL,
+        kind, key = (
+            MessageKind.PRACTICE_REFRESH,
+            f"{place}:refresh:{work.now:%Y%m%d%H%M}",
         )
+        tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
 
 
-def cancel_author_nudges(session: Session, practice: Practice) -> None:
-    """Send no reminder about a text that is not with its author any more."""
+def plan_nudges(
+    work: Work, about: Practice | Review, *, to: str | None, zone: str | None
+) -> None:
+    """Remind, in private and by day, an author of changes or a reviewer of a review."""
+    is_review = isinstance(about, Review)
+    kind = MessageKind.REVIEW_NUDGE if is_review else MessageKind.PRACTICE_NUDGE
+    since = about.asked_at if isinstance(about, Review) else work.now
     for days in NUDGE_DAYS:
-        outbox.cancel(session, _nudge_key(practice, days), reason="it moved on")
+        key = _nudge_key(about, days)
+        due = work.sig.when_awake(since + timedelta(days=days), zone)
+        work.send(kind, about.id, to=to, key=key, due=due, until=due + _NUDGE_USEFUL)
+
+
+def cancel_nudges(work: Work, about: Practice | Review) -> None:
+    """Send no reminder about a text or a review that is there, or not needed now."""
+    for days in NUDGE_DAYS:
+        outbox.cancel(work.session, _nudge_key(about, days), reason="it moved on")
+
+
+def _nudge_key(about: Practice | Review, days: int) -> str:
+    if isinstance(about, Review):
+        return f"review:{about.id}:nudge:{days}"
+    return f"practice:{about.id}:r{about.revision}:nudge:{days}"
 
 
 def tell_leaders(work: Work, practice: Practice, kind: MessageKind) -> None:
@@ -170,16 +175,107 @@ def tell(
     to: str | None,
     key: str,
     due: datetime | None = None,
-    useful: timedelta = _USEFUL,
 ) -> None:
-    """Let somebody hear of it, as long as it is ``useful`` to know."""
+    """Let somebody hear of it, as long as it is useful to know."""
     due = due or work.now
-    work.send(kind, about, to=to, key=key, due=due, until=due + useful)
+    work.send(kind, about, to=to, key=key, due=due, until=due + _USEFUL)
 
 
 def _announcement_key(practice_id: int) -> str:
     return f"practice:{practice_id}:submitted:channel"
 
 
-def _nudge_key(practice: Practice, days: int) -> str:
-    return f"practice:{practice.id}:r{practice.revision}:nudge:{days}"
+def ask_reviewers(
+    work: Work,
+    practice: Practice,
+    *,
+    needed: int,
+    is_known: bool = False,
+    before: int | None = None,
+) -> None:
+    """Ask as many as are needed about a text, first those asked about that ``before``.
+
+    What these had begun to write, and the answers they gave, stand in their form.
+
+    Where there are too few, those who lead the group are told: one of them may decide.
+    A group that has no reviewers at all decides so each time, and needs no reminder,
+    unless the practice ``is_known``: the channel hears of it only once.
+    """
+    known = {each.person_id: each for each in _candidates(work)}
+    taken = []
+    for review in reviews.of_text(work.session, practice.id, before) if before else ():
+        who = known.get(review.reviewer_id or 0)
+        was_asked = review.state is not ReviewState.CLOSED
+        is_first = was_asked and review.kind is ReviewKind.REVIEWER
+        if who and is_first and is_independent(who, practice):
+            answers = Opinion(answers=review.opinion.answers)
+            is_sent = review.state is ReviewState.GIVEN
+            _ask(work, practice, who, opinion=answers if is_sent else review.opinion)
+            taken.append(who.cluster_id or 0)
+    if before:
+        close(work, practice, before, is_told=False)
+    missing = max(needed - len(taken), 0)
+    chosen = choose(known.values(), practice, taken=taken, count=missing)
+    for who in chosen:
+        _ask(work, practice, who)
+    has_reviewers = any(each.role is Role.REVIEWER for each in known.values())
+    if len(chosen) < missing and (has_reviewers or is_known):
+        tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
+
+
+def ask_referee(work: Work, practice: Practice) -> bool:
+    """Ask one more, because the reviewers disagree; False when nobody is left."""
+    asked = reviews.of_text(work.session, practice.id, practice.revision)
+    if any(each.kind is ReviewKind.REFEREE for each in asked):
+        return True
+    taken = {each.cluster_id for each in asked if each.cluster_id is not None}
+    found = _candidates(work)
+    chosen = choose(found, practice, taken=taken, count=1, with_leaders=True)
+    for who in chosen:
+        _ask(work, practice, who, kind=ReviewKind.REFEREE)
+    return bool(chosen)
+
+
+def _ask(
+    work: Work,
+    practice: Practice,
+    who: Candidate,
+    *,
+    kind: ReviewKind = ReviewKind.REVIEWER,
+    opinion: Opinion | None = None,
+) -> None:
+    """Ask one person about the practice's present text, with reminders."""
+    new = Review(
+        sig_id=work.sig.id,
+        practice_id=practice.id,
+        revision=practice.revision,
+        reviewer_id=who.person_id,
+        cluster_id=who.cluster_id,
+        kind=kind,
+        opinion=opinion or Opinion(),
+        asked_at=work.now,
+    )
+    review = reviews.add(work.session, new)
+    key = f"review:{review.id}:asked"
+    tell(work, MessageKind.REVIEW_ASKED, review.id, to=who.user_id, key=key)
+    plan_nudges(work, review, to=who.user_id, zone=who.zone)
+
+
+def close(
+    work: Work, practice: Practice, revision: int, *, is_told: bool = True
+) -> None:
+    """Let those who have not answered know that they need not any more."""
+    for review in reviews.of_text(work.session, practice.id, revision):
+        cancel_nudges(work, review)
+        if review.state is not ReviewState.OPEN:
+            continue
+        reviews.close(work.session, review)
+        if is_told and review.reviewer_id is not None:
+            reader = member_rows.person(work.session, review.reviewer_id).user_id
+            key = f"review:{review.id}:over"
+            tell(work, MessageKind.REVIEW_OVER, review.id, to=reader, key=key)
+
+
+def _candidates(work: Work) -> tuple[Candidate, ...]:
+    reviewers = TABLE[Permission.REVIEW_PRACTICE]
+    return reviews.candidates(work.session, work.sig.id, reviewers)

@@ -9,29 +9,25 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.practices import (
+    BEING_REVISED,
     DEFAULT_REVIEWS,
     Attribution,
     Declaration,
     Idea,
     Practice,
     PracticeContent,
-    PracticeEvent,
+    PracticeStatus,
     PublicationConsent,
-    check_as_of,
-    check_declaration,
-    check_lengths,
-    check_submission,
-    require_valid,
-    tidy,
+    checks,
 )
 from bot.domain.practices.ideas import beginning
+from bot.domain.practices.practice import PracticeEvent, change_of
 from bot.domain.privacy import NOTICE_VERSION
 from bot.domain.references import Kind
 from bot.domain.sigs import Membership
 from bot.domain.text import normalise_line
-from bot.services.practices.asking import ask_reviewers
+from bot.services.practices import telling
 from bot.services.practices.reading import require_own
-from bot.services.practices.telling import note
 from bot.services.work import Asked, Work, reads, saves
 from storage import calls as call_rows
 from storage import clusters as cluster_rows
@@ -39,6 +35,7 @@ from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs as sig_rows
 from storage import themes as theme_rows
+from storage.practices import versions
 
 Change = Callable[[PracticeContent], PracticeContent]
 Check = Callable[[PracticeContent], dict[str, str]]
@@ -83,7 +80,47 @@ def offered(work: Work, problems: Mapping[str, str]) -> dict[str, str]:
 
 def check_entry(work: Work, content: PracticeContent) -> dict[str, str]:
     """Return everything that stands in the way of a text that somebody enters now."""
-    return offered(work, check_submission(content)) | check_as_of(content, work.today)
+    return offered(work, checks.check_submission(content)) | checks.check_as_of(
+        content, work.today
+    )
+
+
+def require_entry(
+    work: Work, content: PracticeContent, declaration: Declaration | None = None
+) -> None:
+    """Let pass a text that somebody enters now, with its author's word if they give it.
+
+    Raises:
+        InvalidInputError: with a sentence per field.
+    """
+    undeclared = checks.check_declaration(content, declaration) if declaration else {}
+    checks.require_valid(check_entry(work, content) | undeclared)
+
+
+def _own_or_new(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Practice:
+    """Return the draft of this nonce, or a new one that is not stored yet."""
+    session, sig_id, person_id = work.session, work.sig.id, work.caller.person.id
+    practice = rows.by_nonce(session, sig_id, nonce)
+    if practice is not None:
+        require_own(work.caller, practice)
+        if practice.cluster_id is not None and not cluster_id:
+            return practice
+    place = member_rows.membership(session, sig_id, person_id)
+    if place and cluster_id and place.cluster_id is None:
+        place = _speak_for(session, place, cluster_id)
+    if practice is None:
+        content = begun(work, place.cluster_id if place else None)
+        practice = Practice(sig_id=sig_id, author_id=person_id, content=content)
+    if place and practice.number is None and practice.cluster_id is None:
+        practice = replace(practice, cluster_id=place.home_cluster_id)
+    return practice
+
+
+def _added(work: Asked, draft: Practice, nonce: str) -> Practice:
+    """Store a new draft; where the same form came twice at once, return the first."""
+    stored = rows.add_draft(work.session, draft, nonce)
+    require_own(work.caller, stored)
+    return stored
 
 
 def begun(work: Work, cluster_id: int | None) -> PracticeContent:
@@ -101,19 +138,24 @@ def save_draft(
     change: Change,
     cluster_id: int | None = None,
     call_id: int | None = None,
-    strict: Check = check_lengths,
+    strict: Check = checks.check_lengths,
 ) -> Practice:
     """Keep what was typed so far; the same nonce is the same draft.
 
     ``call_id`` is the call for which it is written.
     """
-    practice = draft_of(work, nonce, cluster_id=cluster_id)
-    if practice.number is not None:
-        return practice
-    content = tidy(change(practice.content))
-    require_valid(offered(work, strict(content)))
-    call_rows.bring(work.session, work.sig.id, call_id, practice.id)
-    return rows.save_draft(work.session, replace(practice, content=content))
+    rows.lock_draft(work.session, work.sig.id, nonce)
+    draft = _own_or_new(work, nonce, cluster_id=cluster_id)
+    if draft.number is not None:
+        return draft
+    content, is_new = checks.tidy(change(draft.content)), not draft.id
+    checks.require_valid(offered(work, strict(content)))
+    if is_new:
+        draft = _added(work, replace(draft, content=content), nonce)
+    if draft.number is None and not (is_new and draft.content == content):
+        draft = rows.save_draft(work.session, replace(draft, content=content))
+    call_rows.bring(work.session, work.sig.id, call_id, draft.id)
+    return draft
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -130,43 +172,19 @@ def submit(
     ``needed`` reviewers of other clusters are asked. Submitting the same nonce again
     returns the practice of the first time.
     """
-    draft = draft_of(work, nonce)
+    draft = _own_or_new(work, nonce)
+    draft = draft if draft.id else _added(work, draft, nonce)
     if draft.number is not None:
         return draft
-    content = tidy(change(draft.content))
-    problems = check_entry(work, content)
-    require_valid(problems | check_declaration(content, declaration))
+    content = checks.tidy(change(draft.content))
+    require_entry(work, content, declaration)
     number = sig_rows.next_number(work.session, work.sig.id, Kind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)
-    record_consent(work, practice, declaration)
     practice = rows.submit(work.session, practice, nonce)
-    note(work, PracticeEvent.SUBMIT, practice)
-    ask_reviewers(work, practice, needed=needed)
-    return practice
-
-
-def draft_of(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Practice:
-    """Return the draft of this nonce, stored now if there is none."""
-    practice = own_or_new(work, nonce, cluster_id=cluster_id)
-    if not practice.id:
-        practice = rows.add_draft(work.session, practice, nonce)
-        require_own(work.caller, practice)
-    return practice
-
-
-def own_or_new(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Practice:
-    """Return the draft of this nonce, or a new one that is not stored yet."""
-    session, sig_id, person_id = work.session, work.sig.id, work.caller.person.id
-    place = member_rows.membership(session, sig_id, person_id)
-    if place and cluster_id and place.cluster_id is None:
-        place = _speak_for(session, place, cluster_id)
-    practice = rows.by_nonce(session, sig_id, nonce)
-    if practice is None:
-        content = begun(work, place.cluster_id if place else None)
-        practice = Practice(sig_id=sig_id, author_id=person_id, content=content)
-    require_own(work.caller, practice)
-    if place and practice.number is None and practice.cluster_id is None:
-        practice = replace(practice, cluster_id=place.home_cluster_id)
+    if practice.number == number:  # else the same form was taken at the same moment
+        practice = record_consent(work, practice, declaration)
+        telling.note(work, PracticeEvent.SUBMIT, practice, is_new=True)
+        telling.ask_reviewers(work, practice, needed=needed)
     return practice
 
 
@@ -182,7 +200,9 @@ def _speak_for(session: Session, place: Membership, cluster_id: int) -> Membersh
     return chosen
 
 
-def record_consent(work: Asked, practice: Practice, declaration: Declaration) -> None:
+def record_consent(
+    work: Asked, practice: Practice, declaration: Declaration
+) -> Practice:
     """Store the author's word about printing this text, and the name to print."""
     attribution, person_id = practice.content.attribution, work.caller.person.id
     consent = PublicationConsent(
@@ -193,10 +213,13 @@ def record_consent(work: Asked, practice: Practice, declaration: Declaration) ->
         given_on=work.today,
         names_no_patient=declaration.names_no_patient,
     )
-    rows.set_consent(work.session, practice.id, person_id, consent)
-    if attribution is Attribution.NAME_AND_ORGANISATION:
-        name = normalise_line(declaration.printed_name)[:80]
-        member_rows.rename_person(work.session, person_id, name)
+    is_first = practice.consent is None
+    rows.set_consent(work.session, practice.id, person_id, consent, is_first=is_first)
+    if attribution is not Attribution.NAME_AND_ORGANISATION:
+        return replace(practice, consent=consent)
+    name = normalise_line(declaration.printed_name)[:80]
+    member_rows.rename_person(work.session, person_id, name)
+    return rows.by_id(work.session, practice.id)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -208,17 +231,17 @@ def share(
     The same nonce again returns the practice of the first time. What is missing for
     the paper is asked for later. ``call_id`` is the call for which it is shared.
     """
-    draft = own_or_new(work, nonce)
+    draft = _own_or_new(work, nonce)
     if draft.number is not None:
         return draft
-    content = tidy(idea.onto(draft.content))
-    require_valid(idea.check() | check_lengths(content))
+    content = checks.tidy(idea.onto(draft.content))
+    checks.require_valid(idea.check() | checks.check_lengths(content))
     number = sig_rows.next_number(work.session, work.sig.id, Kind.PRACTICE)
     practice = replace(draft, content=content).share(number, work.now)
     practice = rows.submit(work.session, practice, nonce)
     if practice.number == number:  # else the same form was taken at the same moment
         call_rows.bring(work.session, work.sig.id, call_id, practice.id)
-        note(work, PracticeEvent.SHARE, practice)
+        telling.note(work, PracticeEvent.SHARE, practice, is_new=True)
     return practice
 
 
@@ -228,7 +251,36 @@ def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
     The channel knows it already, so those who decide are told where nobody reviews.
     """
     after = idea.submit(idea.number or 0, work.now)
-    practice = rows.change_status(work.session, idea, after)
-    note(work, PracticeEvent.SUBMIT, practice)
-    ask_reviewers(work, practice, needed=needed, is_known=True)
+    practice = telling.step(work, PracticeEvent.SUBMIT, idea, after)
+    telling.ask_reviewers(work, practice, needed=needed, is_known=True)
+    return practice
+
+
+def written(work: Asked, practice: Practice) -> PracticeContent:
+    """Return what the caller has written of it and not sent yet, else its text."""
+    kept = versions.edit_of(work.session, practice.id, work.caller.person.id)
+    return kept.content if kept else practice.content
+
+
+def save_version(
+    work: Asked, before: Practice, content: PracticeContent, *, needed: int
+) -> Practice:
+    """Store a new version; a text that says the same is none, unless one was asked.
+
+    Whoever knows the text already is asked again; for a new edition, others in turn.
+    Nobody reviews an idea.
+    """
+    event = change_of(before.status)
+    if content == before.content and event is not PracticeEvent.RESUBMIT:
+        return before
+    practice = rows.revise(work.session, before, before.revise(content))
+    telling.cancel_nudges(work, before)
+    telling.note(work, event, practice)
+    if practice.status is PracticeStatus.IDEA:
+        return practice
+    if before.status in BEING_REVISED:
+        telling.ask_reviewers(work, practice, needed=needed, before=before.revision)
+    else:
+        telling.close(work, practice, before.revision)
+        telling.ask_reviewers(work, practice, needed=needed)
     return practice

@@ -2,9 +2,7 @@
 
 from bot.services.reviews.giving import give, keep, take_up
 from bot.services.reviews.reading import (
-    Said,
     Sent,
-    Task,
     asked,
     of_practice,
     queue,

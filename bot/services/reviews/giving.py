@@ -1,6 +1,6 @@
 """Giving a review: taking it up, keeping it, sending it, and what follows."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import replace
 
 from bot.domain.errors import InvalidTransitionError, NotAllowedError, NotFoundError
@@ -10,28 +10,29 @@ from bot.domain.practices import (
     BEING_REVISED,
     DEFAULT_REVIEWS,
     IN_REVIEW,
-    STATUS_WORDS,
-    Opinion,
-    Outcome,
     Practice,
-    PracticeEvent,
     PracticeStatus,
     Review,
     ReviewState,
     Verdict,
+)
+from bot.domain.practices.checks import require_valid
+from bot.domain.practices.practice import PracticeEvent
+from bot.domain.practices.reviews import (
+    Opinion,
+    Outcome,
     check_checklist,
     check_opinion,
     label_of,
     outcome,
     require_independent,
-    require_valid,
     tidy_opinion,
 )
-from bot.services.members import Caller
-from bot.services.practices import asking, telling
-from bot.services.practices.reading import of_group
+from bot.services.practices import telling
+from bot.services.practices.reading import locked
 from bot.services.reviews.reading import Sent, Task
 from bot.services.work import Asked, saves
+from storage import members as member_rows
 from storage import practices as practice_rows
 from storage import reviews as rows
 
@@ -41,13 +42,11 @@ Change = Callable[[Opinion], Opinion]
 @saves(Permission.REVIEW_PRACTICE)
 def take_up(work: Asked, *, practice_id: int) -> Task:
     """Begin to review a practice, asked or not; the first one makes it under review."""
-    found = practice_rows.lock(work.session, practice_id)
-    practice = of_group(work.caller, found)
-    _require_independent(work.caller, practice)
+    practice = locked(work, practice_id)
+    _require_independent(work, practice)
     if practice.status not in IN_REVIEW:
-        state = STATUS_WORDS[practice.status]
-        message = f"{practice.ref} is {state}, so there is nothing to review now."
-        raise InvalidTransitionError(message)
+        said = f"{practice.ref} is {practice.status.word}"
+        raise InvalidTransitionError(f"{said}, so there is nothing to review now.")
     review = _own(work, practice)
     if review.state is ReviewState.GIVEN:
         message = f"You sent your review of {practice.ref} already. Thank you!"
@@ -80,10 +79,10 @@ def give(
         return Task(practice=practice, review=review)
     opinion = tidy_opinion(change(review.opinion))
     require_valid(check_opinion(opinion))
-    _require_independent(work.caller, practice)
-    sent = _standing(practice, review)
-    if sent is Sent.TEXT_CHANGED:
-        review = _own(work, practice)
+    _require_independent(work, practice)
+    sent = Sent.GIVEN if practice.status in BEING_REVISED else Sent.OVER
+    if sent is Sent.GIVEN and review.revision != practice.revision:
+        sent, review = Sent.TEXT_CHANGED, _own(work, practice)
     if review.state is ReviewState.GIVEN:  # sent from another device meanwhile
         return Task(practice=practice, review=review)
     review = replace(review, opinion=opinion)
@@ -92,17 +91,9 @@ def give(
         return Task(practice=practice, review=kept, sent=sent)
     given = replace(review, state=ReviewState.GIVEN, given_at=work.now)
     review = rows.save(work.session, given)
-    asking.cancel_nudges(work.session, review)
+    telling.cancel_nudges(work, review)
     work.log("reviewed", "review", review.id)
     return Task(practice=_follow(work, practice, review, needed=needed), review=review)
-
-
-def _standing(practice: Practice, review: Review) -> Sent:
-    """Say whether the text that was read is still the one that waits."""
-    if practice.status not in BEING_REVISED:
-        return Sent.OVER
-    is_same = review.revision == practice.revision
-    return Sent.GIVEN if is_same else Sent.TEXT_CHANGED
 
 
 def _locked(work: Asked, review_id: int) -> tuple[Practice, Review]:
@@ -119,16 +110,15 @@ def _mine(work: Asked, review_id: int) -> Review:
     return review
 
 
-def _require_independent(caller: Caller, practice: Practice) -> None:
-    actor = caller.actor
+def _require_independent(work: Asked, practice: Practice) -> None:
+    actor = work.caller.actor
     if actor.cluster_id is None and actor.role in CLUSTER_VOICES:
-        message = (
+        raise NotAllowedError(
             "I do not know yet which cluster you speak for, and nobody reviews what "
             "comes from their own. Please tell your chair."
         )
-        raise NotAllowedError(message)
     require_independent(
-        practice, person_id=caller.person.id, cluster_id=actor.cluster_id
+        practice, person_id=actor.person_id, cluster_id=actor.cluster_id
     )
 
 
@@ -159,7 +149,7 @@ def _own(work: Asked, practice: Practice) -> Review:
 def _begin(work: Asked, practice: Practice) -> Practice:
     if practice.status is not PracticeStatus.SUBMITTED:
         return practice
-    return _step(work, practice, practice.take_up(), PracticeEvent.TAKE_UP)
+    return telling.step(work, PracticeEvent.TAKE_UP, practice, practice.take_up())
 
 
 def _follow(
@@ -167,56 +157,37 @@ def _follow(
 ) -> Practice:
     """Do what the verdicts on this text lead to."""
     if practice.status is PracticeStatus.CHANGES_REQUESTED:
-        if review.verdict is Verdict.CHANGES:
-            _tell_more(work, practice, review)
+        if review.verdict is Verdict.CHANGES:  # a second wish about the same text
+            kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
+            key = f"review:{review.id}:v{review.version}:changes:author"
+            telling.tell(work, kind, practice.id, to=author, key=key)
         return practice
     practice = _begin(work, practice)
     reviews = rows.of_text(work.session, practice.id, practice.revision)
     follows = outcome(reviews, needed=needed)
     if follows is Outcome.CHANGES:
-        return _ask_author(work, practice)
+        return _ask_author(work, practice, reviews)
     if follows is Outcome.ACCEPT:
         accepted = practice.accept(work.now, label=label_of(reviews), is_ruling=False)
-        practice = _step(work, practice, accepted, PracticeEvent.ACCEPT)
-        asking.close(work, practice, practice.revision)
-    elif _is_for_leaders(work, practice, follows):
-        kind = MessageKind.REVIEW_ADVICE
-        telling.tell_leaders(work, practice, kind)
-    return practice
-
-
-def _is_for_leaders(work: Asked, practice: Practice, follows: Outcome) -> bool:
-    """Whether reviewers cannot bring it further; a third one is asked where one is."""
+        practice = telling.step(work, PracticeEvent.ACCEPT, practice, accepted)
+        telling.close(work, practice, practice.revision)
+        return practice
     if follows is Outcome.ASK_REFEREE:
-        return asking.ask_referee(work, practice) is None
-    reviews = rows.of_text(work.session, practice.id, practice.revision)
-    is_waiting = any(each.state is ReviewState.OPEN for each in reviews)
-    return follows is Outcome.ADVISE_AGAINST or not is_waiting
-
-
-def _ask_author(work: Asked, practice: Practice) -> Practice:
-    """Send it back; those who have not answered are asked again with the next text."""
-    after = _step(work, practice, practice.ask_for_changes(), PracticeEvent.ASK)
-    for each in rows.of_text(work.session, practice.id, practice.revision):
-        asking.cancel_nudges(work.session, each)
-    telling.plan_author_nudges(work, after)
-    return after
-
-
-def _tell_more(work: Asked, practice: Practice, review: Review) -> None:
-    """Tell the author of a second wish for changes of the same text."""
-    telling.tell(
-        work,
-        MessageKind.PRACTICE_CHANGES,
-        practice.id,
-        to=practice.author_user_id,
-        key=f"review:{review.id}:v{review.version}:changes:author",
-    )
-
-
-def _step(
-    work: Asked, before: Practice, after: Practice, event: PracticeEvent
-) -> Practice:
-    practice = practice_rows.change_status(work.session, before, after)
-    telling.note(work, event, practice)
+        goes_on = telling.ask_referee(work, practice)
+    else:
+        is_waiting = any(each.state is ReviewState.OPEN for each in reviews)
+        goes_on = follows is Outcome.WAIT and is_waiting
+    if not goes_on:  # reviewers cannot bring it further
+        telling.tell_leaders(work, practice, MessageKind.REVIEW_ADVICE)
     return practice
+
+
+def _ask_author(work: Asked, practice: Practice, reviews: Iterable[Review]) -> Practice:
+    """Send it back; those who have not answered are asked again with the next text."""
+    after = telling.step(work, PracticeEvent.ASK, practice, practice.ask_for_changes())
+    for each in reviews:
+        telling.cancel_nudges(work, each)
+    if after.author_id is not None:
+        zone = member_rows.person(work.session, after.author_id).zone
+        telling.plan_nudges(work, after, to=after.author_user_id, zone=zone)
+    return after

@@ -9,14 +9,8 @@ from sqlmodel import Session
 from bot.domain.clusters import Cluster
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.practices import (
-    IN_REVIEW,
-    Practice,
-    PracticeStatus,
-    Review,
-    ReviewState,
-    remarks_of,
-)
+from bot.domain.practices.practice import IN_REVIEW, Practice, PracticeStatus
+from bot.domain.practices.reviews import Review, ReviewState, remarks_of
 from bot.services.practices import telling
 from bot.services.practices.reading import of_group, require_editable
 from bot.services.told import tells
@@ -110,9 +104,7 @@ def said_of(work: Work, message: Message) -> Said | None:
 @tells
 def task_of(work: Work, message: Message) -> Task | None:
     """Return the review a message speaks of, or None when its reason is gone."""
-    review = rows.by_id(work.session, message.object_id)
-    if review is None:
-        return None
+    review = rows.get(work.session, work.sig.id, message.object_id)
     practice = practice_rows.by_id(work.session, review.practice_id)
     is_open = review.state is ReviewState.OPEN and practice.status in IN_REVIEW
     if is_open is (message.kind is MessageKind.REVIEW_OVER):

@@ -5,10 +5,9 @@ from collections.abc import Sequence
 from itertools import chain
 
 from bot.domain.encodings import PAGES, Decoded, decode
+from bot.domain.errors import InvalidInputError
 from bot.domain.practices.outside import markdown, table
 from bot.domain.practices.outside.answers import (
-    MAX_BYTES,
-    SAVE_AS,
     Found,
     Kind,
     Outside,
@@ -16,15 +15,14 @@ from bot.domain.practices.outside.answers import (
     Problem,
     Question,
     Reading,
-    Shape,
-    require_small,
-    shape_of,
     understand,
 )
 
-_SPLIT = {Shape.MARKDOWN: markdown.split, Shape.TABLE: table.split}
 _UNANSWERED = "No question of this form is answered yet."
 _EMPTY = f"{_UNANSWERED} The file is empty: please save it once more."
+MAX_BYTES = 200_000
+_SAVE_AS = "Please save the form as plain text (.md) or as CSV UTF-8 (.csv)."
+_TEXTS, _TABLES = (".md", ".markdown", ".txt"), (".csv", ".tsv")
 
 
 def require_form(name: str, size: int) -> None:
@@ -33,8 +31,24 @@ def require_form(name: str, size: int) -> None:
     Raises:
         InvalidInputError: it has another ending, or is too large.
     """
-    shape_of(name)
+    if not name.lower().endswith(_TEXTS + _TABLES):
+        said = f"I read forms that end in .md or .csv. {_SAVE_AS}"
+        raise InvalidInputError({"file": said})
     require_small(size)
+
+
+def require_small(size: int) -> None:
+    """Let pass what is not larger than a form can be.
+
+    Raises:
+        InvalidInputError: it is.
+    """
+    if size > MAX_BYTES:
+        said = (
+            f"This file has {size // 1000} kB; I read up to {MAX_BYTES // 1000} kB. A "
+            "form that is filled in is far smaller."
+        )
+        raise InvalidInputError({"file": said})
 
 
 def read(
@@ -47,40 +61,36 @@ def read(
     Raises:
         InvalidInputError: it is no form at all: too large, no text, another ending.
     """
-    shape = shape_of(name)
-    require_small(len(data))
-    decoded = decode(data, SAVE_AS, page=page)
-    found = _found(shape, decoded.text, questions)
+    require_form(name, len(data))
+    decoded = decode(data, _SAVE_AS, page=page)
+    found = _found(name, decoded.text, questions)
     understood = [understand(each, questions) for each in found.practices]
     country = next((each.content.country for each, _ in understood), None)
     if decoded.way and country and page is None:
-        decoded = decode(data, SAVE_AS, country=country)
-        found = _found(shape, decoded.text, questions)
+        decoded = decode(data, _SAVE_AS, country=country)
+        found = _found(name, decoded.text, questions)
         understood = [understand(each, questions) for each in found.practices]
     problems = [*found.problems, *chain(*(wrong for _, wrong in understood))]
     if not understood and not problems:
         said = _UNANSWERED if decoded.text.strip() else _EMPTY
         problems.append(Problem(Place(), "", said))
+    notes = [*found.notes]
+    if decoded.way is not None and not decoded.ways:
+        taken = f"This file is not UTF-8; I took it for {PAGES[decoded.way.page]}."
+        notes.append(f"{taken} Is “{decoded.way.word}” right?")
     return Reading(
         digest=hashlib.sha256(data).hexdigest(),
         practices=tuple(outside for outside, _ in understood),
         problems=tuple(problems),
-        notes=(*found.notes, *_notes(decoded)),
+        notes=tuple(notes),
         ways=decoded.ways,
     )
 
 
-def _found(shape: Shape, text: str, questions: Sequence[Question]) -> Found:
-    found = _SPLIT[shape](text, questions)
-    if found.practices or shape is Shape.TABLE:
-        return found
+def _found(name: str, text: str, questions: Sequence[Question]) -> Found:
+    if name.lower().endswith(_TABLES):
+        return table.split(text, questions)
+    found = markdown.split(text, questions)
     # What Excel calls "Unicode text" is a table, and ends in .txt.
-    other = table.split(text, questions)
+    other = found if found.practices else table.split(text, questions)
     return other if other.practices else found
-
-
-def _notes(decoded: Decoded) -> tuple[str, ...]:
-    if decoded.way is None or decoded.ways:
-        return ()
-    page, word = PAGES[decoded.way.page], decoded.way.word
-    return (f"This file is not UTF-8; I took it for {page}. Is “{word}” right?",)

@@ -3,14 +3,20 @@
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from enum import Enum, StrEnum
+from enum import StrEnum
 from typing import Any, NamedTuple
 
 from bot.domain import country_names, languages, money, names
 from bot.domain.encodings import Way
-from bot.domain.errors import InvalidInputError
-from bot.domain.practices.checks import check_limits, is_web_link, read_links, tidy
-from bot.domain.practices.facts import check_details, read_funding
+from bot.domain.practices.checks import (
+    check_details,
+    check_length,
+    check_limits,
+    is_web_link,
+    read_funding,
+    read_links,
+    tidy,
+)
 from bot.domain.practices.values import FIELDS, PracticeContent
 from bot.domain.records import Choice, Count
 from bot.domain.text import normalise, normalise_line
@@ -153,47 +159,6 @@ class Reading:
         return bool(self.practices) and not self.problems and not self.ways
 
 
-MAX_BYTES = 200_000
-SAVE_AS = "Please save the form as plain text (.md) or as CSV UTF-8 (.csv)."
-
-
-class Shape(Enum):
-    """How the answers stand in a file."""
-
-    MARKDOWN = ("md", "markdown", "txt")
-    TABLE = ("csv", "tsv")
-
-
-def shape_of(name: str) -> Shape:
-    """Return how to read a file of this name.
-
-    Raises:
-        InvalidInputError: forms have another ending.
-    """
-    ending = name.rpartition(".")[2].lower() if "." in name else ""
-    for shape in Shape:
-        if ending in shape.value:
-            return shape
-    raise _refused(f"I read forms that end in .md or .csv. {SAVE_AS}")
-
-
-def require_small(size: int) -> None:
-    """Let pass what is not larger than a form can be.
-
-    Raises:
-        InvalidInputError: it is.
-    """
-    if size > MAX_BYTES:
-        raise _refused(
-            f"This file has {size // 1000} kB; I read up to {MAX_BYTES // 1000} kB. A "
-            "form that is filled in is far smaller."
-        )
-
-
-def _refused(sentence: str) -> InvalidInputError:
-    return InvalidInputError({"file": sentence})
-
-
 _LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
 # Choices of which people have many names.
 _NAMED: Mapping[str, Callable[[str], Sequence[str]]] = {
@@ -278,9 +243,8 @@ class _Reader:
             return self._choices(question, given) if line else ()
         if question.kind is Kind.CHOICE:
             return self._choice(question, line.rstrip(".")) if line else None
-        if question.kind is Kind.LINE and question.limit and len(line) > question.limit:
-            said = f"That is {len(line)} characters; {question.limit} fit here."
-            self.complain(question.name, said)
+        if question.kind is Kind.LINE and question.limit:
+            self.problems |= check_length(question.name, line, question.limit)
         known = FIELDS.get(question.name)
         return line or (known.default if known else "")
 
