@@ -53,9 +53,8 @@ def load(session: Session, sig_id: int) -> Document:
         NotFoundError: there is no such group.
     """
     rows = Rows(session, sig_id)
-    offers = reversed(matching.offers(session, sig_id))
+    sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
     listed: dict[str, Sequence[Any]] = {
-        SIG: [group.load_sig(rows)],
         "sources": sources.sources(session, sig_id),
         "themes": themes.all_themes(session, sig_id),
         "networks": [
@@ -75,8 +74,10 @@ def load(session: Session, sig_id: int) -> Document:
         PAPER: paper.load(rows),
     }
     lists = {name: _entries(rows, name, each) for name, each in listed.items()}
-    extra = session.get_one(SigRow, sig_id).extra
-    return Document(lists=lists | group.load_people(rows), extra=extra or {})
+    # What is not known of the group itself stands with that of the file's top level.
+    extra = dict(session.get_one(SigRow, sig_id).extra or {})
+    lists[SIG] = (Entry(value=sig, extra=extra.pop(SIG, {})),)
+    return Document(lists=lists | group.load_people(rows), extra=extra)
 
 
 def _entries(rows: Rows, name: str, records: Sequence[Any]) -> tuple[Entry[Any], ...]:
@@ -148,6 +149,10 @@ def _save_extras(rows: Rows, document: Document) -> None:
         known = rows.by(table, by) if entries else {}
         for each in entries:
             known[_key(rows, each.value)].extra = dict(each.extra)
-    if document.extra:
-        rows.session.get_one(SigRow, rows.sig_id).extra = dict(document.extra)
+    extra = dict(document.extra)
+    for each in document.lists.get(SIG, ()):
+        extra |= {SIG: each.extra} if each.extra else {}
+    if extra:
+        row = rows.session.get_one(SigRow, rows.sig_id)
+        row.extra = (row.extra or {}) | extra
     rows.session.flush()

@@ -262,3 +262,22 @@ def test_whatever_is_accepted_moves_to_another_group_and_stays_as_it_is(
 
     assert give(database, tmp_path / "two", other) == first
     assert take(database, first, sig_id=one).is_empty
+
+
+def test_an_unknown_key_of_the_group_itself_is_kept(database, tmp_path):
+    file = {"sig": {"name": "Digital health", "motto": "Together"}, "colour": "blue"}
+    take(database, file)
+
+    assert take(database, file).is_empty
+    take(database, {"themes": [], "colour": "red"})
+    given = give(database, tmp_path)
+    assert (given["sig"]["motto"], given["colour"]) == ("Together", "red")
+
+
+def test_a_series_that_says_what_is_usual_is_the_same_series(database, group):
+    group["meeting_series"][1]["replaces"] = None
+    prepare(database, group)
+
+    report = take(database, {"meeting_series": group["meeting_series"]})
+
+    assert (report.is_empty, report.doubts) == (True, ())

@@ -20,7 +20,7 @@ from bot.domain.exchange.meetings import DecisionRecord, MeetingRecord
 from bot.domain.exchange.practices import PracticeRecord
 from bot.domain.exchange.registers import OfferRecord
 from bot.domain.exchange.rules import completed, followed, kept
-from bot.domain.exchange.work import RecommendationRecord
+from bot.domain.exchange.work import RecommendationRecord, SeriesRecord
 from bot.domain.records import Inline, Record, declared
 from bot.domain.references import Kind
 from bot.domain.registers.themes import successors
@@ -33,6 +33,7 @@ def complete(document: Document, group: Document) -> Document:
     """Return the records of a document as they should be after it is imported."""
     here, there = group.decisions(), document.decisions()
     series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
+    has_other_series = _has_other_series(document, group)
     follow = _following(document, group)
 
     def decided(new: DecisionRecord) -> Any:
@@ -45,8 +46,8 @@ def complete(document: Document, group: Document) -> Document:
             held = old.value.decisions if old else ()
             left = (each for each in held if each.number not in there)
             value = replace(value, decisions=(*map(decided, value.decisions), *left))
-            if value.series and document.lists.get(SERIES, ()) != series:
-                value = replace(value, series=None)  # the file's series are not taken
+            if has_other_series:
+                value = replace(value, series=None)  # the file's are not taken
         if isinstance(value, DecisionRecord):
             value = decided(value)
         elif old:
@@ -61,6 +62,11 @@ def complete(document: Document, group: Document) -> Document:
     return Document(
         lists=lists | {SERIES: series}, extra={**group.extra, **document.extra}
     )
+
+
+def _has_other_series(document: Document, group: Document) -> bool:
+    """Whether the group has series of meetings that are not those of the file."""
+    return group.all(SeriesRecord) not in ([], document.all(SeriesRecord))
 
 
 def _following(document: Document, group: Document) -> Callable[[Any], Any]:
@@ -135,8 +141,7 @@ def doubts(document: Document, group: Document) -> Iterator[str]:
             yield from kept(said, known[number], keys[Kind.DECISION][number])
     for new, old in document.paired(PAPER, group):
         yield from kept(new.value, old.value, "") if old else ()
-    series = group.lists.get(SERIES)
-    if series and document.lists.get(SERIES) not in [None, (), series]:
+    if document.lists.get(SERIES) and _has_other_series(document, group):
         yield "The group has its own series of meetings; the file's were not taken."
 
 

@@ -33,7 +33,7 @@ def decode(data: bytes) -> dict[str, Any]:
             text_of(data, _SAVE_AS),
             object_pairs_hook=lambda pairs: _object(pairs, repeated),
             parse_constant=_refuse,
-            parse_float=_number,
+            parse_float=_finite,
         )
     except InvalidInputError as error:
         raise _rejected(str(error)) from None
@@ -68,7 +68,7 @@ def _refuse(name: str) -> float:
     raise ValueError(f"{name} is not a number in JSON")
 
 
-def _number(text: str) -> float:
+def _finite(text: str) -> float:
     # Python reads a number that is too large as infinite, which JSON cannot hold.
     number = float(text)
     if not math.isfinite(number):

@@ -4,7 +4,7 @@ What a file does not say of a record that the group knows stays as it is. What i
 as ``null`` it does say: that is cleared.
 """
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import Any
 
@@ -231,13 +231,13 @@ def _collect(scene: Scene, lists: Mapping[str, list[Fields]], group: Document) -
     for word, names in _WORDS.items():
         seen = parties if word in {"person", "cluster"} else {}
         for name in names:
-            list(_firsts(lists[name], seen))
+            _note_twice(lists[name], seen)
             said = filter(None, (each.identifier for each in lists[name]))
             known[word] |= {key: key for key in (*group.known(name), *said)}
     known["party"] = known["person"] | known["cluster"]
     offers = repeated(each.identifier for each in lists["offers"])
     scene.seen.update((TWICE, key) for key in offers)
-    list(_firsts(lists["calls"], {}))
+    _note_twice(lists["calls"], {})
     people = group.known("members")
     for each in lists["clusters"]:
         if each.identifier in people:
@@ -258,7 +258,7 @@ def _number(
     owners = group.keys(kind)
     known = scene.known[kind]
     known |= {key: number for number, key in owners.items()}
-    for each in _firsts(listed, {}):
+    for each in _note_twice(listed, {}):
         key = each.identifier
         said = shapes.value(each, "number", Count(1, 999_999_999), None)
         if key in known:
@@ -276,12 +276,14 @@ def _number(
         known[key] = number
 
 
-def _firsts(listed: Iterable[Fields], seen: dict[str, str]) -> Iterator[Fields]:
-    """Yield the first record of each identifier; of the others that is noted."""
+def _note_twice(listed: Iterable[Fields], seen: dict[str, str]) -> list[Fields]:
+    """Note records whose identifier another one had before; return the others."""
+    firsts = []
     for each in listed:
         if (key := each.identifier) in seen:
             reason = f"{short(key)} is there twice; the first is {seen[key]}."
             each.complain("id", reason)
         elif key:
             seen[key] = f"{each.record} {each.path}".rstrip(" .")
-            yield each
+            firsts.append(each)
+    return firsts

@@ -112,10 +112,10 @@ def names_in(record: type[Any]) -> tuple[str, ...]:
     for each in declared(record):
         if isinstance(each.kind, Inline):
             found += shape_of(each.kind.of).order
+        elif isinstance(each.kind, Numbered):
+            found += "id", "number"
         else:
-            found += (
-                ["id", "number"] if isinstance(each.kind, Numbered) else [each.name]
-            )
+            found.append(each.name)
     return tuple(dict.fromkeys(found))
 
 
