@@ -130,6 +130,8 @@ def fetch(
 ) -> SharedFile:
     """Return a file that somebody shared; it is kept in memory only.
 
+    A form or table of the bot's own comes as text, also where Word or Excel saved it.
+
     ``seconds`` is how long each of the two questions to Slack may take. ``require``
     refuses a size in bytes, before the file is fetched and again after it.
 
@@ -169,8 +171,9 @@ def _download(client: WebClient, address: str, seconds: int) -> bytes:
     request = urllib.request.Request(  # noqa: S310 - checked above
         address, headers={"Authorization": f"Bearer {client.token}"}
     )
+    opener = urllib.request.build_opener(_StaysThere)
     try:
-        with _opener().open(request, timeout=seconds) as answer:
+        with opener.open(request, timeout=seconds) as answer:
             kind = answer.headers.get_content_type()
             data: bytes = answer.read(_MOST_BYTES + 1)
     except urllib.error.HTTPError as error:
@@ -203,7 +206,3 @@ class _StaysThere(urllib.request.HTTPRedirectHandler):
 
     def redirect_request(self, *_: object) -> None:
         """Go nowhere."""
-
-
-def _opener() -> urllib.request.OpenerDirector:
-    return urllib.request.build_opener(_StaysThere)

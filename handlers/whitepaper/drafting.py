@@ -99,9 +99,8 @@ def _publish(ask: Ask) -> None:
         parcel.show(editions.published(edition))
         _upload(parcel, edition, draft.files() | citation(edition, draft.document))
 
-    _assemble(
-        ask, snapshot, as_of, editions.assembling(snapshot.paper.version), then=keep
-    )
+    begun = editions.assembling(snapshot.paper.version)
+    _assemble(ask, snapshot, as_of, begun, then=keep)
 
 
 def _assemble(

@@ -54,7 +54,6 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
             for each in practices.numbered(session, sig_id)
             if each.status is not PracticeStatus.IDEA
         ),
-        recommendations=(),  # they follow, when it is known who follows whom
         meetings=meetings.all_meetings(session, sig_id, who=who),
         decisions=tuple(
             each.decision
@@ -69,7 +68,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
         successions=successions.all_successions(session, sig_id),
         contributors=credit.contributors(session, sig_id),
     )
-    # With the clusters that said yes to them aloud.
+    # With the clusters that said yes to them aloud, by who follows whom.
     recommendations = tuple(
         replace(
             e.recommendation, endorsed_by=count(e, (), snapshot.lineage).endorsed_by

@@ -105,11 +105,8 @@ def draft(
     Raises:
         ConvenorError: one of those does not work with the group's data.
     """
-    document, paper, newest = (
-        assemble(snapshot, as_of=as_of),
-        snapshot.paper,
-        snapshot.newest,
-    )
+    paper, newest = snapshot.paper, snapshot.newest
+    document = assemble(snapshot, as_of=as_of)
     write = _writer(document, custom)
     fingerprint = digest(write(BLANK))
     if newest and newest.is_published and newest.fingerprint != fingerprint:

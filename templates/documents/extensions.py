@@ -78,9 +78,8 @@ def render(text: str, pictures: Collection[str]) -> tuple[str, str]:
     parts = []
     for part in split(text):
         if isinstance(part, Region):
-            own = render_by_hand(
-                clean_with_tabs(part.body), part.key, pictures=pictures
-            )
+            body = clean_with_tabs(part.body)
+            own = render_by_hand(body, part.key, pictures=pictures)
             edges = EDGE.format("", part.key), EDGE.format(".end", part.key)
             parts.append(own._replace(html=own.html.join(edges)))
         else:

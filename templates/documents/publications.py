@@ -81,12 +81,10 @@ def files(
         text = markdown(draft, kind, pictures)
     edition = replace(draft.edition, markdown=text)
     shown = [each for each in (*draft.pictures, *pictures) if each.name in text]
-    found = {
-        file_name(draft.version, form, name): export(
-            edition, form, pictures=shown
-        ).content
-        for form in forms
-    }
+    found = {}
+    for form in forms:
+        written = export(edition, form, pictures=shown)
+        found[file_name(draft.version, form, name)] = written.content
     if any(each.endswith(".md") for each in found):  # it only names its pictures
         found |= {each.name: each.content for each in shown}
     return found

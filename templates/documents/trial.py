@@ -50,16 +50,12 @@ def trial() -> Snapshot:
             Theme(id=2, slug="two", label="A theme without practices", position=2),
         ),
         clusters=(Cluster(id=1, key="cl", name="A cluster", country="EE"),),
-        externals=(),
         networks=(
             Network(slug="n", name="A network", kind="network", relation="liaison"),
         ),
         practices=(_practice(),),
         recommendations=(_recommendation(),),
         meetings=(_meeting(),),
-        actions=(),
-        sources=(),
-        editions=(),
     )
 
 

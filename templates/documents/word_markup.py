@@ -222,9 +222,8 @@ class WordWriter:
 
     def _again(self, _: Marks, anchor: str) -> str:
         number = self.note_numbers.get(anchor)
-        return (
-            self._ref(_run(str(number), frozenset({"sup"})), anchor) if number else ""
-        )
+        raised = _run(str(number), frozenset({"sup"}))
+        return self._ref(raised, anchor) if number else ""
 
 
 _TABLE = (

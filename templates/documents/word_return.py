@@ -89,9 +89,8 @@ def returned(data: bytes, markdown: str) -> Returned:
     regions = [part for part in split(markdown) if isinstance(part, Region)]
     for region, (start, end) in zip(regions, base.own, strict=True):
         places[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
-        bodies[region.key] = _edited(
-            region.body, old[start:end], edits.take(start, end)
-        )
+        theirs = edits.take(start, end)
+        bodies[region.key] = _edited(region.body, old[start:end], theirs)
     notes = [
         replace(places[at], before=_shown([old[at]]), after=_shown(new))
         for at, new in sorted(edits.changed.items())
@@ -136,9 +135,8 @@ def _proposals(
 ) -> Iterator[GeneratedEdit]:
     """Yield what was tracked or commented, each with who did it."""
     plain, accepted = file.plain.pieces, file.accepted.pieces
-    for start, end, new_start, new_end in (
-        _spans(plain, accepted) if file.tracked else ()
-    ):
+    tracked = _spans(plain, accepted) if file.tracked else ()
+    for start, end, new_start, new_end in tracked:
         old, new = plain[start:end], accepted[new_start:new_end]
         words = "".join(each.words for each in (*old, *new))
         people = {by for by, theirs in file.tracked if theirs and theirs in words}

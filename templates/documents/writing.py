@@ -106,9 +106,8 @@ def _joined(document: Document, printed: Stamp, written: Mapping[str, str]) -> s
     parts = [front_matter(document, printed), written[TITLE_PAGE]]
     for section in document.sections:
         if section.key != TITLE_PAGE:
-            parts.append(
-                f"## {markdown_inline(section.title)} {_anchor(section.key, 'sec')}"
-            )
+            anchor = _anchor(section.key, "sec")
+            parts.append(f"## {markdown_inline(section.title)} {anchor}")
         parts += _content(section, written)
     return "\n\n".join(part for part in parts if part) + "\n"
 

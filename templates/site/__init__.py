@@ -33,10 +33,9 @@ def files(
     from templates.documents import publications  # noqa: PLC0415 - not at the start
 
     paper, known = draft.document, {each.name: each for each in pictures}
+    forms = publications.formats()
     papers = {
-        kind.word: publications.files(
-            each, kind, pictures, forms=publications.formats()
-        )
+        kind.word: publications.files(each, kind, pictures, forms=forms)
         for kind, each in _public(draft, published)
     }
     texts = {box.number: publications.page_of(box) for box in paper.register}

@@ -193,9 +193,8 @@ def _edition(edition: Edition) -> str:
 def _change(change: Change) -> str:
     title = f"*{mrkdwn(cut(change.part.title, _WORDS))}*"
     if change.is_new:
-        return (
-            f"{title} is new: _{mrkdwn(cut(' '.join(change.after.split()), _WORDS))}_"
-        )
+        text = " ".join(change.after.split())
+        return f"{title} is new: _{mrkdwn(cut(text, _WORDS))}_"
     if change.is_gone:
         return f"{title} is gone."
     return f"{title}: {_marked(change)}"

@@ -97,10 +97,8 @@ def _line(card: Card, place: int | None = None) -> str:
     due = f"due {long_date(part.due_on)}" if part.due_on else ""
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
-    facts = " · ".join(
-        filter(None, [state_of(part), _MODE[part.mode], _owner(card), due])
-    )
-    return f"*{number}{mrkdwn(part.title)}*{sign} `{part.key}`\n{facts}"
+    facts = filter(None, [state_of(part), _MODE[part.mode], _owner(card), due])
+    return f"*{number}{mrkdwn(part.title)}*{sign} `{part.key}`\n{' · '.join(facts)}"
 
 
 def _for_chairs(found: Outline) -> Iterator[ButtonElement]:
@@ -193,9 +191,8 @@ def new(about: About, found: Additions, templates: Sequence[str]) -> View:
     """Return the form of a new section."""
     blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
     if known := {e.key: f"{e.title} ({_MODE[e.mode]})" for e in found.known}:
-        blocks.append(
-            forms.menu("known", "A section that papers often have", known, None)
-        )
+        label = "A section that papers often have"
+        blocks.append(forms.menu("known", label, known, None))
     # Without a template of the group's own there is nothing to generate.
     modes = MODES if templates else {str(by_hand): MODES[by_hand]}
     hint = "With a section chosen above, this becomes its title."
@@ -208,9 +205,8 @@ def new(about: About, found: Additions, templates: Sequence[str]) -> View:
         ),
     ]
     if names := {name: name for name in templates}:
-        blocks.append(
-            forms.menu("template", "Template of its generated part", names, None)
-        )
+        label = "Template of its generated part"
+        blocks.append(forms.menu("template", label, names, None))
     if places := {str(each.id): each.section.title for each in found.sections}:
         last = str(found.sections[-1].id)
         blocks.append(forms.menu("after", "After which section?", places, last))
@@ -233,9 +229,8 @@ def settings(about: About, found: Settings) -> View:
     if clusters := {str(each.id): each.name for each in found.clusters}:
         theirs, hint = str(kept.owner_cluster_id), "Leave the person empty then."
         chosen = theirs if theirs in clusters else None
-        blocks.append(
-            forms.menu("cluster", "Or a cluster", clusters, chosen, hint=hint)
-        )
+        label = "Or a cluster"
+        blocks.append(forms.menu("cluster", label, clusters, chosen, hint=hint))
     blocks.append(forms.day("due", "Due", part.due_on))
     blocks.append(forms.note(f"Its key `{part.key}` stays the same for ever."))
     return forms.modal(CHANGE, about, blocks, title="Change a section", submit="Save")

@@ -3,13 +3,7 @@
 from bot.domain.pictures import Picture
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import Counts, Document, Gap, GapKind, Withheld
-from bot.domain.whitepaper.editions import (
-    BLANK,
-    Stamp,
-    digest,
-    next_version,
-    stamp,
-)
+from bot.domain.whitepaper.editions import BLANK, Stamp, digest, next_version, stamp
 from bot.domain.whitepaper.markers import holds_marker, is_section_key
 from bot.domain.whitepaper.values import (
     DRAFTING,

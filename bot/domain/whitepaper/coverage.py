@@ -11,22 +11,12 @@ from bot.domain.dates import first_day
 from bot.domain.permissions import Permission
 from bot.domain.pictures import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.document import (
-    CaseBox,
-    Counts,
-    Document,
-    Gap,
-    GapKind,
-)
+from bot.domain.whitepaper.document import CaseBox, Counts, Document, Gap, GapKind
 from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.roundtrip import UNPLACED
 from bot.domain.whitepaper.sections import Kept
 from bot.domain.whitepaper.selection import distinct
-from bot.domain.whitepaper.values import (
-    Edition,
-    Section,
-    SectionState,
-)
+from bot.domain.whitepaper.values import Edition, Section, SectionState
 
 _TO_WRITE = {GapKind.NO_OWNER, GapKind.UNWRITTEN}
 
@@ -214,9 +204,8 @@ def structure_remarks(section: Section) -> Iterator[Gap]:
     for line in body.split("\n"):
         was_open, fence = fence, _fence_after(line, fence)
         if not was_open and not fence:
-            is_title = (
-                before.strip() and "|" not in before and _UNDERLINE.fullmatch(line)
-            )
+            is_text = before.strip() and "|" not in before
+            is_title = is_text and _UNDERLINE.fullmatch(line)
             is_too_high |= bool(is_title or _HIGH_HEADING.match(line))
         before = line
     if is_too_high:

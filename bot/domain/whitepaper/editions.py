@@ -9,10 +9,7 @@ from datetime import date
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Worded
 from bot.domain.text import normalise_line
-from bot.domain.whitepaper.values import (
-    Edition,
-    EditionState,
-)
+from bot.domain.whitepaper.values import Edition, EditionState
 
 # What the paper draws itself, by the names that its Markdown has for them.
 OWN_PICTURES = COVERAGE, CONTRIBUTIONS = "coverage.png", "contributions.png"

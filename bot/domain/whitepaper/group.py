@@ -20,9 +20,7 @@ from bot.domain.whitepaper.document import (
     NetworkEntry,
 )
 from bot.domain.whitepaper.selection import cluster_of
-from bot.domain.whitepaper.values import (
-    Snapshot,
-)
+from bot.domain.whitepaper.values import Snapshot
 
 # The numbers of what is printed, by the letter of its kind.
 Shown = Mapping[str, Collection[int]]

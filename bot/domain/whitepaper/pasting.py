@@ -127,9 +127,8 @@ class _Reading:
             self.made.append("")  # or it would belong to the sentence above
         words = text[match.end() :]
         start = column + len(text) - len(words)
-        self.made.append(
-            self._opened(match, column, start, is_pasted=is_pasted) + words
-        )
+        before = self._opened(match, column, start, is_pasted=is_pasted)
+        self.made.append(before + words)
         return True
 
     def _opened(

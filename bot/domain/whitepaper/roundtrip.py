@@ -286,9 +286,8 @@ def _outside(
     place = GeneratedEdit()
     for text, exported in zip(now, before, strict=True):
         if not habits.same(exported, text.text):
-            yield from _changes(
-                _blocks(exported, 1), _blocks(text.text, text.line), place
-            )
+            old, new = _blocks(exported, 1), _blocks(text.text, text.line)
+            yield from _changes(old, new, place)
         place = place.below(_ANCHOR.findall(exported))
 
 

@@ -111,11 +111,9 @@ def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
     """
     if attribution(practice) is Attribution.ANONYMOUS:
         return None
-    if practice.cluster_key:
-        return next(
-            (e for e in snapshot.clusters if e.key == practice.cluster_key), None
-        )
-    return next((e for e in snapshot.clusters if e.id == practice.cluster_id), None)
+    key, known = practice.cluster_key, snapshot.clusters
+    found = (e for e in known if (e.key == key if key else e.id == practice.cluster_id))
+    return next(found, None)
 
 
 def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:

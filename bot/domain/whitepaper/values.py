@@ -191,16 +191,16 @@ class Snapshot:
     group_name: str
     objectives: str
     paper: Paper
-    themes: tuple[Theme, ...]
-    clusters: tuple[Cluster, ...]
-    externals: tuple[ExternalStakeholder, ...]
-    networks: tuple[Network, ...]
-    practices: tuple[Practice, ...]
-    recommendations: tuple[Recommendation, ...]
-    meetings: tuple[Meeting, ...]
-    actions: tuple[ActionItem, ...]
-    sources: tuple[Source, ...]
-    editions: tuple[Edition, ...]
+    themes: tuple[Theme, ...] = ()
+    clusters: tuple[Cluster, ...] = ()
+    externals: tuple[ExternalStakeholder, ...] = ()
+    networks: tuple[Network, ...] = ()
+    practices: tuple[Practice, ...] = ()
+    recommendations: tuple[Recommendation, ...] = ()
+    meetings: tuple[Meeting, ...] = ()
+    actions: tuple[ActionItem, ...] = ()
+    sources: tuple[Source, ...] = ()
+    editions: tuple[Edition, ...] = ()
     successions: tuple[Succession, ...] = ()
     offers: tuple[Offer, ...] = ()
     schemes: tuple[Scheme, ...] = ()

@@ -26,18 +26,14 @@ def find(session: Session, sig_id: int, incoming: Incoming) -> tuple[Edition, bo
     Raises:
         ImportRejectedError: nobody knows.
     """
-    found = None
-    if incoming.snapshot:
-        found = _known(session, sig_id, incoming.snapshot, incoming.version)
+    version, snapshot = incoming.version, incoming.snapshot
+    if snapshot and (found := _known(session, sig_id, snapshot, version)):
+        return found
     # Of a whole draft without its number nobody can tell what was edited in it.
-    elif not any(part.text.strip() for part in incoming.texts):
-        then = _sections(session, sig_id, incoming)
-        found = (
-            None if then is None else (_edition("\n".join(map(protect, then))), True)
-        )
-    if found is None:
-        raise rejected(_UNKNOWN)
-    return found
+    is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
+    if not is_whole and (then := _sections(session, sig_id, incoming)):
+        return _edition("\n".join(map(protect, then))), True
+    raise rejected(_UNKNOWN)
 
 
 def went_out(db: Database, sig_id: int, snapshot: str) -> str:
@@ -87,10 +83,9 @@ def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
 def _known(
     session: Session, sig_id: int, snapshot: str, version: str = ""
 ) -> tuple[Edition, bool] | None:
-    if edition := editions.of_snapshot(
-        session, sig_id, version=version, snapshot=snapshot
-    ):
-        return edition, True
+    found = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
+    if found:
+        return found, True
     kept = rows.base(session, sig_id, version=version, snapshot=snapshot)
     return (_edition(kept[0], version), kept[1]) if kept else None
 

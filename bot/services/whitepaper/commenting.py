@@ -86,9 +86,8 @@ def window_of(work: Asked, kept: Kept) -> tuple[Window | None, bool]:
 def seen(work: Asked, kept: Kept) -> tuple[Said, ...]:
     """Return the comments on a section that the caller may see."""
     found = rows.listed(work.session, work.sig.id, section_id=kept.id)
-    sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(
-        work.caller.actor, kept
-    )
+    actor = work.caller.actor
+    sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, kept)
     return tuple(
         each
         for each in (_said(work, found) if found else ())
@@ -224,9 +223,8 @@ def save_position(
     if wanted.id:
         saved = rows.save(work.session, wanted)
     else:
-        saved = rows.add(
-            work.session, work.sig.id, replace(wanted, version=_FIRST), nonce=nonce
-        )
+        new = replace(wanted, version=_FIRST)
+        saved = rows.add(work.session, work.sig.id, new, nonce=nonce)
     work.log("stated", "comment", saved.id)
     return replace(known, comment=saved)
 

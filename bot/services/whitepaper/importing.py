@@ -24,12 +24,7 @@ from bot.domain.whitepaper.conflicts import (
     remark,
 )
 from bot.domain.whitepaper.incoming import decoded, read
-from bot.domain.whitepaper.roundtrip import (
-    UNPLACED,
-    GeneratedEdit,
-    Plan,
-    plan,
-)
+from bot.domain.whitepaper.roundtrip import UNPLACED, GeneratedEdit, Plan, plan
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
 from bot.domain.whitepaper.values import TITLE_PAGE
 from bot.services.callers import Caller, require_permission
@@ -281,15 +276,11 @@ def keep_as_comments(
     """Make a comment of each edit that an import does not take; twice is once."""
     kept, found = kept_file(work, import_id)
     ensure(work.session, work.sig)
-    there = {each.section.key: each for each in listed(work)}
-    titles = []
+    here, titles = listed(work), []
+    there = {each.section.key: each for each in here}
     for edit in found.generated[:most]:
         # A section that was taken out since has no comments any more.
-        about = (
-            there.get(edit.section)
-            or there.get(TITLE_PAGE)
-            or next(iter(there.values()))
-        )
+        about = there.get(edit.section) or there.get(TITLE_PAGE) or here[0]
         said = remark(edit, file_name=kept.name)
         made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
         proposing.pass_on(work, made, anchor=edit.anchor)

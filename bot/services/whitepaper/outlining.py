@@ -14,11 +14,7 @@ from bot.domain.registers.typed import Typed, Values
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.outline import Additions, Card, Outline, Settings, Template
-from bot.domain.whitepaper.sections import (
-    TITLE_LIMIT,
-    Kept,
-    require_step,
-)
+from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, require_step
 from bot.domain.whitepaper.values import TITLE_PAGE
 from bot.services.whitepaper.common import (
     ensure,

@@ -4,10 +4,7 @@ from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.errors import (
-    InvalidTransitionError,
-    StaleVersionError,
-)
+from bot.domain.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed
