@@ -11,7 +11,7 @@ from handlers.on_practices import COMMAND, find, has_moved_on, pressed
 from templates.messages import Post
 from templates.practices import buttons
 from templates.practices.buttons import Target
-from templates.reviews import form, messages
+from templates.reviews import messages as views
 
 
 def register(on: Asking) -> None:
@@ -19,8 +19,8 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "review", then=_review)
     on.action(buttons.REVIEW, then=_open_pressed)
     on.action(buttons.REVIEWS, then=_said)
-    on.form(form.STEP_1, take=_take_step_1)
-    on.form(form.STEP_2, take=_give)
+    on.form(views.STEP_1, take=_take_step_1)
+    on.form(views.STEP_2, take=_give)
 
 
 def _review(ask: Ask, name: str) -> None:
@@ -28,7 +28,7 @@ def _review(ask: Ask, name: str) -> None:
         _open(ask, find(ask, name).id)
     else:
         waiting = ask.read(reviews.queue)
-        ask.tell(messages.queue([(task.practice, task.review) for task in waiting]))
+        ask.tell(views.queue([(task.practice, task.review) for task in waiting]))
 
 
 def _open_pressed(ask: Ask) -> None:
@@ -40,33 +40,33 @@ def _open_pressed(ask: Ask) -> None:
 
 def _open(ask: Ask, practice_id: int) -> None:
     task = ask.save(reviews.take_up, practice_id=practice_id)
-    ask.open(form.step_1(task.practice, task.review))
+    ask.open(views.step_1(task.practice, task.review))
 
 
 def _said(ask: Ask) -> None:
     ask, target = pressed(ask)
     said = ask.read(reviews.of_practice, practice_id=target.practice_id)
-    ask.open(messages.said_view(said.practice, said.reviews, said.clusters))
+    ask.open(views.said_view(said.practice, said.reviews, said.clusters))
 
 
 def _take_step_1(ask: Ask) -> Post | View:
-    review_id, answers = form.read_id(ask.view), form.read_answers(ask.view)
+    review_id, answers = views.read_id(ask.view), views.read_answers(ask.view)
     if answers.values["verdict"] is not Verdict.CHANGES:
         return _give(ask)
     task = ask.save(reviews.keep, review_id=review_id, change=answers.onto)
-    return form.step_2(task.practice, task.review)
+    return views.step_2(task.practice, task.review)
 
 
 def _give(ask: Ask) -> Post | View:
     task = ask.save(
         reviews.give,
-        review_id=form.read_id(ask.view),
-        change=form.read_answers(ask.view).onto,
+        review_id=views.read_id(ask.view),
+        change=views.read_answers(ask.view).onto,
         needed=ask.deps.reviews,
     )
     practice, review = task.practice, task.review
     if task.sent is Sent.GIVEN:
-        return messages.thanks(practice, review)
+        return views.thanks(practice, review)
     if task.sent is Sent.OVER:
-        return form.not_needed(practice, review.opinion)
-    return form.step_1(practice, review, is_changed=True)
+        return views.not_needed(practice, review.opinion)
+    return views.step_1(practice, review, is_changed=True)

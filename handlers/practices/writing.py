@@ -1,7 +1,7 @@
 """The practice form: opened, from step to step with everything typed kept, and sent."""
 
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from slack_sdk.models.views import View
 
@@ -59,16 +59,17 @@ def taken(ask: Ask) -> tuple[Form, Answers]:
     return replace(about, declared=answers.declared or about.declared), answers
 
 
-def keep(ask: Ask, about: Form, answers: Answers, check: Check | None = None) -> Kept:
+def keep(
+    ask: Ask, about: Form, answers: Answers, check: Check = checks.check_lengths
+) -> Kept:
     """Keep what one step says: a draft, or a new version that only its writer sees."""
-    strict: dict[str, Any] = {"strict": check} if check else {}
     if about.practice_id:
         written = ask.save(
             practices.keep_edit,
             practice_id=about.practice_id,
             revision=about.revision,
             change=answers.onto,
-            **strict,
+            strict=check,
         )
         return _edited(ask, about, written)
     draft = ask.save(
@@ -77,7 +78,7 @@ def keep(ask: Ask, about: Form, answers: Answers, check: Check | None = None) ->
         change=answers.onto,
         cluster_id=answers.cluster_id,
         call_id=about.call_id,
-        **strict,
+        strict=check,
     )
     return _of_draft(ask, about, draft)
 
@@ -171,7 +172,7 @@ def _resume(ask: Ask) -> None:
     ask.change(first(ask, _of_draft(ask, about, draft)))
 
 
-def _kept(ask: Ask, check: Check | None = None) -> Kept:
+def _kept(ask: Ask, check: Check = checks.check_lengths) -> Kept:
     return keep(ask, *taken(ask), check)
 
 

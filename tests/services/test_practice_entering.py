@@ -16,7 +16,7 @@ from bot.domain.practices import (
 )
 from bot.services import practices
 from storage import clusters
-from storage.practices import versions
+from storage import practices as rows
 
 from factories import a_content
 
@@ -263,7 +263,7 @@ def test_an_unfinished_version_is_not_lost(board):
         become(board, practice)
     with board.database.read() as session:
         author = board.people["author"].person.id
-        kept = versions.edit_of(session, practice.id, author)
+        kept = rows.edit_of(session, practice.id, author)
     assert kept.content.title == "Half-way"
     assert len(drafts(board)) == 1
 

@@ -24,8 +24,9 @@ from bot.domain.practices import (
 )
 from bot.domain.practices.choices import Stage
 from storage import practices as practice_rows
+from storage import practices as stored
 from storage import reviews
-from storage.practices import loading, versions
+from storage.practices import loading
 
 from factories import NOW, a_content
 
@@ -77,16 +78,16 @@ def an_edit(practice, person_id, **changes):
         "revision": 1,
         "content": FULL,
     }
-    return versions.Edit(**(values | changes))
+    return stored.Edit(**(values | changes))
 
 
 def test_every_field_of_an_unfinished_text_comes_back(board):
     practice = board.submit()
     author = board.people["author"].person.id
     with board.database.begin() as session:
-        versions.keep_edit(session, an_edit(practice, author))
+        stored.keep_edit(session, an_edit(practice, author))
     with board.database.read() as session:
-        kept = versions.edit_of(session, practice.id, author)
+        kept = stored.edit_of(session, practice.id, author)
 
     assert kept.content == FULL
     empty = PracticeContent()
@@ -100,13 +101,13 @@ def test_an_unfinished_text_belongs_to_one_person_and_the_last_one_counts(board)
     practice = board.submit()
     author, editor = (board.people[name].person.id for name in ("author", "france"))
     with board.database.begin() as session:
-        versions.keep_edit(session, an_edit(practice, author))
+        stored.keep_edit(session, an_edit(practice, author))
         newer = an_edit(practice, author, revision=2, content=PracticeContent())
-        versions.keep_edit(session, newer)
-        assert versions.edit_of(session, practice.id, author) == newer
-        assert versions.edit_of(session, practice.id, editor) is None
-        versions.drop_edit(session, practice.id, author)
-        assert versions.edit_of(session, practice.id, author) is None
+        stored.keep_edit(session, newer)
+        assert stored.edit_of(session, practice.id, author) == newer
+        assert stored.edit_of(session, practice.id, editor) is None
+        stored.drop_edit(session, practice.id, author)
+        assert stored.edit_of(session, practice.id, author) is None
 
 
 def test_an_earlier_text_is_read_with_its_themes(board):

@@ -28,8 +28,8 @@ from bot.playground import checks
 from templates.practices import asides, cards, changes, fields, form, news, words
 from templates.practices.buttons import Target, read_target, value_of
 from templates.practices.form import Form
-from templates.reviews import form as review_form
 from templates.reviews import messages
+from templates.reviews import messages as review_form
 
 from factories import NOW, a_content, a_practice
 

@@ -16,7 +16,7 @@ from bot.services.practices.reading import locked, require_own, require_steppabl
 from bot.services.practices.telling import cancel_nudges, close, step
 from bot.services.work import Asked, Work, reads, saves
 from storage import practices as rows
-from storage.practices import loading, versions
+from storage.practices import loading
 
 MAX_REASON = 500
 _DONE = {
@@ -111,7 +111,7 @@ def discard(work: Asked, *, nonce: str) -> None:
     if draft.status is not PracticeStatus.DRAFT:
         message = f"{draft.ref} was submitted. `/practice withdraw` takes it out."
         raise InvalidTransitionError(message)
-    if versions.delete_draft(work.session, draft):
+    if rows.delete_draft(work.session, draft):
         work.log("discarded", "practice", draft.id)
 
 

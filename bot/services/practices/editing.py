@@ -13,9 +13,11 @@ from bot.domain.practices import (
 from bot.domain.practices.checks import changed_fields, check_lengths, require_valid
 from bot.services.practices import writing
 from bot.services.practices.reading import editable
+from bot.services.practices.telling import save_version
 from bot.services.practices.writing import Change, Check
 from bot.services.work import Asked, saves
-from storage.practices import loading, versions
+from storage import practices as rows
+from storage.practices import loading
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,7 +41,7 @@ class Edited:
 def resume(work: Asked, *, practice_id: int) -> Edited:
     """Return the text to edit: what the caller has not sent yet, else the newest."""
     practice = editable(work, practice_id)
-    kept = versions.edit_of(work.session, practice.id, work.caller.person.id)
+    kept = rows.edit_of(work.session, practice.id, work.caller.person.id)
     if kept is None:
         return Edited(practice=practice, content=practice.content)
     return _keep(work, practice, kept.content, since=kept.revision)
@@ -85,13 +87,13 @@ def edit(
     writing.require_entry(work, content, declaration)
     if practice.revision != revision and practice.content != content:
         return _keep(work, practice, content, since=revision)
-    practice = writing.save_version(work, practice, content, needed=needed)
+    practice = save_version(work, practice, content, needed=needed)
     if declaration is not None:
         practice = writing.record_consent(work, practice, declaration)
     is_complete = practice.status is PracticeStatus.IDEA and declaration is not None
     if is_complete:
         practice = writing.hand_in(work, practice, needed=needed)
-    versions.drop_edit(work.session, practice.id, work.caller.person.id)
+    rows.drop_edit(work.session, practice.id, work.caller.person.id)
     return Edited(
         practice=practice, content=content, is_saved=True, is_submitted=is_complete
     )
@@ -105,12 +107,12 @@ def _keep(
     if practice.revision != since:
         begun = loading.text(work.session, practice, since)
         others = changed_fields(begun, practice.content)
-    edit = versions.Edit(
+    edit = rows.Edit(
         practice_id=practice.id,
         person_id=work.caller.person.id,
         version=practice.version,
         revision=practice.revision,
         content=content,
     )
-    versions.keep_edit(work.session, edit)
+    rows.keep_edit(work.session, edit)
     return Edited(practice=practice, content=content, others=others, since=since)

@@ -6,24 +6,28 @@ from dataclasses import dataclass, field, replace
 from bot.domain.contact_details import signs_of, unknown
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
-from bot.domain.practices.checks import Declaration, contacts_in, tidy
-from bot.domain.practices.ideas import Idea, laid_over
-from bot.domain.practices.practice import Practice
-from bot.domain.practices.reviews import DEFAULT_REVIEWS
-from bot.domain.practices.values import PracticeContent
+from bot.domain.practices import (
+    DEFAULT_REVIEWS,
+    Declaration,
+    Idea,
+    Practice,
+    PracticeContent,
+    tidy,
+)
+from bot.domain.practices.checks import contacts_in
+from bot.domain.practices.ideas import laid_over
 from bot.services.practices import reading
 from bot.services.practices.searching import look_alikes
+from bot.services.practices.telling import save_version
 from bot.services.practices.writing import (
     Change,
     begun,
     record_consent,
     require_entry,
-    save_version,
     written,
 )
 from bot.services.work import Asked, reads, saves
 from storage import practices as rows
-from storage.practices import versions
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,7 +129,7 @@ def become_version(
     reading.require_own(work.caller, draft)
     if draft.number is not None:
         raise NotAllowedError(f"Your text was sent as {draft.ref} already.")
-    if versions.edit_of(work.session, practice.id, work.caller.person.id) is not None:
+    if rows.edit_of(work.session, practice.id, work.caller.person.id) is not None:
         raise NotAllowedError(
             f"You have a new version of {practice.ref} that is not sent yet. Finish "
             f"that one first: /practice edit {practice.ref}. This text stays your "
@@ -141,7 +145,7 @@ def become_version(
     )
     require_entry(work, content, declaration if is_author else None)
     practice = save_version(work, practice, content, needed=needed)
-    versions.delete_draft(work.session, draft)
+    rows.delete_draft(work.session, draft)
     return record_consent(work, practice, declaration) if is_author else practice
 
 

@@ -24,6 +24,7 @@ from bot.domain.practices.reviews import DEFAULT_REVIEWS
 from bot.domain.practices.values import ASKED_LATER
 from bot.services.practices import writing
 from bot.services.practices.reading import editable, require_own
+from bot.services.practices.telling import save_version
 from bot.services.practices.writing import Change
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
@@ -32,7 +33,7 @@ from storage import practices as rows
 from storage import sigs
 from storage.database import Database
 from storage.planning import Plan, carry_out, compared
-from storage.practices import outlines, versions
+from storage.practices import outlines
 
 # By the end of the week the question is not worth a message any more.
 _USEFUL = timedelta(days=3)
@@ -84,12 +85,12 @@ def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
     practice = _own(work, practice_id)
     content = checks.tidy(change(practice.content))
     checks.require_valid(checks.check_limits(content) | checks.check_details(content))
-    if kept := versions.edit_of(work.session, practice.id, work.caller.person.id):
+    if kept := rows.edit_of(work.session, practice.id, work.caller.person.id):
         text = checks.tidy(change(kept.content))
         revision = practice.revision + (content != practice.content)
         edit = replace(kept, content=text, revision=revision)
-        versions.keep_edit(work.session, edit)
-    practice = writing.save_version(work, practice, content, needed=0)
+        rows.keep_edit(work.session, edit)
+    practice = save_version(work, practice, content, needed=0)
     return about(work, practice)
 
 

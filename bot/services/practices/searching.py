@@ -2,8 +2,8 @@
 
 from typing import NamedTuple
 
-from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.duplicates import folded, gist_of, most_alike
+from bot.domain.practices.practice import Practice
 from bot.domain.practices.search import (
     PAGE,
     Found,
@@ -13,11 +13,12 @@ from bot.domain.practices.search import (
     hit_of,
     parse_query,
 )
+from bot.domain.practices.values import PracticeContent
 from bot.services.practices.reading import EVERY_STATE, reach_of
 from bot.services.work import Asked, reads
 from storage import sigs
 from storage.database import Database
-from storage.practices import search as rows
+from storage.practices import search as index
 from storage.practices.indexing import labels_of
 from storage.practices.loading import texts
 
@@ -53,8 +54,8 @@ def look_alikes(
     itself tell something of it. ``besides`` is the practice whose text this is.
     """
     session, reach = work.session, reach_of(work.clock, work.caller)
-    others = rows.shown(session, work.sig.id, reach=reach, besides=besides)
-    known = rows.folded_gists(session, others)
+    others = index.shown(session, work.sig.id, reach=reach, besides=besides)
+    known = index.folded_gists(session, others)
     found = most_alike(folded(gist_of(content)), known)
     loaded = texts(session, [each.practice_id for each in found])
     return tuple(LookAlike(loaded[e.practice_id, e.revision], e.score) for e in found)
@@ -68,12 +69,12 @@ def remember(db: Database) -> None:
     reach = Reach(person_id=0, own=EVERY_STATE, others=EVERY_STATE)
     with db.read() as session:
         for sig in sigs.all_sigs(session):
-            rows.folded_gists(session, rows.shown(session, sig.id, reach=reach))
+            index.folded_gists(session, index.shown(session, sig.id, reach=reach))
 
 
 def _page(work: Asked, query: Query, *, offset: int) -> Found:
     session, reach = work.session, reach_of(work.clock, work.caller)
-    total, matches = rows.find(
+    total, matches = index.find(
         session, work.sig.id, query, reach=reach, limit=PAGE, offset=offset
     )
     loaded = texts(session, [practice_id for practice_id, _ in matches])

@@ -6,14 +6,20 @@ from datetime import datetime, timedelta
 from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import TABLE, Permission, Role
-from bot.domain.practices.practice import GONE, Practice, PracticeEvent, PracticeStatus
+from bot.domain.practices import (
+    BEING_REVISED,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    Review,
+    ReviewKind,
+    ReviewState,
+)
+from bot.domain.practices.practice import GONE, PracticeEvent, change_of
 from bot.domain.practices.reviews import (
     NUDGE_DAYS,
     Candidate,
     Opinion,
-    Review,
-    ReviewKind,
-    ReviewState,
     choose,
     is_independent,
 )
@@ -279,3 +285,27 @@ def close(
 def _candidates(work: Work) -> tuple[Candidate, ...]:
     reviewers = TABLE[Permission.REVIEW_PRACTICE]
     return reviews.candidates(work.session, work.sig.id, reviewers)
+
+
+def save_version(
+    work: Work, before: Practice, content: PracticeContent, *, needed: int
+) -> Practice:
+    """Store a new version; a text that says the same is none, unless one was asked.
+
+    Whoever knows the text already is asked again; for a new edition, others in turn.
+    Nobody reviews an idea.
+    """
+    event = change_of(before.status)
+    if content == before.content and event is not PracticeEvent.RESUBMIT:
+        return before
+    practice = rows.revise(work.session, before, before.revise(content))
+    cancel_nudges(work, before)
+    note(work, event, practice)
+    if practice.status is PracticeStatus.IDEA:
+        return practice
+    if before.status in BEING_REVISED:
+        ask_reviewers(work, practice, needed=needed, before=before.revision)
+    else:
+        close(work, practice, before.revision)
+        ask_reviewers(work, practice, needed=needed)
+    return practice

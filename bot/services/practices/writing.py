@@ -9,19 +9,17 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.practices import (
-    BEING_REVISED,
     DEFAULT_REVIEWS,
     Attribution,
     Declaration,
     Idea,
     Practice,
     PracticeContent,
-    PracticeStatus,
     PublicationConsent,
     checks,
 )
 from bot.domain.practices.ideas import beginning
-from bot.domain.practices.practice import PracticeEvent, change_of
+from bot.domain.practices.practice import PracticeEvent
 from bot.domain.privacy import NOTICE_VERSION
 from bot.domain.references import Kind
 from bot.domain.sigs import Membership
@@ -35,7 +33,6 @@ from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs as sig_rows
 from storage import themes as theme_rows
-from storage.practices import versions
 
 Change = Callable[[PracticeContent], PracticeContent]
 Check = Callable[[PracticeContent], dict[str, str]]
@@ -51,7 +48,6 @@ class Choices:
 
     themes: tuple[Theme, ...]
     clusters: tuple[Cluster, ...]
-    licence: str
     drafts: tuple[Practice, ...]
     beginning: PracticeContent
 
@@ -64,7 +60,6 @@ def choices(work: Asked) -> Choices:
     return Choices(
         themes=theme_rows.themes(session, sig.id),
         clusters=cluster_rows.active(session, sig.id) if ask else (),
-        licence=sig.licence,
         drafts=rows.drafts_of(session, sig.id, who.person.id),
         beginning=begun(work, who.actor.cluster_id),
     )
@@ -258,29 +253,5 @@ def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
 
 def written(work: Asked, practice: Practice) -> PracticeContent:
     """Return what the caller has written of it and not sent yet, else its text."""
-    kept = versions.edit_of(work.session, practice.id, work.caller.person.id)
+    kept = rows.edit_of(work.session, practice.id, work.caller.person.id)
     return kept.content if kept else practice.content
-
-
-def save_version(
-    work: Asked, before: Practice, content: PracticeContent, *, needed: int
-) -> Practice:
-    """Store a new version; a text that says the same is none, unless one was asked.
-
-    Whoever knows the text already is asked again; for a new edition, others in turn.
-    Nobody reviews an idea.
-    """
-    event = change_of(before.status)
-    if content == before.content and event is not PracticeEvent.RESUBMIT:
-        return before
-    practice = rows.revise(work.session, before, before.revise(content))
-    telling.cancel_nudges(work, before)
-    telling.note(work, event, practice)
-    if practice.status is PracticeStatus.IDEA:
-        return practice
-    if before.status in BEING_REVISED:
-        telling.ask_reviewers(work, practice, needed=needed, before=before.revision)
-    else:
-        telling.close(work, practice, before.revision)
-        telling.ask_reviewers(work, practice, needed=needed)
-    return practice

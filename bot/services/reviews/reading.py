@@ -9,8 +9,14 @@ from sqlmodel import Session
 from bot.domain.clusters import Cluster
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
-from bot.domain.practices.practice import IN_REVIEW, Practice, PracticeStatus
-from bot.domain.practices.reviews import Review, ReviewState, remarks_of
+from bot.domain.practices import (
+    IN_REVIEW,
+    Practice,
+    PracticeStatus,
+    Review,
+    ReviewState,
+    remarks_of,
+)
 from bot.services.practices import telling
 from bot.services.practices.reading import of_group, require_editable
 from bot.services.told import tells
