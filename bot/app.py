@@ -34,7 +34,7 @@ from handlers import linked
 from handlers.sigs import look_around
 from storage.database import Database, open_database
 from templates.calendars.invitations import feed
-from templates.documents import checking
+from templates.documents import own_templates
 from templates.linked import Page
 
 logger = logging.getLogger(__name__)
@@ -319,7 +319,7 @@ def build(
     """
     if slack_url is not None:
         settings = settings.model_copy(update={"slack_api_url": slack_url})
-    custom = checking.load(settings.convenor_templates)
+    custom = own_templates.load(settings.convenor_templates)
     backups.upgrade(settings.database_url, clock, settings.convenor_backups)
     db = db or open_database(settings.database_url, clock=clock)
     workspaces = _workspaces(settings, db, clock)

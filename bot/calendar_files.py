@@ -15,8 +15,7 @@ from bot.delivery import RefusedError, refusals
 from bot.delivery.posting import history
 from bot.domain.clock import Clock
 from bot.domain.outbox import Message, MessageKind
-from bot.services import calls, outbox
-from bot.services.calendars import enclosing
+from bot.services import calendars, calls, outbox
 from bot.workspaces import Workspaces
 from storage.database import Database
 from templates.calendars.invitations import file_of
@@ -68,7 +67,7 @@ class FileCarrier:
         if message.kind is MessageKind.CALL_FILES:
             answers = calls.for_message(self.db, message)
             return call_files.files(answers) if answers else ()
-        found = enclosing.file_for_message(self.db, message, now=self.clock())
+        found = calendars.file_for_message(self.db, message, now=self.clock())
         if found is None:
             return ()
         content = file_of(found, mail_from=self.mail_from)

@@ -9,7 +9,7 @@ from pathlib import Path
 from bot import erasures, group_pages
 from bot.deps import Deps
 from bot.domain.sigs import Sig
-from bot.services import backups, retention
+from bot.services import backups, privacy
 from bot.services.upkeep import Upkeep, Work
 
 
@@ -30,7 +30,7 @@ class Chores(Upkeep):
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             partial(self._daily, "backup", back_up),
-            partial(self._daily, "sweep", partial(retention.sweep, *given, keeping)),
+            partial(self._daily, "sweep", partial(privacy.sweep, *given, keeping)),
         ):
             yield partial(self._in_turn, work)
 

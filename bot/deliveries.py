@@ -8,7 +8,7 @@ from bot.delivery import Delivery, worker_name
 from bot.domain.clock import Clock
 from bot.mail import LEASE as MAIL_LEASE
 from bot.mail import MailCarrier
-from bot.services.calendars import keys
+from bot.services import calendars
 from bot.settings import Settings
 from bot.workspaces import Workspaces
 from storage.database import Database
@@ -42,7 +42,7 @@ def make(
         worker=worker_name(),
         blocked={},
         lease=lease,
-        carriers={keys.FILE: files, keys.MAIL: mails},
+        carriers={calendars.FILE: files, calendars.MAIL: mails},
         by_mail=False,
     )
     return delivery, replace(

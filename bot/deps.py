@@ -10,7 +10,7 @@ from bot.domain.privacy import Keeping
 from bot.meter import Meter
 from bot.workspaces import Workspaces
 from storage.database import Database
-from templates.documents.custom import NONE, Custom
+from templates.documents.own_templates import NONE, Custom
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

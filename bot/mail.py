@@ -26,8 +26,7 @@ from bot.delivery import NotSentError, RefusedError
 from bot.domain.clock import Clock
 from bot.domain.mail_server import MailServer
 from bot.domain.outbox import Message, MessageKind
-from bot.services import letters
-from bot.services.calendars import enclosing
+from bot.services import calendars, letters
 from storage.database import Database
 from templates.letters import Head, Links, asking, letter
 
@@ -101,7 +100,7 @@ class MailCarrier:
             if said is None or links is None:
                 return None
             return asking(said, links, **head | {"to": links.box.address})
-        found = enclosing.mail_for_message(self.db, message, now=head["date"])
+        found = calendars.mail_for_message(self.db, message, now=head["date"])
         return (
             letter(found[0], links=links, **head | {"to": found[1]}) if found else None
         )

@@ -4,15 +4,15 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from bot.domain.errors import NotSavedError
-from bot.domain.whitepaper.incoming import decoded, read, rejected
+from bot.domain.whitepaper.markers import decoded, read, rejected
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
 from bot.services import pictures
 from bot.services.whitepaper import bases
 from storage.database import Database
 from templates import documents
-from templates.documents.custom import NONE, Custom
+from templates.documents.own_templates import NONE, Custom
 from templates.documents.pages import read_facts
-from templates.documents.word_reading import is_packed, snapshot_of
+from templates.documents.word import is_packed, snapshot_of
 
 _NO_MARK = (
     "This file does not say which draft it was made from. Export the newest one and "

@@ -28,35 +28,33 @@ from bot.services import (
     sigs,
     successions,
 )
-from bot.services.actions import carrying, digests, nudging, working
+from bot.services import calendars as enclosing
 from bot.services.actions import common as action_common
-from bot.services.calendars import enclosing
+from bot.services.actions import digests, nudging, showing, working
 from bot.services.meetings import listing, reminding, telling
 from bot.services.recommendations import rounds
 from bot.services.told import Told
-from bot.services.whitepaper import proposing, publishing, windows
+from bot.services.whitepaper import publishing, windows
 from storage.database import Database
+from templates import agendas as agenda_views
 from templates import calendars, notices, privacy
+from templates import calls as call_cards
+from templates import decisions as decision_views
+from templates import holding as thread
+from templates import minutes as minutes_views
+from templates import polls as poll_cards
+from templates import recommendations as advice
+from templates import reviews as review_messages
 from templates.actions import answers as action_answers
-from templates.actions import carried as action_carried
 from templates.actions import newforms as action_views
 from templates.actions import reminders as action_reminders
-from templates.agendas import lists as agenda_views
-from templates.calls import cards as call_cards
-from templates.decisions import cards as decision_views
-from templates.holding import cards as thread
 from templates.home import answers
 from templates.matching import asking
 from templates.meetings import notices as meeting_notices
-from templates.meetings import reminders
 from templates.members import messages as people
 from templates.messages import Post
-from templates.minutes import cards as minutes_views
-from templates.polls import cards as poll_cards
 from templates.practices import cards, imports, news, questions
-from templates.recommendations import cards as advice
-from templates.reviews import messages as review_messages
-from templates.sigs import notices as group_notices
+from templates.sigs import views as group_notices
 from templates.successions import messages as succession_views
 from templates.whitepaper import commenting as comments
 from templates.whitepaper import drafting, editions
@@ -132,11 +130,13 @@ def _reminder(db: Database, message: Message) -> Post | None:
     if found is None:
         return None
     if found.rung is Rung.SOON and (work := nudging.open_work(db, message)):
-        return action_reminders.with_open_work(reminders.reminder(found), work)
+        return action_reminders.with_open_work(meeting_notices.reminder(found), work)
     if found.rung is not Rung.AGENDA:
-        return reminders.reminder(found)
+        return meeting_notices.reminder(found)
     agenda = agendas.for_message(db, message)
-    return reminders.agenda(found, agenda_views.posted(agenda)) if agenda else None
+    return (
+        meeting_notices.agenda(found, agenda_views.posted(agenda)) if agenda else None
+    )
 
 
 RENDER: Mapping[MessageKind, Render] = {
@@ -175,7 +175,7 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.PRACTICE_IMPORTED: _told(
         practices.imported_for_message, imports.for_sponsor
     ),
-    MessageKind.PRACTICE_PROPOSAL: _told(proposing.for_message, news.proposal),
+    MessageKind.PRACTICE_PROPOSAL: _told(windows.for_message, news.proposal),
     MessageKind.REVIEW_ASKED: _review(review_messages.asked),
     MessageKind.REVIEW_NUDGE: _review(review_messages.nudge),
     MessageKind.REVIEW_OVER: _review(
@@ -209,7 +209,7 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.CHAIR_GONE: _told(members.chairless_for_message, people.chair_gone),
     MessageKind.MEETING_REMINDER: _reminder,
     MessageKind.MINUTES_MISSING: _told(
-        reminding.missing_minutes_for_message, reminders.missing_minutes
+        reminding.missing_minutes_for_message, meeting_notices.missing_minutes
     ),
     MessageKind.MEETING_FILE_NOTE: _told(enclosing.note_for_message, calendars.note),
     MessageKind.MEETING_ANSWERS: _again,
@@ -252,9 +252,9 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.ACTION_RECORDED: _told(actions.for_message, action_views.in_thread),
     MessageKind.ACTION_REFRESH: _told(actions.for_message, action_views.in_thread),
     MessageKind.ACTION_CHANGED: _told(working.for_notice, action_answers.notice),
-    MessageKind.ACTIONS_CARRIED: _told(carrying.for_message, action_carried.carried),
+    MessageKind.ACTIONS_CARRIED: _told(showing.for_message, action_reminders.carried),
     MessageKind.ACTIONS_TO_ASSIGN: _told(
-        carrying.to_assign_for_message, action_carried.to_assign
+        showing.to_assign_for_message, action_reminders.to_assign
     ),
     MessageKind.ACTION_REMINDER: _told(nudging.for_message, action_reminders.reminder),
     MessageKind.ACTION_REMINDER_REFRESH: _told(

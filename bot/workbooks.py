@@ -18,8 +18,7 @@ from bot.domain.spreadsheets import finding
 from bot.domain.spreadsheets.finding import MOST_COLUMNS, MOST_ROWS, TOO_LARGE, Sheet
 from templates.actions import files as action_tables
 from templates.documents.pages import Element, read_tree
-from templates.documents.word import require_available
-from templates.documents.word_reading import MAIN, is_packed, snapshot_of
+from templates.documents.word import MAIN, is_packed, require_available, snapshot_of
 from templates.practices import files as practice_tables
 from templates.practices import forms_outside
 

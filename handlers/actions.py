@@ -12,23 +12,16 @@ from slack_sdk.models.views import View
 from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, Draft
 from bot.domain.actions.listing import Filter, read_filter
-from bot.domain.actions.telling import Story, Worked
+from bot.domain.actions.states import Story, Worked
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, parse
 from bot.scopes import SAVE_ACTION_SHORTCUT
-from bot.services.actions import (
-    assigning,
-    digests,
-    linking,
-    recording,
-    showing,
-    understanding,
-    working,
-)
-from handlers import message_shortcuts as chosen
+from bot.services.actions import assigning, digests, recording, showing, working
+from handlers import shortcuts as chosen
 from handlers.asking import Ask, Asking
-from handlers.errors import is_on_home
 from handlers.listeners import Answer
+from handlers.memory import is_on_home
+from templates import holding as thread
 from templates.actions import (
     answers,
     cards,
@@ -39,7 +32,6 @@ from templates.actions import (
     reminders,
     words,
 )
-from templates.holding import cards as thread
 from templates.messages import Post
 
 COMMAND = "/action"
@@ -76,16 +68,16 @@ _STEPS: Mapping[str, _Step] = {
     words.SNOOZE: _SNOOZE,
     words.DUE: _DUE,
     words.ASSIGN: _ASSIGN,
-    words.LINK: _Step(linking.link, answers.linked, "to", forms.link),
+    words.LINK: _Step(working.link, answers.linked, "to", forms.link),
 }
-_UNLINK = _Step(linking.unlink, answers.linked, "to", forms.link)
+_UNLINK = _Step(working.unlink, answers.linked, "to", forms.link)
 _FORMS: Mapping[str, tuple[_Step, Callable[[Mapping[str, Any]], dict[str, Any]]]] = {
     forms.SNOOZE: (_SNOOZE, forms.read_snooze),
     forms.BLOCK: (_BLOCK, forms.read_text),
     forms.CANCEL: (_CANCEL, forms.read_text),
     forms.DUE: (_DUE, forms.read_due),
     forms.EVIDENCE: (_EVIDENCE, forms.read_text),
-    forms.LINK: (_Step(linking.relink, answers.linked), forms.read_links),
+    forms.LINK: (_Step(working.relink, answers.linked), forms.read_links),
     forms.ASSIGN: (_ASSIGN, forms.read_owner),
 }
 
@@ -173,7 +165,7 @@ def _propose(ask: Ask) -> None:
     """Show what a line says; what fits in no title is shown in the form."""
     body = ask.args.body
     # As Slack sent it: a mention is an account only before it is decoded.
-    found = ask.read(understanding.understand, typed=str(body.get("text") or ""))
+    found = ask.read(recording.understand, typed=str(body.get("text") or ""))
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
     helpers = len(found.draft.co_owners)
     if 0 < len(found.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
@@ -230,7 +222,7 @@ def _go_on(ask: Ask) -> None:
 
 def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
     """Return the form of a message, or the action item that it is already."""
-    found = ask.read(understanding.collect, said=said, source=source)
+    found = ask.read(recording.collect, said=said, source=source)
     if found.known is not None:
         return previews.known(found.known)
     problem, remark = previews.problem_of(found), previews.remark_of(found)

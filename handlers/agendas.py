@@ -8,9 +8,9 @@ from bot.domain.agendas import split
 from bot.domain.agendas.openings import Agenda, Choices
 from bot.services import agendas
 from handlers.asking import Ask, Asking
+from templates import agendas as views
 from templates import pages
-from templates.agendas import lists as views
-from templates.holding.cards import AGENDA
+from templates.holding import AGENDA
 from templates.messages import Post
 
 COMMAND = "/meeting"

@@ -11,7 +11,7 @@ from handlers.asking import Ask, Asking, Options
 from handlers.callers import NewcomerError, newcomer
 from handlers.errors import Work
 from handlers.listeners import Listeners, asked
-from templates.members import lists, messages, welcome
+from templates.members import forms, messages
 from templates.members.forms import About, read_about
 from templates.messages import paragraph
 
@@ -28,9 +28,9 @@ def register(on: Asking) -> None:
     listeners.newcomers(
         then=lambda args, error: _welcome(Ask(args, deps), error, asked(args))
     )
-    listeners.view(welcome.WELCOME, take=asks(_take_welcome), then=go_on)
-    listeners.view(welcome.NOT_LISTED, take=asks(_take_unlisted), then=go_on)
-    on.options(welcome.CLUSTER_SEARCH, take=_find_cluster)
+    listeners.view(forms.WELCOME, take=asks(_take_welcome), then=go_on)
+    listeners.view(forms.NOT_LISTED, take=asks(_take_unlisted), then=go_on)
+    on.options(forms.CLUSTER_SEARCH, take=_find_cluster)
     listeners.event("user_change", then=asks(_account_changed))
     on.action(messages.CHOOSE_CLUSTER, then=_choose)
     on.action(messages.ADD_CLUSTER, messages.DECLINE_CLUSTER, then=_decide)
@@ -47,7 +47,7 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
     """Open the welcome; ``wanted`` is what is done afterwards."""
     found = members.arrival(ask.deps.db, newcomer.origin)
     if found.cluster is not None and not found.shows_notice:
-        ask.tell(lists.speaks_already(found.cluster.name))
+        ask.tell(messages.speaks_already(found.cluster.name))
         return
     about = About(
         sig_id=found.sig.id,
@@ -55,7 +55,7 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
         zone=newcomer.zone,
         asked=wanted,
     )
-    view = welcome.view(
+    view = forms.view(
         about,
         group=found.sig.name,
         clusters=found.clusters if found.asks_cluster else None,
@@ -66,13 +66,13 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
 
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
-    return welcome.found(members.search_clusters(ask.deps.db, ask.origin, typed))
+    return forms.found(members.search_clusters(ask.deps.db, ask.origin, typed))
 
 
 def _take_welcome(ask: Ask) -> None:
-    chosen = welcome.read_chosen(ask.view)
+    chosen = forms.read_chosen(ask.view)
     if chosen.is_unlisted:
-        again = welcome.not_listed(read_about(ask.view))
+        again = forms.not_listed(read_about(ask.view))
         ask.args.ack(response_action="update", view=again)
     else:
         _join(ask, cluster_id=chosen.cluster_id)
@@ -106,12 +106,12 @@ def _go_on(ask: Ask, listeners: Listeners) -> None:
     if joined.has_changed or joined.has_proposed:
         voter = joined.voice.user_id if joined.voice else None
         is_new = joined.has_proposed
-        ask.tell(welcome.come_in(joined.cluster, voter=voter, has_proposed=is_new))
+        ask.tell(forms.come_in(joined.cluster, voter=voter, has_proposed=is_new))
     wanted = read_about(ask.view).asked
     if wanted:
         listeners.again(ask.args, wanted)
     elif wanted is not None:
-        ask.tell(paragraph(welcome.ASKED_AGAIN))
+        ask.tell(paragraph(forms.ASKED_AGAIN))
 
 
 def _decide(ask: Ask) -> None:

@@ -18,16 +18,9 @@ from bot.services.callers import Caller, Origin, require_permission
 from bot.services.work import UseCase
 from bot.slack_files import Parcel
 from handlers.callers import caller, is_in_modal, origin_of
-from handlers.errors import (
-    AnyView,
-    channel_of,
-    guarded,
-    is_private,
-    open_view,
-    tell,
-    update_view,
-)
+from handlers.errors import AnyView, guarded, is_private, open_view, tell, update_view
 from handlers.listeners import Answer, Listeners
+from handlers.memory import channel_of
 from templates import forms, growing
 from templates.forms import About
 from templates.messages import Post

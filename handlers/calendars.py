@@ -1,7 +1,8 @@
 """`/meeting calendar` and the button "Add to my calendar"."""
 
 from bot.domain.calendars import Feed
-from bot.services.calendars import feeds, giving
+from bot.services import calendars
+from bot.services.calendars import feeds
 from handlers.asking import Ask, Asking
 from templates import calendars as views
 
@@ -18,7 +19,7 @@ def register(on: Asking) -> None:
 
 def _typed(ask: Ask, text: str) -> None:
     if text:
-        ask.tell(views.on_its_way(ask.save(giving.take_named, text=text)))
+        ask.tell(views.on_its_way(ask.save(calendars.take_named, text=text)))
     elif ask.deps.public_url is None:
         ask.tell(views.no_address())
     else:
@@ -27,8 +28,8 @@ def _typed(ask: Ask, text: str) -> None:
 
 def _take(ask: Ask) -> None:
     meeting_id = int(ask.value)
-    ask = ask.of(giving.group_of(ask.deps.db, meeting_id))
-    ask.tell(views.on_its_way(ask.save(giving.take, meeting_id=meeting_id)))
+    ask = ask.of(calendars.group_of(ask.deps.db, meeting_id))
+    ask.tell(views.on_its_way(ask.save(calendars.take, meeting_id=meeting_id)))
 
 
 def _renew(ask: Ask) -> None:

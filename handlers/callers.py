@@ -18,7 +18,7 @@ from bot.domain.errors import (
 from bot.domain.permissions import Permission, may
 from bot.services import members
 from bot.services.members import Account, Caller, Origin, Profile
-from handlers.errors import channel_of, group_of, user_of
+from handlers.memory import channel_of, group_of, user_of
 
 logger = logging.getLogger(__name__)
 _UNKNOWN = (

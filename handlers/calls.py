@@ -6,8 +6,9 @@ from slack_sdk.models.views import View
 
 from bot.services import calls
 from handlers.asking import Ask, Asking
+from templates import calls as cards
 from templates import pages
-from templates.calls import cards, form
+from templates.calls import form
 from templates.calls.form import Form
 from templates.messages import Post
 

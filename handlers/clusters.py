@@ -4,8 +4,8 @@ from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
 from bot.domain.permissions import Permission
+from bot.domain.registers import Edited
 from bot.domain.registers.clusters import BLANK, ClusterCard
-from bot.domain.registers.edited import Edited
 from bot.services import clusters
 from handlers.asking import Ask, Asking
 from handlers.registers import Register, save

@@ -9,11 +9,11 @@ from bot.domain.references import Kind, is_reference, parse
 from bot.services import decisions
 from bot.services.actions import showing
 from handlers.asking import Ask, Asking
+from templates import decisions as cards
+from templates import holding as thread
 from templates import pages
 from templates.actions.cards import with_actions
-from templates.decisions import cards
 from templates.forms import About
-from templates.holding import cards as thread
 from templates.messages import Post
 
 COMMAND = "/decision"

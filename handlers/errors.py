@@ -19,6 +19,13 @@ from bot.domain.errors import (
     UnavailableError,
 )
 from handlers import memory
+from handlers.memory import (
+    channel_of,
+    group_of,
+    is_from_home,
+    is_on_home,
+    user_of,
+)
 from templates import messages
 from templates.text import cut, mrkdwn
 
@@ -145,30 +152,6 @@ def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None
         logger.warning("An answer was not shown: %s", error.response.get("error"))
 
 
-def user_of(body: Mapping[str, Any]) -> str | None:
-    """Return the Slack id of who typed or pressed."""
-    user: str | None = body.get("user_id") or (body.get("user") or {}).get("id")
-    return user
-
-
-def is_on_home(body: Mapping[str, Any]) -> bool:
-    """Whether something on App Home was pressed."""
-    return (body.get("view") or {}).get("type") == "home"
-
-
-def is_from_home(body: Mapping[str, Any]) -> bool:
-    """Whether it was pressed on App Home, or in a modal that was opened from there."""
-    return is_on_home(body) or bool(_meta_of(body).get("h"))
-
-
-def group_of(body: Mapping[str, Any]) -> int | None:
-    """Return the group that a view or message of ours names under "g"."""
-    message = (body.get("message") or {}).get("metadata") or {}
-    said = (message.get("event_payload") or {}).get("g")
-    group = _meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or said
-    return group if isinstance(group, int) else None
-
-
 def open_view(args: Args, view: View) -> None:
     """Open a modal, above the one that was used; a second delivery opens nothing.
 
@@ -262,16 +245,6 @@ def _has_responded(args: Args, post: messages.Post, *, instead: bool) -> bool:
     return answer.status_code == HTTPStatus.OK
 
 
-def channel_of(body: Mapping[str, Any]) -> str | None:
-    """Return the channel a payload comes from; a modal remembers where it began."""
-    if body.get("channel_id"):
-        return str(body["channel_id"])
-    if (body.get("channel") or {}).get("id"):
-        return str(body["channel"]["id"])
-    channel = _meta_of(body).get("c")
-    return str(channel) if channel else None
-
-
 def is_private(args: Args) -> bool:
     """Whether the message that was used is read by this person alone."""
     is_direct = (channel_of(args.body) or "").startswith("D")
@@ -302,11 +275,6 @@ def _is_told_in(
         logger.info("No ephemeral answer (%s); answering another way.", code)
         return False
     return True
-
-
-def _meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what a view of ours remembers."""
-    return memory.read((body.get("view") or {}).get("private_metadata"))
 
 
 def _from_home(body: Mapping[str, Any], meta: str | None) -> str:

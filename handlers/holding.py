@@ -4,7 +4,7 @@ from slack_sdk.models.views import View
 
 from bot.services import holding
 from handlers.asking import Ask, Asking
-from templates.holding import cards
+from templates import holding as cards
 from templates.messages import Post
 
 COMMAND = "/meeting"

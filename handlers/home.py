@@ -8,9 +8,10 @@ from bot.home_tabs import HomeTabs
 from bot.services import home
 from bot.services.callers import Caller, Origin
 from handlers.asking import Ask, Asking
-from handlers.errors import is_on_home, tell_directly
+from handlers.errors import tell_directly
 from handlers.listeners import Listeners
-from handlers.message_shortcuts import NOT_IN
+from handlers.memory import is_on_home
+from handlers.shortcuts import NOT_IN
 from templates.home import answers, buttons, short
 from templates.messages import paragraph
 

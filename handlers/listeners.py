@@ -17,15 +17,8 @@ from bot.meter import Meter
 from bot.services.callers import Caller
 from bot.slack_files import SharedFile
 from handlers.callers import NewcomerError
-from handlers.errors import (
-    Work,
-    channel_of,
-    guarded,
-    in_place,
-    is_on_home,
-    readable,
-    tell,
-)
+from handlers.errors import Work, guarded, in_place, readable, tell
+from handlers.memory import channel_of, is_on_home
 from templates import help as helps
 
 logger = logging.getLogger(__name__)

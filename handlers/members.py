@@ -13,7 +13,7 @@ from bot.services.members import Account
 from handlers.asking import Ask, Asking, Options
 from handlers.callers import account_of
 from handlers.listeners import Listeners
-from templates.members import forms, lists, messages
+from templates.members import forms, messages
 from templates.members.forms import About
 from templates.messages import Post, paragraph
 
@@ -26,17 +26,19 @@ _ONLY = 100
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "members", then=partial(_members, on.listeners))
-    on.action(lists.BEFORE, lists.AFTER, then=_turn)
-    on.action(lists.REMOVE, then=_remove)
-    on.action(lists.PUT_BACK, then=_put_back)
-    on.action(lists.LEAVE, then=_leave)
-    on.action(lists.CHANGE, then=lambda ask: _change(ask, None))
-    on.action(lists.CHANGE_ONE, then=lambda ask: _change(ask, ask.value))
+    on.action(messages.BEFORE, messages.AFTER, then=_turn)
+    on.action(messages.REMOVE, then=_remove)
+    on.action(messages.PUT_BACK, then=_put_back)
+    on.action(messages.LEAVE, then=_leave)
+    on.action(messages.CHANGE, then=lambda ask: _change(ask, None))
+    on.action(messages.CHANGE_ONE, then=lambda ask: _change(ask, ask.value))
     on.form(forms.WHO, take=lambda ask: _change_form(ask, str(ask.typed["person"])))
     on.form(forms.CHANGE, take=_take_change)
     on.options(forms.CLUSTER_FIND, take=_find_cluster)
-    on.action(lists.INVITE, then=_invite)
-    on.action(lists.INVITATION, then=lambda ask: _invite(ask, person_id=int(ask.value)))
+    on.action(messages.INVITE, then=_invite)
+    on.action(
+        messages.INVITATION, then=lambda ask: _invite(ask, person_id=int(ask.value))
+    )
     on.form(forms.INVITE, take=_take_invitation, whole=_whole_invitation)
     on.action(messages.EXTEND, then=_extend)
     on.action(messages.LET_END, then=_let_end)
@@ -52,12 +54,12 @@ def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
     user = account_in(str(ask.args.body.get("text") or ""))
     match word:
         case "show" | "remove" if user is None:
-            ask.tell(paragraph(lists.WHO_IS_MEANT))
+            ask.tell(paragraph(messages.WHO_IS_MEANT))
         case "show" | "remove":
             ask.tell(_about(ask, word, ask.read(members.id_of, user_id=str(user))))
         case "leave":
             ask.read(members.require_leavable)
-            ask.tell(lists.ask_to_leave(ask.who.sig))
+            ask.tell(messages.ask_to_leave(ask.who.sig))
         case "change":
             _change(ask, user)
         case "invite":
@@ -73,34 +75,34 @@ def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
 def _about(ask: Ask, word: str, person_id: int) -> Post:
     """Show the person that a command names, or ask before they are taken out."""
     if word == "show":
-        return lists.card(ask.read(members.shown, person_id=person_id))
-    return lists.ask_to_remove(ask.read(members.to_remove, person_id=person_id))
+        return messages.card(ask.read(members.shown, person_id=person_id))
+    return messages.ask_to_remove(ask.read(members.to_remove, person_id=person_id))
 
 
 def _list(ask: Ask, only: str, offset: int = 0) -> Post:
     roster = ask.read(members.listed, only=only)
-    return lists.listing(roster, ask.who.sig, offset=offset, only=only)
+    return messages.listing(roster, ask.who.sig, offset=offset, only=only)
 
 
 def _turn(ask: Ask) -> None:
-    offset, only = lists.read_page(ask.value)
+    offset, only = messages.read_page(ask.value)
     ask.tell(_list(ask, only, offset), instead=True)
 
 
 def _remove(ask: Ask) -> None:
     gone = ask.save(members.remove, person_id=int(ask.value))
-    ask.tell(lists.removed(gone), instead=True)
+    ask.tell(messages.removed(gone), instead=True)
 
 
 def _put_back(ask: Ask) -> None:
     back = ask.save(members.put_back, person_id=int(ask.value))
-    ask.tell(lists.changed(back), instead=True)
+    ask.tell(messages.changed(back), instead=True)
 
 
 def _leave(ask: Ask) -> None:
     of_group = ask.of(int(ask.value))
     of_group.save(members.leave)
-    ask.tell(lists.left(of_group.who.sig), instead=True)
+    ask.tell(messages.left(of_group.who.sig), instead=True)
 
 
 def _change(ask: Ask, user: str | None) -> None:
@@ -132,7 +134,7 @@ def _take_change(ask: Ask) -> Post:
         role=Role(typed.get("role") or ""),
         cluster_id=int(typed.get("cluster") or 0) or None,
     )
-    return lists.changed(changed)
+    return messages.changed(changed)
 
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
@@ -166,7 +168,7 @@ def _take_invitation(ask: Ask) -> Post:
     entry = ask.save(
         members.invite, account=account, version=about.version, typed=ask.typed
     )
-    return lists.invitation_stands(entry)
+    return messages.invitation_stands(entry)
 
 
 def _extend(ask: Ask) -> None:

@@ -1,4 +1,4 @@
-"""What a form of ours remembers from step to step, in its ``private_metadata``."""
+"""Where a request comes from, and what a form remembers of that from step to step."""
 
 import json
 from collections.abc import Mapping
@@ -34,7 +34,7 @@ def placed(
     known = read(meta)
     if not meta or known.get("c") not in {None, channel}:
         return meta
-    before = read((body.get("view") or {}).get("private_metadata"))
+    before = meta_of(body)
     place = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
     new = {name: said for name, said in place.items() if said and not known.get(name)}
     return keep(meta, new) if new else meta
@@ -48,6 +48,45 @@ def thread_of(body: Mapping[str, Any]) -> str | None:
     message, container = body.get("message") or {}, body.get("container") or {}
     thread = container.get("thread_ts") or message.get("thread_ts")
     if thread is None:
-        thread = read((body.get("view") or {}).get("private_metadata")).get("thread")
+        thread = meta_of(body).get("thread")
     is_head = thread in {container.get("message_ts"), message.get("ts")}
     return str(thread) if thread and not is_head else None
+
+
+def user_of(body: Mapping[str, Any]) -> str | None:
+    """Return the Slack id of who typed or pressed."""
+    user: str | None = body.get("user_id") or (body.get("user") or {}).get("id")
+    return user
+
+
+def is_on_home(body: Mapping[str, Any]) -> bool:
+    """Whether something on App Home was pressed."""
+    return (body.get("view") or {}).get("type") == "home"
+
+
+def is_from_home(body: Mapping[str, Any]) -> bool:
+    """Whether it was pressed on App Home, or in a modal that was opened from there."""
+    return is_on_home(body) or bool(meta_of(body).get("h"))
+
+
+def group_of(body: Mapping[str, Any]) -> int | None:
+    """Return the group that a view or message of ours names under "g"."""
+    message = (body.get("message") or {}).get("metadata") or {}
+    said = (message.get("event_payload") or {}).get("g")
+    group = meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or said
+    return group if isinstance(group, int) else None
+
+
+def channel_of(body: Mapping[str, Any]) -> str | None:
+    """Return the channel a payload comes from; a modal remembers where it began."""
+    if body.get("channel_id"):
+        return str(body["channel_id"])
+    if (body.get("channel") or {}).get("id"):
+        return str(body["channel"]["id"])
+    channel = meta_of(body).get("c")
+    return str(channel) if channel else None
+
+
+def meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
+    """Return what a view of ours remembers."""
+    return read((body.get("view") or {}).get("private_metadata"))

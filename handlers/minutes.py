@@ -12,10 +12,11 @@ from bot.services import holding, minutes, outlook
 from bot.slack_canvases import Made
 from handlers.asking import Ask, Asking
 from handlers.listeners import Rights
+from templates import minutes as cards
 from templates import uploads
-from templates.holding.cards import MINUTES
+from templates.holding import MINUTES
 from templates.messages import Post
-from templates.minutes import cards, document
+from templates.minutes import document
 
 COMMAND = "/meeting"
 _SAVE_AS = "Please save it as plain text in UTF-8."

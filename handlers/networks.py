@@ -4,7 +4,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.clusters import Network
 from bot.domain.permissions import Permission
-from bot.domain.registers.edited import Edited
+from bot.domain.registers import Edited
 from bot.domain.registers.networks import NetworkCard
 from bot.services import networks
 from handlers.asking import Ask, Asking

@@ -10,13 +10,14 @@ from bot.services import polls
 from bot.services.work import UseCase
 from handlers.asking import Ask, Asking
 from templates import pages
+from templates import polls as cards
 from templates.messages import Post
-from templates.polls import cards, form, words
+from templates.polls import form
 from templates.polls.form import Form
 
 COMMAND = "/meeting"
-_LEADS = {words.CLOSE: polls.close, words.CANCEL: polls.cancel}
-_FORMS = {words.DEADLINE: form.deadline, words.ZONE: form.zone}
+_LEADS = {cards.CLOSE: polls.close, cards.CANCEL: polls.cancel}
+_FORMS = {cards.DEADLINE: form.deadline, cards.ZONE: form.zone}
 
 
 def register(on: Asking) -> None:
@@ -26,10 +27,10 @@ def register(on: Asking) -> None:
     on.form(form.BALLOT, take=_take_ballot)
     on.form(form.NEW_DEADLINE, form.NEW_ZONE, take=_take_change)
     on.action(form.SUGGEST, form.MORE, then=_redraw)
-    on.action(words.ANSWER, then=_open_ballot)
-    on.action(words.SHOW, then=_show)
+    on.action(cards.ANSWER, then=_open_ballot)
+    on.action(cards.SHOW, then=_show)
     on.action(*_LEADS, then=_lead)
-    on.action(words.DECIDE, then=_decide)
+    on.action(cards.DECIDE, then=_decide)
     on.action(*_FORMS, then=_open_change)
     on.action(*pages.turns(cards.FEATURE), then=_turn)
 

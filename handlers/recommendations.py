@@ -12,13 +12,15 @@ from bot.domain.recommendations.rounds import (
     Standing,
 )
 from bot.domain.references import Kind, is_reference, parse
-from bot.services.recommendations import proposing, rounds, ruling
+from bot.services import recommendations
+from bot.services.recommendations import rounds
 from handlers.asking import Ask, Asking
 from handlers.errors import AnyView
 from templates import growing, pages
+from templates import recommendations as cards
 from templates.forms import About
 from templates.messages import Post
-from templates.recommendations import cards, forms
+from templates.recommendations import forms
 
 COMMAND = "/whitepaper"
 # The form that each of these buttons opens.
@@ -55,32 +57,32 @@ def _by_text(ask: Ask, text: str) -> None:
     if is_reference(text, Kind.RECOMMENDATION):
         _show(ask, text)
         return
-    themes, _ = ask.read(proposing.form)
+    themes, _ = ask.read(recommendations.form)
     ask.open(forms.words_form(ask.new(), themes, None, sig_id=ask.who.sig.id))
 
 
 def _list(ask: Ask) -> None:
-    ask.tell(cards.listing(ask.read(proposing.listed)))
+    ask.tell(cards.listing(ask.read(recommendations.listed)))
 
 
 def _turn(ask: Ask) -> None:
-    found = ask.read(proposing.listed)
+    found = ask.read(recommendations.listed)
     ask.tell(cards.listing(found, offset=int(ask.value)), instead=True)
 
 
 def _show(ask: Ask, name: str) -> None:
-    ask.tell(cards.card(ask.read(proposing.shown, text=name)))
+    ask.tell(cards.card(ask.read(recommendations.shown, text=name)))
 
 
 def _edit(ask: Ask) -> None:
     number, sig_id, _ = cards.read_button(ask.value)
-    themes, found = ask.of(sig_id).read(proposing.form, number=number)
+    themes, found = ask.of(sig_id).read(recommendations.form, number=number)
     if found is not None:
         ask.open(forms.words_form(_about(ask, found), themes, found, sig_id=sig_id))
 
 
 def _whole_words(ask: Ask) -> View:
-    themes, found = ask.read(proposing.form, number=ask.about.record_id or None)
+    themes, found = ask.read(recommendations.form, number=ask.about.record_id or None)
     view = forms.words_form(ask.about, themes, found, sig_id=ask.who.sig.id)
     return growing.remembering(view, ask.view)
 
@@ -88,10 +90,10 @@ def _whole_words(ask: Ask) -> View:
 def _take_words(ask: Ask) -> Post | AnyView:
     about, typed = ask.about, ask.typed
     if not about.record_id:
-        made = ask.save(proposing.propose, nonce=about.nonce, typed=typed)
+        made = ask.save(recommendations.propose, nonce=about.nonce, typed=typed)
         return cards.proposed(made)
     found = ask.save(
-        proposing.edit,
+        recommendations.edit,
         number=about.record_id,
         version=about.version,
         typed=typed,
@@ -158,7 +160,7 @@ def _take_ruling(ask: Ask) -> Post | View:
         other=parse(other, Kind.RECOMMENDATION) if other else None,
         seen=forms.read_seen(ask.view),
     )
-    found = ask.save(ruling.rule, number=ask.about.record_id, ruling=wanted)
+    found = ask.save(rounds.rule, number=ask.about.record_id, ruling=wanted)
     return cards.card(found.standing) if found.is_done else _again(ask, found)
 
 
@@ -167,7 +169,7 @@ def _reopen(ask: Ask) -> None:
     now = found.proposed
     wanted = Ruling(status=RecommendationStatus.PROPOSED, version=now.version)
     number = now.recommendation.number
-    opened = of_group.save(ruling.rule, number=number, ruling=wanted)
+    opened = of_group.save(rounds.rule, number=number, ruling=wanted)
     ask.tell(cards.card(opened.standing), instead=ask.is_private)
 
 
@@ -175,7 +177,7 @@ def _pressed(ask: Ask) -> tuple[Ask, Standing]:
     """Return the recommendation of a button, and the request about its group."""
     number, sig_id, _ = cards.read_button(ask.value)
     of_group = ask.of(sig_id)
-    return of_group, of_group.read(proposing.shown, text=number)
+    return of_group, of_group.read(recommendations.shown, text=number)
 
 
 def _about(ask: Ask, found: Proposed) -> About:

@@ -7,7 +7,7 @@ from typing import Any, Generic, TypeVar
 
 from slack_sdk.models.views import View
 
-from bot.domain.registers.edited import Card, Edited
+from bot.domain.registers import Card, Edited
 from bot.services import registers
 from bot.services.work import UseCase
 from handlers.asking import Ask, Asking

@@ -11,7 +11,7 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.outside import Outside, Reading
 from bot.domain.practices.outside.answers import Place, Problem
 from bot.domain.returned import Change, Returned, is_table
-from bot.domain.whitepaper.incoming import require_size
+from bot.domain.whitepaper.markers import require_size
 from bot.services import exchange, practices
 from bot.services.actions import returning, showing
 from bot.slack_files import SharedFile
@@ -21,7 +21,6 @@ from templates import returned as views
 from templates.actions import files as action_tables
 from templates.messages import Post, read_value
 from templates.practices import files as practice_files
-from templates.practices import returned as practice_tables
 
 
 def register(on: Asking) -> None:
@@ -43,7 +42,7 @@ def register(on: Asking) -> None:
 def _is_known(data: bytes) -> bool:
     is_practices = is_table(data, practice_files.COLUMNS)
     is_actions = action_tables.is_known(data)
-    return is_practices or is_actions or practice_tables.is_exchange(data)
+    return is_practices or is_actions or practice_files.is_exchange(data)
 
 
 def _look(ask: Ask, file: SharedFile, file_id: str) -> Post:
@@ -91,10 +90,10 @@ def _read(ask: Ask, file: SharedFile) -> Returned:
         return action_tables.read(file.data, known.found, names, today=known.today)
     themes = ask.read(practices.choices).themes
     numbered = ask.read(practices.listed)
-    if practice_tables.is_exchange(file.data):
+    if practice_files.is_exchange(file.data):
         records = exchange.practices_in(*ask.deps.given, caller=ask.who, data=file.data)
-        return practice_tables.compare(records, numbered, themes)
-    return practice_tables.read(file.data, numbered, themes)
+        return practice_files.compare(records, numbered, themes)
+    return practice_files.read(file.data, numbered, themes)
 
 
 def _doubts(ask: Ask, change: Change) -> Iterator[Problem | str]:

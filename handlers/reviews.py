@@ -8,10 +8,10 @@ from bot.services import reviews
 from bot.services.reviews import Sent
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, has_moved_on, pressed
+from templates import reviews as views
 from templates.messages import Post
 from templates.practices import buttons
 from templates.practices.buttons import Target
-from templates.reviews import messages as views
 
 
 def register(on: Asking) -> None:

@@ -9,7 +9,7 @@ from slack_bolt import Args
 from bot import slack_files
 from bot.deps import Deps
 from bot.domain.permissions import Permission
-from bot.domain.whitepaper.incoming import require_size
+from bot.domain.whitepaper.markers import require_size
 from bot.services import practices
 from bot.services.callers import require_permission
 from handlers.asking import Asking

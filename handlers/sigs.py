@@ -25,7 +25,7 @@ from bot.workspaces import Workspace
 from handlers.asking import Ask, Asking, Options
 from handlers.callers import profile_of
 from handlers.errors import Work
-from templates.sigs import form, inputs, views
+from templates.sigs import form, views
 from templates.sigs.form import Form
 
 COMMAND = "/sig"
@@ -66,7 +66,7 @@ def register(on: Asking) -> None:
     listeners.action(views.FOUND, then=asks(partial(_set_up, is_new=True)))
     listeners.action(views.MOVE, then=asks(_move))
     listeners.action(views.TAKE_OVER, then=asks(_take_over))
-    on.options(inputs.ZONE, take=_find_zone)
+    on.options(form.ZONE, take=_find_zone)
     on.action(views.CHANGE, then=_change)
     on.action(form.OVERVIEW, then=_show_settings)
     on.form(*form.SETTINGS, take=_take_settings)
@@ -126,7 +126,7 @@ def _take_over(ask: Ask) -> None:
 
 
 def _find_zone(_: Ask, typed: str) -> Options:
-    return [inputs.zone_option(each).to_dict() for each in setup.find_zones(typed)]
+    return [form.zone_option(each).to_dict() for each in setup.find_zones(typed)]
 
 
 def _take_step(ask: Ask) -> None:

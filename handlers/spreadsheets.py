@@ -11,7 +11,7 @@ from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.spreadsheets.columns import Kind, Told
 from bot.domain.spreadsheets.finding import Sheet
 from bot.domain.whitepaper import digest
-from bot.domain.whitepaper.incoming import require_size
+from bot.domain.whitepaper.markers import require_size
 from bot.services import unsent
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking

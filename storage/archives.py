@@ -22,7 +22,7 @@ import sqlalchemy as sa
 from sqlmodel import Session
 
 from bot.domain.errors import ConvenorError
-from bot.domain.exchange.tables import cell
+from bot.domain.tables import cell
 from storage import migrate
 from storage.privacy import register
 from storage.tables import metadata

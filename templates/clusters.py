@@ -16,9 +16,9 @@ from bot.domain.clusters import (
 from bot.domain.countries import COUNTRIES
 from bot.domain.languages import LANGUAGES
 from bot.domain.records import asked
+from bot.domain.registers import Edited
 from bot.domain.registers import clusters as rules
 from bot.domain.registers.clusters import ClusterCard, ClusterList, is_former
-from bot.domain.registers.edited import Edited
 from templates import fields, forms, pages, registers
 from templates.documents.words import count
 from templates.forms import About

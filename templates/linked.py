@@ -7,7 +7,7 @@ from typing import NamedTuple
 from bot.domain.calls import Standing
 from bot.domain.polls import Sheet
 from bot.domain.practices import outside
-from bot.domain.practices.ideas import Question
+from bot.domain.practices.beginning import Question
 from bot.domain.privacy import Choices
 from bot.domain.rsvps import Replies
 from templates import labels, site

@@ -6,7 +6,7 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Network, NetworkKind, NetworkScope, Relation
-from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers import Edited, Shelf
 from bot.domain.registers.networks import NetworkCard
 from templates import forms, registers
 from templates.forms import About

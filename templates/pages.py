@@ -78,8 +78,8 @@ def read_page(value: str) -> tuple[int, int]:
     Raises:
         ValueError: it is not what a button of ours says.
     """
-    record_id, offset = value.split(":")
-    return int(record_id), max(0, int(offset))
+    record_id, _, offset = value.partition(":")
+    return int(record_id), max(0, int(offset or 0))
 
 
 def row(text: str, action_id: str, record_id: int) -> SectionBlock:

@@ -9,7 +9,7 @@ from slack_sdk.models.views import View
 from bot.domain.clusters import Cluster, Network
 from bot.domain.countries import COUNTRIES
 from bot.domain.records import Address, Country, Day, asked, declared
-from bot.domain.registers.edited import Card, Edited, Shelf
+from bot.domain.registers import Card, Edited, Shelf
 from templates import fields, forms, pages
 from templates.documents.words import count
 from templates.forms import About

@@ -8,8 +8,8 @@ from enum import StrEnum
 from typing import Any, NamedTuple
 
 from bot.domain.errors import UnavailableError
-from bot.domain.exchange.tables import cell
 from bot.domain.reports import ClusterYear, Figures, YearReport
+from bot.domain.tables import cell
 from templates import charts
 from templates.charts import Panel, Series
 from templates.documents.words import count, country, long_date

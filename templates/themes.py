@@ -6,7 +6,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Theme
-from bot.domain.registers.edited import Edited, Shelf
+from bot.domain.registers import Edited, Shelf
 from bot.domain.registers.themes import FIRST, ThemeCard, ThemeUse, current_place
 from templates import forms, pages, registers
 from templates.documents.words import count

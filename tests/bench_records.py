@@ -11,8 +11,7 @@ from who_may.building import build
 from who_may.scene import Scene, clock
 
 from bot.domain.outbox import MessageKind
-from bot.domain.whitepaper.editions import Format
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Format, Publication
 from bot.services import privacy
 from bot.services.whitepaper.commenting import say
 from bot.services.work import Asked

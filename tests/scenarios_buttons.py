@@ -14,7 +14,7 @@ import handlers
 from bot.app import Convenor
 from bot.domain.outbox import MessageState
 from bot.playground.delivery import payloads
-from bot.playground.delivery.records import COMMAND, INTERACTIVE
+from bot.playground.delivery.courier import COMMAND, INTERACTIVE
 from bot.playground.records import Message, View
 from bot.playground.schema import elements
 from bot.playground.server import Playground

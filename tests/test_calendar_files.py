@@ -12,7 +12,7 @@ from bot.calendar_files import FileCarrier
 from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.playground.server import Playground
-from bot.services.calendars import giving, keys
+from bot.services import calendars
 from bot.workspaces import Only
 from storage import members, outbox
 from storage.tables import OutboxRow
@@ -66,7 +66,7 @@ def started(slack, database, clock, name="first"):
         clock=clock,
         workspaces=Only(client, bot_user_id=bot_user),
     )
-    return a_worker(database, clock, client, {keys.FILE: files}, name)
+    return a_worker(database, clock, client, {calendars.FILE: files}, name)
 
 
 def uploads(slack, channel=CHANNEL):
@@ -96,7 +96,7 @@ def states(database, kind=MessageKind.MEETING_FILE):
 
 def press(database, clock, group, meeting, user="UMEMBER"):
     who = a_caller(database, group.sig, Role.MEMBER, user)
-    return giving.take(database, clock, caller=who, meeting_id=meeting.id)
+    return calendars.take(database, clock, caller=who, meeting_id=meeting.id)
 
 
 def test_the_file_is_in_the_thread_of_the_announcement(slack, group, worker, database):

@@ -7,13 +7,12 @@ from typing import Annotated
 import typer
 
 from bot.cli import forms, keeping
-from bot.cli.files import read_up_to
-from bot.cli.opening import DatabaseUrl, Group, echo, opened
+from bot.cli.opening import DatabaseUrl, Group, echo, opened, read_up_to
 from bot.domain import encodings
 from bot.domain.clock import system_clock
 from bot.domain.errors import UnavailableError
 from bot.domain.exchange import sheets
-from bot.domain.exchange.decoding import MAX_BYTES
+from bot.domain.exchange.reading import MAX_BYTES
 from bot.domain.spreadsheets.columns import Kind
 from bot.services import backups, exchange, sigs
 from bot.settings import load_database_url, load_without_slack

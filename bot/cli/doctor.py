@@ -25,7 +25,7 @@ from bot.mail import connected
 from bot.settings import Settings, SettingsError
 from storage import migrate
 from storage.database import open_database
-from templates.documents import checking
+from templates.documents import own_templates
 
 # Slack refuses signatures that are older than five minutes.
 _MAX_SKEW_SECONDS = 120
@@ -94,7 +94,7 @@ def _templates(settings: Settings) -> Iterator[Finding]:
     if folder is None:
         return
     try:
-        custom = checking.load(folder)
+        custom = own_templates.load(folder)
     except ConvenorError as error:
         yield Finding("Templates of the white paper", str(error))
         return

@@ -9,8 +9,7 @@ from typing import Annotated
 import typer
 
 from bot import spreadsheets, workbooks
-from bot.cli.files import read_up_to
-from bot.cli.opening import DatabaseUrl, Group, Yes, echo, opened
+from bot.cli.opening import DatabaseUrl, Group, Yes, echo, opened, read_up_to
 from bot.domain import returned
 from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
@@ -20,7 +19,7 @@ from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.returned import Returned
 from bot.domain.sigs import Sig
 from bot.domain.spreadsheets.columns import Kind, Told
-from bot.domain.whitepaper.incoming import MAX_BYTES
+from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.services import exchange, practices, sigs
 from bot.services.actions import common
 from bot.services.members import today
@@ -37,7 +36,6 @@ from templates.actions import files as action_tables
 from templates.practices import files as practice_files
 from templates.practices import forms_outside
 from templates.practices import imports as views
-from templates.practices import returned as practice_tables
 
 commands = typer.Typer(
     help="Practices from people without Slack.", no_args_is_help=True
@@ -207,4 +205,4 @@ def _read_returned(db: Database, sig: Sig, data: bytes) -> Returned:
             found = common.shown(session, sig.id, items, who=who)
             return action_tables.read(data, found, who.names, today=day)
         listed = practice_rows.numbered(session, sig.id)
-    return practice_tables.read(data, listed, practices.form_for(db, sig.id)[0])
+    return practice_files.read(data, listed, practices.form_for(db, sig.id)[0])

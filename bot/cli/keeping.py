@@ -10,7 +10,7 @@ import typer
 from bot.cli.opening import DatabaseUrl, Yes, opened
 from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
-from bot.services import backups, retention
+from bot.services import backups, privacy
 from bot.settings import load_database_url, load_without_slack
 from storage import archives, migrate, sigs
 from storage.database import open_database
@@ -77,7 +77,7 @@ def sweep(
 ) -> None:
     """Delete what has been kept long enough, as the bot does each night."""
     keeping = load_without_slack().keeping
-    do = retention.over if dry_run else retention.sweep
+    do = privacy.over if dry_run else privacy.sweep
     with opened(database_url) as database:
         for sig, counts in do(database, system_clock, keeping).items():
             typer.echo(f"{sig.name}, {'would be ' if dry_run else ''}deleted:")
@@ -102,13 +102,13 @@ def erase(
                 f"Please give the number of a group. There are: {listed}"
             )
         (sig,) = meant
-        typer.echo(f"{sig.name}: {_counted(retention.rows_of(database, sig))}")
+        typer.echo(f"{sig.name}: {_counted(privacy.rows_of(database, sig))}")
         typer.echo("Messages in Slack, backups and people of other groups stay.")
         typer.echo(f"To keep a copy: convenor export DIR --everything --sig {sig.id}")
         if not (yes or typer.confirm("Delete it for good?")):
             typer.echo("Nothing was deleted.")
             return
-        retention.erase_group(database, sig)
+        privacy.erase_group(database, sig)
     typer.echo("Deleted. If CONVENOR_CHANNEL names its channel, take that out of .env.")
 
 

@@ -1,12 +1,13 @@
-"""What the commands without Slack share: which database, and which group in it."""
+"""What the commands without Slack share: which database, which group, and files."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
-from bot.domain.errors import NotFoundError
+from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.sigs import Sig
 from bot.services import sigs
 from bot.settings import load_database_url
@@ -48,3 +49,32 @@ def echo(lines: Iterable[object]) -> None:
     """Print each on a line of its own."""
     for line in lines:
         typer.echo(line)
+
+
+def read_up_to(file: Path, most: int) -> bytes:
+    """Return a file's bytes, and one more than ``most`` where it is larger.
+
+    Raises:
+        ConvenorError: it cannot be read.
+    """
+    try:
+        with file.open("rb") as opened:
+            return opened.read(most + 1)
+    except OSError as error:
+        reason = (error.strerror or str(error)).lower()
+        raise ConvenorError(f"{file} cannot be read: {reason}.") from None
+
+
+def write_all(folder: Path, files: Mapping[str, bytes]) -> list[Path]:
+    """Write files into a folder, which is made; return their paths.
+
+    Raises:
+        ConvenorError: it cannot be written.
+    """
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+        for name, content in files.items():
+            (folder / name).write_bytes(content)
+    except OSError as error:
+        raise ConvenorError(f"{folder} cannot be written: {error.strerror}.") from None
+    return [folder / name for name in files]

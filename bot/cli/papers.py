@@ -9,8 +9,15 @@ from typing import Annotated
 import typer
 
 from bot import redrafting
-from bot.cli.files import read_up_to, write_all
-from bot.cli.opening import DatabaseUrl, Group, Yes, echo, group_in
+from bot.cli.opening import (
+    DatabaseUrl,
+    Group,
+    Yes,
+    echo,
+    group_in,
+    read_up_to,
+    write_all,
+)
 from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.pictures import ALT_LIMIT, Picture, name_of
@@ -18,9 +25,8 @@ from bot.domain.pictures import MAX_BYTES as PICTURE_BYTES
 from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.editions import Format
-from bot.domain.whitepaper.incoming import MAX_BYTES
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Format, Publication
+from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.services import pictures as brought
 from bot.services import whitepaper
 from bot.services.members import today
@@ -28,7 +34,7 @@ from bot.services.whitepaper import importing
 from bot.settings import load_templates_folder
 from storage.database import Database
 from templates import documents
-from templates.documents import checking, pictures, publications
+from templates.documents import own_templates, pictures, publications
 from templates.documents.photos import made_small
 from templates.whitepaper import imports as views
 
@@ -113,7 +119,7 @@ def drafted(
 ) -> tuple[documents.Draft, Sequence[Picture]]:
     """Return the paper, with the logo and the pictures of its practices."""
     snapshot = whitepaper.material_of(database, sig.id)
-    custom = checking.load(load_templates_folder())
+    custom = own_templates.load(load_templates_folder())
     # Without a date it is the group's own day, as in Slack.
     day = as_of or today(system_clock, sig)
     paper = documents.draft(snapshot, as_of=day, custom=custom, draw=pictures.draw)
@@ -159,7 +165,7 @@ def import_draft(
     """
     with group_in(database_url, sig) as (database, chosen):
         data = read_up_to(file, MAX_BYTES)
-        custom = checking.load(load_templates_folder())
+        custom = own_templates.load(load_templates_folder())
         data, notes = redrafting.received(database, chosen.id, data, custom)
         looked = importing.look_for(
             database, chosen, file_name=file.name, data=data, notes=notes

@@ -5,8 +5,7 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.files import write_all
-from bot.cli.opening import DatabaseUrl, Group, echo, group_in
+from bot.cli.opening import DatabaseUrl, Group, echo, group_in, write_all
 from bot.domain.clock import system_clock
 from bot.services import reports
 from templates import reports as views

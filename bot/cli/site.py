@@ -6,8 +6,7 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.files import write_all
-from bot.cli.opening import DatabaseUrl, Group, group_in
+from bot.cli.opening import DatabaseUrl, Group, group_in, write_all
 from bot.cli.papers import drafted
 from bot.domain.errors import ConvenorError
 from bot.services.whitepaper import drafting

@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import Annotated, NamedTuple
 
 from bot.domain.records import Column
-from bot.domain.references import Kind, label
+from bot.domain.references import Kind
 
 # A message that is this late says so to its readers.
 LATE = timedelta(minutes=10)
@@ -228,11 +228,6 @@ def minutes_of(key: str) -> int | None:
     """Return how long before its meeting a reminder with this key comes."""
     match = _REMINDER.match(key)
     return int(match["minutes"]) if match else None
-
-
-def name_of(subject: Subject | None, number: int | None) -> str:
-    """Return the name people say for what a message is about."""
-    return label(subject.kind, number) if subject and number else ""
 
 
 class Absence(NamedTuple):

@@ -14,8 +14,8 @@ from typing import Any
 from bot.domain import dates, tables
 from bot.domain.encodings import PAGES, decode
 from bot.domain.errors import InvalidInputError
-from bot.domain.exchange.tables import cell, unguarded
 from bot.domain.practices.outside.answers import Given, Place, Problem
+from bot.domain.tables import cell, unguarded
 from bot.domain.text import normalise
 
 # Which text of a record a row was written from.

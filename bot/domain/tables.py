@@ -7,10 +7,12 @@ order do no harm.
 
 import csv
 import io
+import json
 import re
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
+from typing import Any
 
 _SEPARATORS = ";,\t|"
 # The names stand among the first rows and columns.
@@ -98,3 +100,33 @@ def _most(
     """Return which line has the most names, and how many."""
     met = [sum(map(is_name, cells)) for cells in lines]
     return (met.index(max(met)), max(met)) if met else (0, 0)
+
+
+# A spreadsheet takes a cell that begins with one of these for a formula
+# (https://owasp.org/www-community/attacks/CSV_Injection). Where the list separator is
+# a semicolon or a tab the spreadsheet may cut our cells there, so what follows a
+# separator or a line break within a cell is guarded too.
+# White space and full-width signs are folded by some spreadsheets.
+_SPACE = r"[^\S\t\r\n]*"
+_FORMULA = re.compile(
+    rf"(^|[,;\t\r\n])({_SPACE}(?:\"{_SPACE})?)(?=[=+\-@\t\r\uff1d\uff0b\uff0d\uff20])"
+)
+_GUARDED = re.compile(_FORMULA.pattern.replace("(?=", "'(?="))
+
+
+def cell(value: Any) -> str:
+    """Return a value as the text of a cell that no spreadsheet takes for a formula."""
+    if value is None:
+        return ""
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if isinstance(value, list) and all(isinstance(item, str) for item in value):
+        value = "; ".join(value)
+    if isinstance(value, list | Mapping):
+        value = json.dumps(value, ensure_ascii=False)
+    return _FORMULA.sub(r"\1\2'", str(value))
+
+
+def unguarded(text: str) -> str:
+    """Return what a cell said before it was kept from being a formula."""
+    return _GUARDED.sub(r"\1\2", text)

@@ -5,7 +5,7 @@ https://docs.slack.dev/reference/events
 
 from typing import Any
 
-from bot.playground.delivery.records import Delivery
+from bot.playground.delivery.courier import Delivery
 from bot.playground.records import Channel, Json, User
 from bot.playground.site import Site
 

@@ -12,8 +12,7 @@ from starlette.routing import BaseRoute
 
 from bot.playground import schema
 from bot.playground.admin import Admin
-from bot.playground.delivery.courier import Courier
-from bot.playground.delivery.records import Carrier, Delivery
+from bot.playground.delivery.courier import Carrier, Courier, Delivery
 from bot.playground.delivery.sockets import Sockets
 from bot.playground.delivery.webhooks import Webhooks
 from bot.playground.faults import Faults

@@ -6,8 +6,7 @@ import time
 from dataclasses import dataclass, field
 
 from bot.playground import manifest
-from bot.playground.delivery.courier import Courier
-from bot.playground.delivery.records import Delivery
+from bot.playground.delivery.courier import Courier, Delivery
 from bot.playground.delivery.sockets import Sockets
 from bot.playground.methods import SlackError
 from bot.playground.records import Channel, File, Json

@@ -10,12 +10,12 @@ from bot.domain.errors import InvalidTransitionError, NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.permissions import Permission, Role
 from bot.domain.quorum import Count
+from bot.domain.registers import Edited
 from bot.domain.registers.clusters import ordered
-from bot.domain.registers.edited import Edited
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Sig
-from bot.services.meetings import common
-from bot.services.meetings.common import asked, invited, numbered
+from bot.services import meetings as common
+from bot.services.meetings import asked, invited, numbered
 from bot.services.rsvps import forecast_of
 from bot.services.work import Asked, reads, saves
 from storage import attendance as rows

@@ -6,10 +6,10 @@ from bot.domain import names
 from bot.domain.clusters import Cluster, Network
 from bot.domain.errors import NotFoundError
 from bot.domain.permissions import Permission
+from bot.domain.registers import Edited
 from bot.domain.registers import clusters as rules
+from bot.domain.registers import find as find_in
 from bot.domain.registers.clusters import ClusterCard, ClusterList
-from bot.domain.registers.edited import Edited
-from bot.domain.registers.edited import find as find_in
 from bot.domain.registers.typed import Typed, Values
 from bot.services.registers import added_before
 from bot.services.work import Asked, reads, saves

@@ -11,7 +11,7 @@ from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
-from bot.domain.actions.telling import changed
+from bot.domain.actions.states import changed
 from bot.domain.clock import Clock
 from bot.domain.errors import (
     ConvenorError,
@@ -21,11 +21,10 @@ from bot.domain.errors import (
 )
 from bot.domain.exchange import sheets
 from bot.domain.exchange.completing import Difference, compare, complete, doubts
-from bot.domain.exchange.decoding import MAX_BYTES, decode
 from bot.domain.exchange.documents import REFERS_TO, Document, Entry, keys_of, write
 from bot.domain.exchange.group import SigRecord
 from bot.domain.exchange.practices import PracticeRecord
-from bot.domain.exchange.reading import read
+from bot.domain.exchange.reading import MAX_BYTES, decode, read
 from bot.domain.exchange.shapes import Json, written
 from bot.domain.exchange.work import ActionRecord
 from bot.domain.permissions import Permission

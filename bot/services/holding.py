@@ -12,10 +12,9 @@ from bot.domain.minutes import Done, Note, Noted, Present, Record
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, parse
-from bot.domain.registers.edited import Edited
+from bot.domain.registers import Edited
 from bot.services.agendas import carrying
-from bot.services.meetings import reminding
-from bot.services.meetings.common import asked, count_of, invited, numbered, told
+from bot.services.meetings import asked, count_of, invited, numbered, reminding, told
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as action_rows

@@ -15,12 +15,10 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.outlook import Outlook
 from bot.domain.permissions import Permission
 from bot.domain.polls import PollState
-from bot.domain.practices.ideas import is_time
+from bot.domain.practices.beginning import is_time
 from bot.domain.whitepaper import digest
-from bot.services import outlook
-from bot.services.calendars import enclosing, keys
+from bot.services import calendars, calls, outlook
 from bot.services.callers import Caller
-from bot.services.calls import planning as calls
 from bot.services.practices.questions import about
 from bot.services.work import Asked, Work
 from storage import mailboxes, outbox, polls, practices, rsvps, sigs
@@ -45,7 +43,7 @@ def write(work: Work, person_id: int, purpose: Purpose) -> None:
 def welcome(work: Work, person_id: int) -> None:
     """Send somebody who has just agreed the meetings that the others know."""
     if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
-        enclosing.catch_up(work, Guest(member=box.member, email=box.address))
+        calendars.catch_up(work, Guest(member=box.member, email=box.address))
 
 
 def plan_all(db: Database, clock: Clock) -> None:
@@ -70,7 +68,7 @@ def mailbox_of(db: Database, message: Message) -> Mailbox | None:
     """Return where an e-mail goes."""
     with db.read() as session:
         found = mailboxes.of_group(session, message.sig_id)
-    return found.get(keys.person_of(message.recipient))
+    return found.get(calendars.person_of(message.recipient))
 
 
 def for_message(db: Database, message: Message, *, now: datetime) -> Letter | None:
@@ -164,7 +162,7 @@ def _message(work: Work, box: Mailbox, matter: Matter, stamp: str) -> Message:
         kind=MessageKind.LETTER,
         sig_id=work.sig.id,
         object_id=matter.about,
-        recipient=keys.mailbox(person_id),
+        recipient=calendars.mailbox(person_id),
         due_at=work.now,
         not_after=matter.until,
     )

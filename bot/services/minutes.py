@@ -14,11 +14,10 @@ from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.minutes import Answer, Answered, Approval, Record, TakesIn, Version
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import TABLE, Permission
-from bot.domain.registers.edited import Edited
+from bot.domain.registers import Edited
 from bot.domain.text import normalise_line
 from bot.services.holding import record_of, say
-from bot.services.meetings import reminding
-from bot.services.meetings.common import numbered, told
+from bot.services.meetings import numbered, reminding, told
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings as meeting_rows

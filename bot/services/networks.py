@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from bot.domain.clusters import Network
 from bot.domain.permissions import Permission, Role
+from bot.domain.registers import Edited
 from bot.domain.registers import clusters as cluster_rules
 from bot.domain.registers import networks as rules
-from bot.domain.registers.edited import Edited
 from bot.domain.registers.networks import NetworkCard
 from bot.domain.registers.typed import Typed, Values
 from bot.services.registers import Register

@@ -8,7 +8,7 @@ from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import EditionState
 from bot.services.actions import common
-from bot.services.meetings.common import COMING
+from bot.services.meetings import COMING
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings
 from storage import outlook as rows

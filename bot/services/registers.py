@@ -8,8 +8,8 @@ from bot.domain import names
 from bot.domain.clusters import Cluster, Listed, Theme
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.registers.edited import Card, Edited, Shelf
-from bot.domain.registers.edited import find as find_in
+from bot.domain.registers import Card, Edited, Shelf
+from bot.domain.registers import find as find_in
 from bot.domain.registers.typed import Typed, Values, read_form
 from bot.services.work import Asked, reads, saves
 from storage import inbound

@@ -12,7 +12,7 @@ from bot.domain.permissions import CLUSTER_VOICES, Permission
 from bot.domain.quorum import Answer, Forecast, forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.domain.sigs import Person, Sig
-from bot.services.meetings.common import Seats, asked, seats_of, told, with_id
+from bot.services.meetings import Seats, asked, seats_of, told, with_id
 from bot.services.told import earlier
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows

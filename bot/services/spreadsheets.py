@@ -32,8 +32,7 @@ from bot.domain.whitepaper import digest
 from bot.services import clusters, mailboxes
 from bot.services.actions import returning
 from bot.services.callers import Caller, require_permission, today
-from bot.services.meetings import scheduling
-from bot.services.meetings.common import COMING
+from bot.services.meetings import COMING, scheduling
 from bot.services.practices import collecting
 from bot.services.work import UseCase
 from storage import clusters as cluster_rows

@@ -30,7 +30,7 @@ from bot.domain.successions.plans import (
     tidied,
 )
 from bot.services.members import replan
-from bot.services.members.following import asking_for_owners
+from bot.services.members.changing import asking_for_owners
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows

@@ -7,8 +7,8 @@ from bot.domain import names
 from bot.domain.clusters import Theme
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.permissions import Permission
+from bot.domain.registers import Edited
 from bot.domain.registers import themes as rules
-from bot.domain.registers.edited import Edited
 from bot.domain.registers.themes import ThemeCard, ThemeUse
 from bot.domain.registers.typed import Typed, Values, read_form
 from bot.services.registers import Register, added_before

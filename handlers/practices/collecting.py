@@ -10,15 +10,15 @@ from bot import slack_files, workbooks
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.practices import outside
-from bot.domain.practices.messages import mentioned, nonce_of, practice_of
+from bot.domain.practices.beginning import mentioned, nonce_of, practice_of
 from bot.domain.practices.outside import Reading
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.incoming import require_size
+from bot.domain.whitepaper.markers import require_size
 from bot.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.services import practices
 from bot.services.practices import Kept
 from bot.slack_files import SharedFile
-from handlers import message_shortcuts as chosen
+from handlers import shortcuts as chosen
 from handlers.asking import Ask, Asking
 from handlers.listeners import Listeners
 from handlers.on_practices import COMMAND

@@ -8,15 +8,15 @@ from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission
 from bot.domain.practices import Idea, Practice, PracticeContent, tidy
-from bot.domain.practices.ideas import laid_over
+from bot.domain.practices.beginning import laid_over
 from bot.services import calls, members, practices
 from bot.services.callers import Caller, require_permission
 from handlers.asking import Ask, Asking
 from handlers.callers import NewcomerError, newcomer
 from handlers.on_practices import COMMAND, pressed
 from handlers.practices.writing import first, keep, known, offering, submitted, taken
-from templates.calls import cards as call_cards
-from templates.members import welcome
+from templates import calls as call_cards
+from templates.members import forms
 from templates.messages import Post
 from templates.practices import form, listing, questions
 from templates.practices.form import Form
@@ -126,8 +126,8 @@ def _take_first(ask: Ask) -> Post | View:
     if not joined.has_changed:
         return questions.shared(came)
     voter = joined.voice.user_id if joined.voice else None
-    greeting = welcome.come_in(joined.cluster, voter=voter, has_proposed=False)
-    is_unlisted = welcome.read_chosen(ask.view).is_unlisted
+    greeting = forms.come_in(joined.cluster, voter=voter, has_proposed=False)
+    is_unlisted = forms.read_chosen(ask.view).is_unlisted
     return questions.shared(came, greeting=greeting.text, asks_cluster=is_unlisted)
 
 
@@ -139,7 +139,7 @@ def _come_in(ask: Ask) -> Caller:
         newcomer(ask.args, ask.deps, team=about.team),
         nonce=ask.view["id"],
         zone=about.zone,
-        cluster_id=welcome.read_chosen(ask.view).cluster_id,
+        cluster_id=forms.read_chosen(ask.view).cluster_id,
     )
     ask.args.context["joined"] = joined
     return joined.caller

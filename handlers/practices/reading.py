@@ -7,9 +7,8 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.references import Kind, is_reference
-from bot.services import matching, practices
+from bot.services import matching, practices, recommendations
 from bot.services.actions import showing
-from bot.services.recommendations import proposing
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, pressed
 from templates.actions.cards import with_actions
@@ -62,7 +61,7 @@ def _show(ask: Ask, name: str) -> None:
         practice,
         possible=practices.possible(ask.deps.clock, ask.who, practice),
         offers=ask.read(matching.of_practice, practice_id=practice.id),
-        advice=ask.read(proposing.resting_on, practice=practice.number),
+        advice=ask.read(recommendations.resting_on, practice=practice.number),
     )
     if practice.number is not None:
         around = ask.read(showing.around, kind=Kind.PRACTICE, number=practice.number)

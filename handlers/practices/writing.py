@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.practices import Declaration, Practice, PracticeContent, checks
-from bot.domain.practices.messages import read_text_file, require_text_file
+from bot.domain.practices.beginning import read_text_file, require_text_file
 from bot.domain.practices.values import STEP_1_FIELDS
 from bot.services import practices, reviews
 from bot.services.practices import Check, Edited

@@ -11,8 +11,7 @@ from bot import slack_canvases
 from bot.delivery import refusals
 from bot.domain.errors import UnavailableError
 from bot.domain.whitepaper import Edition, Snapshot
-from bot.domain.whitepaper.editions import Format, read_request
-from bot.domain.whitepaper.publications import Publication, asked_for
+from bot.domain.whitepaper.editions import Format, Publication, asked_for, read_request
 from bot.services import outlook
 from bot.services import pictures as brought
 from bot.services.whitepaper import crediting, drafting, publishing

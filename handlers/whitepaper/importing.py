@@ -6,14 +6,14 @@ from slack_sdk.models.views import View
 from bot import redrafting, slack_files
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.whitepaper.incoming import looks_like_a_draft, require_size
+from bot.domain.whitepaper.markers import looks_like_a_draft, require_size
 from bot.services.whitepaper import importing
 from bot.services.whitepaper.importing import Looked
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
 from handlers.errors import guarded
 from templates import uploads
-from templates.documents.word_reading import snapshot_of
+from templates.documents.word import snapshot_of
 from templates.messages import Post
 from templates.whitepaper import imports as views
 from templates.whitepaper.imports import Asked

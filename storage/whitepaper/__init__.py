@@ -26,9 +26,9 @@ from storage import (
     successions,
     themes,
 )
+from storage import recommendations as rounds
 from storage.directory import Directory, directory
 from storage.mapping import record_of, values_of
-from storage.recommendations import rounds
 from storage.tables import SectionRow, WhitePaperRow
 from storage.whitepaper import credit, editions, sections
 

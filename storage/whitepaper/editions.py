@@ -1,17 +1,40 @@
-"""Editions of the paper: kept as they were assembled, with their pictures."""
+"""Editions as they were assembled, edited drafts that came back, and conflicts."""
 
 from collections.abc import Sequence
 from dataclasses import replace
+from datetime import datetime
 from hashlib import sha256
 
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import StaleVersionError
 from bot.domain.whitepaper import Edition, Picture
+from bot.domain.whitepaper.conflicts import (
+    Conflict,
+    ConflictState,
+    ImportState,
+    PaperImport,
+)
+from bot.domain.whitepaper.editions import digest
+from bot.domain.whitepaper.markers import Incoming
+from bot.domain.whitepaper.roundtrip import BodyEdit
+from storage.conditions import Before, Not
 from storage.mapping import record_of, values_of
 from storage.queries import Query
-from storage.statements import insert, insert_record, update_rows
-from storage.tables import EditionPictureRow, EditionRow
+from storage.statements import (
+    advance,
+    delete_rows,
+    insert,
+    insert_record,
+    lock_rows,
+    update_rows,
+)
+from storage.tables import (
+    EditionPictureRow,
+    EditionRow,
+    PaperImportRow,
+    SectionConflictRow,
+)
 
 _NEWEST = Query(Edition, EditionRow, "-id")
 _PICTURES = Query(Picture, EditionPictureRow, "position")
@@ -92,3 +115,105 @@ def settle(session: Session, before: Edition, after: Edition) -> None:
     if not update_rows(session, EditionRow, values, id=before.id, state=before.state):
         message = f"Somebody else just changed edition {before.version}."
         raise StaleVersionError(message)
+
+
+# In place of a preview: what went out as a file, itself or as near as it is known.
+_EXACT, _SIMILAR = "went out", "went out, similar"
+_IMPORTS = Query(PaperImport, PaperImportRow)
+_CONFLICTS = Query(Conflict, SectionConflictRow)
+
+
+def base(
+    session: Session, sig_id: int, *, snapshot: str, version: str = ""
+) -> tuple[str, bool] | None:
+    """Return the text of such a draft, and whether it is the very same."""
+    query = select(PaperImportRow).where(
+        PaperImportRow.sig_id == sig_id,
+        col(PaperImportRow.name).endswith(f"{version} {snapshot}", autoescape=True),
+        col(PaperImportRow.preview).in_([_EXACT, _SIMILAR]),
+    )
+    row = session.exec(query.order_by(col(PaperImportRow.preview))).first()
+    return (row.text, row.preview == _EXACT) if row else None
+
+
+def lock(session: Session, sig_id: int, import_id: int) -> PaperImport:
+    """Return an edited draft; until the transaction ends nobody else takes it.
+
+    Raises:
+        NotFoundError: the group has none with this id.
+    """
+    lock_rows(session, PaperImportRow, sig_id=sig_id, id=import_id)
+    missing = "This file is not kept any more. Add it again: /whitepaper import"
+    return _IMPORTS.one(session, missing, sig_id=sig_id, id=import_id)
+
+
+def change(session: Session, kept: PaperImport, **values: str) -> None:
+    """Store where an edited draft stands, or what its sender was shown."""
+    update_rows(session, PaperImportRow, values, id=kept.id)
+
+
+def forget_before(session: Session, moment: datetime) -> int:
+    """Delete files that nobody said yes to, and return how many."""
+    unused = Not(ImportState.TAKEN)
+    return delete_rows(session, PaperImportRow, created_at=Before(moment), state=unused)
+
+
+def add_conflict(
+    session: Session,
+    sig_id: int,
+    import_id: int,
+    edit: BodyEdit,
+    section_id: int | None,
+) -> None:
+    """Keep both texts of a section until somebody chooses."""
+    of = {"sig_id": sig_id, "import_id": import_id, "section_id": section_id}
+    insert_record(
+        session,
+        SectionConflictRow,
+        edit,
+        section_key=edit.key,
+        state=ConflictState.OPEN,
+        **of,
+    )
+
+
+def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
+    """Return what nobody has chosen yet, oldest first."""
+    return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
+
+
+def conflict(session: Session, sig_id: int, conflict_id: int) -> Conflict:
+    """Return one conflict of the group, settled or not.
+
+    Raises:
+        NotFoundError: the group has none with this id.
+    """
+    missing = "There is nothing to choose any more."
+    return _CONFLICTS.one(session, missing, sig_id=sig_id, id=conflict_id)
+
+
+def choose(
+    session: Session, found: Conflict, *, state: ConflictState, person_id: int
+) -> None:
+    """Store what somebody chose.
+
+    Raises:
+        StaleVersionError: somebody else chose meanwhile.
+    """
+    stale = f"Somebody else just chose a text for {found.title}."
+    said = {"state": state, "settled_by": person_id}
+    advance(session, SectionConflictRow, found, stale=stale, **said)
+
+
+def add_import(session: Session, sig_id: int, new: PaperImport) -> int:
+    """Keep an edited draft until somebody says yes to it, and return its id."""
+    mark = digest(new.text)
+    return insert_record(session, PaperImportRow, new, sig_id=sig_id, sha256=mark)
+
+
+def add_base(
+    session: Session, sig_id: int, text: str, of: Incoming, *, is_exact: bool
+) -> None:
+    """Keep a draft that went out as a file only, to compare it when it comes back."""
+    name, preview = f"{of.version} {of.snapshot}", _EXACT if is_exact else _SIMILAR
+    add_import(session, sig_id, PaperImport(name=name, text=text, preview=preview))

@@ -1,8 +1,7 @@
 """What people hear after they said something of an action item, and others do."""
 
 from bot.domain.actions import ActionStatus
-from bot.domain.actions.states import Verb
-from bot.domain.actions.telling import Notice, Worked
+from bot.domain.actions.states import Notice, Verb, Worked
 from templates.actions import words
 from templates.documents.words import long_date
 from templates.messages import Post, row, section

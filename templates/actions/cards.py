@@ -9,7 +9,7 @@ from slack_sdk.models.blocks import Block
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
 from bot.domain.actions.listing import Filter, Listing, OpenWork, Which, read_filter
-from bot.domain.actions.telling import Around, Story
+from bot.domain.actions.states import Around, Story
 from bot.domain.references import Kind, label
 from templates import forms, pages
 from templates.actions import words

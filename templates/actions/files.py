@@ -12,12 +12,12 @@ from bot.domain.actions import ActionItem, Shown
 from bot.domain.actions.drafts import day_meant
 from bot.domain.actions.listing import Listing
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
-from bot.domain.exchange.decoding import decode
-from bot.domain.exchange.tables import cell
+from bot.domain.exchange.reading import decode
 from bot.domain.practices.outside.answers import Problem
-from bot.domain.registers.edited import find
+from bot.domain.registers import find
 from bot.domain.registers.typed import Typed, read_form
 from bot.domain.returned import VERSION, Change, Returned, Row
+from bot.domain.tables import cell
 from templates.actions import words
 from templates.documents.words import count
 from templates.messages import Post, paragraph

@@ -8,8 +8,7 @@ from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
 from bot.domain.actions import NUMBERED, Shown
-from bot.domain.actions.states import MAX_WORDS
-from bot.domain.actions.telling import Story
+from bot.domain.actions.states import MAX_WORDS, Story
 from bot.domain.clusters import Cluster
 from templates import forms
 from templates.actions import words

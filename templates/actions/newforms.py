@@ -22,7 +22,7 @@ from templates.actions import words
 from templates.actions.forms import or_cluster, read_day
 from templates.documents.words import long_date
 from templates.growing import Growing
-from templates.meetings.words import day
+from templates.meetings import day
 from templates.messages import Post, paragraph, section
 from templates.text import cut, mrkdwn, pieces_of
 

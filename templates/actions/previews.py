@@ -10,7 +10,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.actions.drafts import Collected, Concern, Draft, Proposal, Said
-from bot.domain.actions.telling import Story
+from bot.domain.actions.states import Story
 from bot.domain.dates import Ambiguous, Past, Understood, in_words
 from bot.domain.sigs import Sig
 from templates import forms
@@ -18,7 +18,7 @@ from templates.actions import cards
 from templates.actions.forms import read_day
 from templates.actions.newforms import Kept
 from templates.home.answers import asking_group
-from templates.meetings.words import day
+from templates.meetings import day
 from templates.messages import Post, paragraph, read_value, row, section
 from templates.messages import button as made
 from templates.text import cut, mrkdwn, size

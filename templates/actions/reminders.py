@@ -1,4 +1,4 @@
-"""What people read, in private, of what they are to do; and the group, without names.
+"""Reminders of action items; none says "tomorrow", for it may come late.
 
 Words such as "tomorrow" are not used: a reminder may come late.
 """
@@ -8,18 +8,18 @@ from collections.abc import Iterator
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.actions.listing import OpenWork
+from bot.domain.actions.listing import OpenWork, Raised
 from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Nudge, Setting
 from bot.domain.meetings import Meeting
 from bot.domain.sigs import Sig
+from templates import calls as call_cards
+from templates import polls as poll_words
+from templates import recommendations
 from templates.actions import words
-from templates.calls import cards as call_cards
 from templates.documents.words import count, long_date
 from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
-from templates.polls import words as poll_words
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
-from templates.recommendations import cards as recommendations
 from templates.recommendations import forms as recommendation_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
@@ -198,3 +198,41 @@ def _title(action: ActionItem) -> str:
 
 def _settings(sig: Sig, *choices: str) -> list[ButtonElement]:
     return [button(_CHOICES[each], each, str(sig.id)) for each in choices]
+
+
+_MOST = 15
+
+
+def carried(found: Raised) -> Post:
+    """Tell the chair what was carried over for the second time."""
+    total = count(len(found.actions), "action")
+    verb = "was" if len(found.actions) == 1 else "were"
+    text = (
+        f"{total} {verb} still open at the end of {found.meeting}, for the second "
+        "time. Perhaps a smaller step, another date or another owner helps; only you "
+        "read this."
+    )
+    return _raised(text, found, words.DUE, words.ASSIGN, words.CANCEL, words.SHOW)
+
+
+def to_assign(found: Raised) -> Post:
+    """Ask those who lead the group who does what nobody has now."""
+    total = count(len(found.actions), "open action")
+    verb = "needs" if len(found.actions) == 1 else "need"
+    text = (
+        f":bust_in_silhouette: {total} {verb} an owner: somebody has left, or clusters "
+        "have changed. Who does it? I do not guess."
+    )
+    return _raised(text, found, words.ASSIGN, words.CANCEL, words.SHOW)
+
+
+def _raised(text: str, found: Raised, *action_ids: str) -> Post:
+    blocks: list[Block] = [section(text)]
+    for each in found.actions[:_MOST]:
+        blocks += [
+            section(words.line(each, found.today)),
+            *words.row(each, *action_ids),
+        ]
+    if (left := len(found.actions) - _MOST) > 0:
+        blocks.append(section(f"And {left} more: `/action list`."))
+    return Post(text=text, blocks=blocks)

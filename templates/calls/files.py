@@ -6,9 +6,9 @@ from collections.abc import Sequence
 
 from bot.domain.calls import Standing
 from bot.domain.errors import UnavailableError
-from bot.domain.exchange.tables import cell
+from bot.domain.tables import cell
 from templates import charts
-from templates.calls.cards import NOTHING_SAID, taking_part
+from templates.calls import NOTHING_SAID, taking_part
 from templates.charts import Panel, Series
 from templates.reports import File
 from templates.text import cut

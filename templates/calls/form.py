@@ -11,10 +11,9 @@ from slack_sdk.models.views import View
 from bot.domain import calls as rules
 from bot.domain.calls import NAMED, PRACTICES, QUESTION, Beginning, Draft, Standing
 from bot.domain.registers.typed import Values
-from templates import forms
-from templates.calls import cards
+from templates import calls, forms
 from templates.documents.words import long_date
-from templates.holding.cards import packed
+from templates.holding import packed
 from templates.messages import section
 from templates.text import cut, mrkdwn
 
@@ -124,7 +123,7 @@ def answer(about: Form, found: Standing) -> View:
         forms.ticks("name", "Your name", named, named if own and own.is_named else ()),
         forms.note(
             "The group reads the answer with the name of your cluster. You can change "
-            f"it until {cards.until(found)}; the last one counts."
+            f"it until {calls.until(found)}; the last one counts."
         ),
     ]
     return _modal(SAY, about, blocks, title="Your answer", submit="Send")
@@ -132,7 +131,7 @@ def answer(about: Form, found: Standing) -> View:
 
 def more_time(about: Form, found: Standing) -> View:
     """Return the form for another last day."""
-    blocks = [section(cards.named(found)), _until(found.last_day)]
+    blocks = [section(calls.named(found)), _until(found.last_day)]
     return _modal(MORE_TIME, about, blocks, title="Give more time", submit="Save")
 
 

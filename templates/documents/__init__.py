@@ -28,8 +28,8 @@ from bot.domain.whitepaper import (
 from bot.domain.whitepaper.changes import between
 from bot.domain.whitepaper.editions import Format
 from templates.documents import words
-from templates.documents.custom import NONE, Custom
 from templates.documents.exporting import file_name
+from templates.documents.own_templates import NONE, Custom
 from templates.documents.pages import render_html
 
 

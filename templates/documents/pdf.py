@@ -16,7 +16,7 @@ from typing import Any
 
 from bot.domain.errors import NotInstalledError, UnavailableError
 from bot.domain.pictures import Picture
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Publication
 from templates.documents.pages import (
     UNTITLED,
     Content,

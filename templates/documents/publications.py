@@ -15,20 +15,20 @@ from typing import Any, NamedTuple
 from bot.domain.errors import NotFoundError, NotInstalledError
 from bot.domain.pictures import LOGO, Picture, name_of
 from bot.domain.practices import is_slack_message
-from bot.domain.practices.formatting import readable_text
+from bot.domain.practices.texts import readable_text
 from bot.domain.practices.values import FIELDS, FORMATTABLE
 from bot.domain.text import normalise_line, shortened
 from bot.domain.whitepaper import Document, Stamp
 from bot.domain.whitepaper.document import CaseBox
-from bot.domain.whitepaper.editions import Format
-from bot.domain.whitepaper.markers import protect
-from bot.domain.whitepaper.publications import (
+from bot.domain.whitepaper.editions import (
+    Format,
     Publication,
     advice,
     by_country,
     listed,
     messages,
 )
+from bot.domain.whitepaper.markers import protect
 from templates.documents import Draft, pdf, word, words
 from templates.documents.exporting import export, file_name
 from templates.documents.extensions import render_by_hand, render_generated, sanitised

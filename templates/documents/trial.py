@@ -30,7 +30,7 @@ from bot.domain.whitepaper import (
     holds_marker,
 )
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
-from templates.documents.custom import Custom
+from templates.documents.own_templates import Custom
 from templates.documents.writing import FOLDER, environment, explained
 
 AS_OF = date(2026, 1, 15)

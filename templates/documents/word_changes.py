@@ -15,12 +15,11 @@ from typing import Any
 from bot.domain.errors import InvalidInputError
 from bot.domain.pictures import PASTED, Picture, pasted_name
 from bot.domain.whitepaper.editions import OWN_PICTURES
-from bot.domain.whitepaper.incoming import rejected
+from bot.domain.whitepaper.markers import rejected
 from templates.documents.pages import read_tree
 from templates.documents.photos import made_small
-from templates.documents.word import require_available
+from templates.documents.word import MAIN, PASSWORD, require_available, require_readable
 from templates.documents.word_pieces import Reading, WordText, letters
-from templates.documents.word_reading import MAIN, PASSWORD, require_readable
 
 _REMARKS = "word/comments.xml"
 _LOCKED = (

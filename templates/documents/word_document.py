@@ -15,7 +15,7 @@ from docx.oxml.parser import parse_xml
 from docx.shared import Mm, Pt, RGBColor
 
 from bot.domain.pictures import Picture
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Publication
 from templates.documents.pages import ACCENT, UNTITLED, Content, Facts, read_tree
 from templates.documents.photos import printed_width, size_of
 from templates.documents.typesetting import Typesetter

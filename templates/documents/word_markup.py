@@ -9,7 +9,7 @@ from xml.sax.saxutils import escape
 
 from templates.documents.pages import ACCENT
 from templates.documents.typesetting import Node
-from templates.documents.word_reading import END, OWN
+from templates.documents.word import END, OWN
 
 NAMESPACES = (
     'xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main" '

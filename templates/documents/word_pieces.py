@@ -11,7 +11,7 @@ from typing import Any
 
 from bot.domain.rich_text import Block, BlockKind, Span, tidy, to_markdown
 from templates.documents.pages import Element
-from templates.documents.word_reading import END, OWN
+from templates.documents.word import END, OWN
 from templates.text import markdown_inline
 
 _EDGE = re.compile(rf"(?P<kind>{OWN}|{END})_(?P<snapshot>[0-9a-f]*)_\d+")

@@ -33,7 +33,7 @@ from bot.domain.whitepaper.document import Advice, CaseBox
 from bot.domain.whitepaper.markers import protect
 from templates import labels
 from templates.documents import pictures, words
-from templates.documents.custom import NONE, Custom
+from templates.documents.own_templates import NONE, Custom
 from templates.rich import markdown_rich
 from templates.text import (
     Markdown,

@@ -17,16 +17,15 @@ from bot.domain.quorum import Forecast
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.references import Kind, label
 from bot.domain.rsvps import is_open
-from templates import labels, rsvps, status
+from templates import calls as call_cards
+from templates import labels, recommendations, rsvps, status
+from templates import meetings as meeting_words
+from templates import polls as poll_words
 from templates.actions.words import DONE
-from templates.calls import cards as call_cards
 from templates.documents.words import count, long_date, sentence_case
 from templates.home import buttons
-from templates.meetings import words as meeting_words
 from templates.messages import Post, button, row, section
-from templates.polls import words as poll_words
 from templates.practices import buttons as practice_buttons
-from templates.recommendations import cards as recommendations
 from templates.recommendations import forms as recommendation_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time

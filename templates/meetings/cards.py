@@ -8,10 +8,9 @@ from bot.domain.agendas import listed
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.views import Listed, Shown, Which
 from bot.domain.zones import is_known
-from templates import calendars, pages, rsvps
+from templates import calendars, meetings, pages, rsvps
 from templates.documents.words import count
 from templates.forms import note
-from templates.meetings import words
 from templates.messages import Post, button, row, section
 from templates.text import cut, mrkdwn
 
@@ -55,8 +54,8 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     """Return a meeting in a few lines of mrkdwn: its name, time and place."""
-    when = words.when(meeting, reader=reader)
-    return "\n".join((words.named(meeting), when, words.where(meeting)))
+    when = meetings.when(meeting, reader=reader)
+    return "\n".join((meetings.named(meeting), when, meetings.where(meeting)))
 
 
 def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Post:
@@ -89,7 +88,7 @@ def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
     if meeting.is_cancelled:
         yield f":x: *Cancelled.* {mrkdwn(meeting.cancelled_reason)}".rstrip()
     elif meeting.moved_from and meeting.moved_from != meeting.starts_local.date():
-        yield f"Moved from {words.day(meeting.moved_from)}."
+        yield f"Moved from {meetings.day(meeting.moved_from)}."
     if not is_known(meeting.zone):
         yield (
             f":warning: I do not know the time zone {mrkdwn(meeting.zone)} any more. "
@@ -98,27 +97,27 @@ def _lines(shown: Shown, reader: str | None) -> Iterable[str]:
     if meeting.note:
         yield mrkdwn(meeting.note)
     if shown.series is not None:
-        yield f"One of a series: {words.rule(shown.series)}."
+        yield f"One of a series: {meetings.rule(shown.series)}."
 
 
 def _facts(shown: Shown) -> Iterable[str]:
     meeting = shown.meeting
     if not meeting.is_coming:
-        yield words.state(meeting)
+        yield meetings.state(meeting)
     if agenda := listed(meeting):
-        planned = words.length(sum(item.minutes for item in agenda))
+        planned = meetings.length(sum(item.minutes for item in agenda))
         yield f"Agenda: {count(len(agenda), 'point')}, {planned or '0 min'}"
     if meeting.is_coming and shown.forecast.seats:
         yield rsvps.counts(shown.forecast)
 
 
 def _line(meeting: Meeting, reader: str | None) -> str:
-    when = words.when(meeting, reader=reader, both="{0} ({1})")
+    when = meetings.when(meeting, reader=reader, both="{0} ({1})")
     line = f"*{meeting.ref}* {cut(mrkdwn(meeting.title), _TITLE)}\n{when}"
     if meeting.is_cancelled and meeting.cancelled_reason:
         return f"{line}\nCancelled: {mrkdwn(meeting.cancelled_reason)}"
     is_usual = meeting.status in {MeetingStatus.SCHEDULED, MeetingStatus.HELD}
-    return line if is_usual else f"{line}\n{words.state(meeting)}"
+    return line if is_usual else f"{line}\n{meetings.state(meeting)}"
 
 
 def _nothing(found: Listed) -> str:

@@ -17,11 +17,11 @@ from bot.domain.meetings.schedules import Mode, Repeats, Scope
 from bot.domain.meetings.views import Changed, Versions
 from bot.domain.records import Worded
 from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
-from templates import forms
+from templates import forms, meetings
 from templates.growing import Growing
-from templates.meetings import cards, words
+from templates.meetings import cards
 from templates.messages import section
-from templates.sigs.inputs import zone
+from templates.sigs.form import zone
 
 SCHEDULE = "meeting_schedule"
 CHANGE = "meeting_change"
@@ -188,13 +188,13 @@ def _rule(typed: Values) -> list[Block]:
     """Ask how a meeting repeats."""
     known, countries = Typed(typed).raw, public_holidays.countries()
     repeats = known("repeats") or Repeats.ONCE
-    months = {str(number): name for number, name in enumerate(words.MONTHS, start=1)}
+    months = {str(number): name for number, name in enumerate(meetings.MONTHS, start=1)}
     skipped = [each for each in typed.get("skip_months") or () if each in months]
     continents = {
         name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}
         for name, codes in CONTINENTS.items()
     }
-    ladder = {str(each): f"{words.before(each)} before" for each in rules.REMINDERS}
+    ladder = {str(each): f"{meetings.before(each)} before" for each in rules.REMINDERS}
     chosen = typed.get("reminders")
     reminded = map(str, LADDER) if chosen is None else chosen
     return [

@@ -11,10 +11,9 @@ from bot.domain.meetings.schedules import AHEAD, REASON_LIMIT, Schedule
 from bot.domain.meetings.views import Reshaping
 from bot.domain.registers.typed import Typed
 from bot.domain.zones import Moment, Shift, local_times, place_of
-from templates import forms
+from templates import forms, meetings
 from templates.documents.words import count, sentence_case
 from templates.documents.words import series as in_a_row
-from templates.meetings import words
 from templates.meetings.form import Form
 from templates.messages import section
 from templates.text import cut, mrkdwn
@@ -63,10 +62,10 @@ def _modal(callback_id: str, about: Form, blocks: list[Block]) -> View:
 def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Block]:
     """Yield a rule in words, and the next dates that it comes to."""
     reminded = "The channel gets no reminders."
-    if ladder := in_a_row([words.before(each) for each in series.ladder]):
+    if ladder := in_a_row([meetings.before(each) for each in series.ladder]):
         reminded = f"The channel is reminded {ladder} before."
-    rule = f"{sentence_case(words.rule(series))}."
-    yield section("\n".join((rule, *words.remarks(series), reminded)))
+    rule = f"{sentence_case(meetings.rule(series))}."
+    yield section("\n".join((rule, *meetings.remarks(series), reminded)))
     meeting = sum(turn.moment is not None for turn in preview.turns)
     heading = "The next meeting" if meeting == 1 else f"The next {meeting} meetings"
     yield section(f"*{heading}*, and what the clocks of the members say:")
@@ -79,17 +78,17 @@ def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Block]:
 def _effects(preview: Reshaping) -> Iterable[str]:
     for meeting, turn in preview.moved:
         if turn.moment is not None:
-            new = words.wall(turn.moment.starts_local, turn.moment.zone)
-            yield f"{meeting.ref}: {words.there(meeting)} → {new}"
+            new = meetings.wall(turn.moment.starts_local, turn.moment.zone)
+            yield f"{meeting.ref}: {meetings.there(meeting)} → {new}"
     for meeting in preview.kept:
         why = {
             MeetingStatus.CANCELLED: "it was cancelled",
             MeetingStatus.HELD: "it was held",
             MeetingStatus.IN_PROGRESS: "it runs now",
         }.get(meeting.status, "it was moved alone")
-        yield f"{meeting.ref} stays as it is, {words.there(meeting)}: {why}."
+        yield f"{meeting.ref} stays as it is, {meetings.there(meeting)}: {why}."
     for meeting in preview.surplus:
-        day = words.there(meeting)
+        day = meetings.there(meeting)
         yield f"{meeting.ref}, {day}, is cancelled: the series ends before."
 
 
@@ -112,26 +111,26 @@ def _turn(one: Turn, people: Mapping[str, int]) -> str:
     """Return a meeting in everybody's time, or why there is none."""
     if one.moment is None:
         return f":heavy_minus_sign: {_left_out(one)}"
-    head = f"*{words.wall(one.moment.starts_local, one.moment.zone)}*"
+    head = f"*{meetings.wall(one.moment.starts_local, one.moment.zone)}*"
     warnings = (f":warning: {said}" for said in _warnings(one, one.moment))
     return "\n".join(filter(None, (head, _clocks(one.moment, people), *warnings)))
 
 
 def _left_out(one: Turn) -> str:
-    day, month = one.occurs_on, words.MONTHS[one.occurs_on.month - 1]
+    day, month = one.occurs_on, meetings.MONTHS[one.occurs_on.month - 1]
     if one.fate is Fate.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, this month has no such day."
     if one.fate is Fate.SKIPPED_MONTH:
-        return f"{words.day(day)}: no meeting in {month}."
-    holidays = words.holidays(one.holidays)
-    return f"{words.day(day)}: no meeting, public holiday: {holidays}."
+        return f"{meetings.day(day)}: no meeting in {month}."
+    holidays = meetings.holidays(one.holidays)
+    return f"{meetings.day(day)}: no meeting, public holiday: {holidays}."
 
 
 def _warnings(one: Turn, moment: Moment) -> Iterable[str]:
     """Yield what holidays, the weekend and the change of the clocks do to a meeting."""
-    local, holidays = moment.starts_local, words.holidays(one.holidays)
+    local, holidays = moment.starts_local, meetings.holidays(one.holidays)
     if one.fate is Fate.MEETS_LATER:
-        yield f"Moved from {words.day(one.occurs_on)}, a public holiday: {holidays}."
+        yield f"Moved from {meetings.day(one.occurs_on)}, a public holiday: {holidays}."
     elif one.fate is Fate.ASKS:
         yield f"Public holiday: {holidays}. I will ask you what to do."
     elif local.weekday() >= _SATURDAY:

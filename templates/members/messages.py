@@ -1,13 +1,18 @@
-"""Messages about people: proposed clusters, invitations, warnings, a missing chair."""
+"""Messages about people: the list, one person, proposals, invitations, warnings."""
 
 from datetime import date
 
-from bot.domain.members import Chairless, Entry, Guest, News
-from bot.domain.sigs import Membership, ProposalState
-from templates.documents.words import country, long_date
-from templates.messages import Post, button, paragraph
+from slack_sdk.models.blocks import Block, ButtonElement
+
+from bot.domain.clusters import OrganisationKind
+from bot.domain.members import Card, Chairless, Entry, Guest, Member, News, Roster
+from bot.domain.permissions import Role
+from bot.domain.sigs import Membership, ProposalState, Sig
+from templates import labels, pages
+from templates.documents.words import count, country, inside, long_date, look_up
+from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.registers import address
-from templates.text import mrkdwn
+from templates.text import cut, mrkdwn
 
 ADD_CLUSTER = "members_cluster_add"
 DECLINE_CLUSTER = "members_cluster_decline"
@@ -161,3 +166,228 @@ def _cluster(news: News) -> str:
 
 def _who(user_id: str | None) -> str:
     return f"<@{user_id}>" if user_id else "somebody"
+
+
+BEFORE = "members_page_before"
+AFTER = "members_page_after"
+CHANGE = "members_change"
+CHANGE_ONE = "members_change_one"
+INVITE = "members_invite"
+INVITATION = "members_invitation"
+REMOVE = "members_remove"
+PUT_BACK = "members_put_back"
+LEAVE = "members_leave"
+PAGE = 15
+_NAME = 110
+_KIND = 40
+_TEXT = 3500
+_KINDS = {str(each): each.word for each in OrganisationKind}
+# So many lines of the longest names fit into one section.
+_LINES = 8
+_CONSEQUENCES = (
+    "They see nothing for members any more and come back only when somebody puts them "
+    "back. Their practices stay."
+)
+# Asks for a person in a way that Slack turns into an account.
+WHO_IS_MEANT = (
+    "Whom do you mean? Type @ and choose the person, for example "
+    "`/sig members show @name`. `/sig members` lists everybody."
+)
+
+
+def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Post:
+    """List people by cluster, a page at a time."""
+    entries = roster.entries
+    if not entries:
+        said = f"I find nobody for “{mrkdwn(only[:60])}”." if only else "Nobody yet."
+        return paragraph(f"{said} Type `/sig members` for everybody.")
+    page = pages.page_of(entries, offset, PAGE)
+    many = count(len(entries), "person", "people") + pages.shown(
+        len(entries), offset, PAGE
+    )
+    head = f"*{many}* in {mrkdwn(sig.name)}. More on one: `/sig members show @name`."
+    groups: dict[str, list[str]] = {}
+    for entry in page:
+        groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
+    parts = [
+        "\n".join(lines[start : start + _LINES])
+        for name, found in groups.items()
+        for lines in [[f"*{name}*", *found]]
+        for start in range(0, len(lines), _LINES)
+    ]
+    text = cut("\n".join((head, *parts)), _TEXT)
+    blocks = [section(head), *map(section, parts)]
+    return Post(text=text, blocks=[*blocks, *_buttons(roster, offset, only)])
+
+
+def card(shown: Card) -> Post:
+    """Show one person, with what the reader may do about it."""
+    entry = shown.entry
+    place, person = entry.member.place, entry.member.person
+    lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
+    if entry.cluster is not None:
+        lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
+    lines.append(f"In the group since {long_date(entry.member.joined_at.date())}")
+    if place.role is Role.EXTERNAL:
+        lines += _terms(entry, _kind(entry))
+    text = "\n".join(lines)
+    buttons = []
+    if shown.may_manage and person.user_id and place.role is not Role.EXTERNAL:
+        buttons.append(button("Change", CHANGE_ONE, person.user_id))
+    if shown.may_invite and person.user_id and place.role is Role.EXTERNAL:
+        buttons.append(button("Change", INVITATION, str(person.id)))
+    if shown.may_manage:
+        buttons.append(_remove(entry))
+    return paragraph(text, *buttons)
+
+
+def changed(entry: Entry) -> Post:
+    """Confirm what somebody is now."""
+    text = f"{_name(entry.member)} is *{_role(entry)}* now"
+    text += f" for {mrkdwn(entry.cluster.name)}." if entry.cluster else "."
+    if entry.cluster is not None and not entry.is_voting:
+        text += " Its vote is with somebody else of that cluster."
+    return paragraph(text)
+
+
+def invitation_stands(entry: Entry) -> Post:
+    """Confirm an invitation to whoever sent it."""
+    text = "\n".join(
+        [f"{_name(entry.member)} is invited; I tell them.", *_terms(entry)]
+    )
+    text += "\nA week before the last day I ask whether they should go on."
+    return paragraph(text)
+
+
+def ask_to_remove(entry: Entry) -> Post:
+    """Ask before somebody is taken out."""
+    text = (
+        f"Take {_name(entry.member)} ({_role(entry)}) out of the group? {_CONSEQUENCES}"
+    )
+    return paragraph(text, _remove(entry))
+
+
+def removed(member: Member) -> Post:
+    """Say that somebody is out, with the way back."""
+    text = f"{_name(member)} is not in the group any more. Their practices stay."
+    return paragraph(text, button("Put back", PUT_BACK, str(member.person.id)))
+
+
+def ask_to_leave(sig: Sig) -> Post:
+    """Ask before somebody leaves."""
+    text = (
+        f"Leave *{mrkdwn(sig.name)}*? You get no messages from me any more and lose "
+        "your place. Your practices stay with the group under the name of the "
+        "organisation. You can come back: type a command here again."
+    )
+    return paragraph(
+        text, button("Leave the group", LEAVE, str(sig.id), style="danger")
+    )
+
+
+def left(sig: Sig) -> Post:
+    """Say goodbye."""
+    return paragraph(f"You have left *{mrkdwn(sig.name)}*. Thank you for taking part.")
+
+
+def speaks_already(name: str) -> Post:
+    """Answer somebody who wants to choose a cluster and has one."""
+    return paragraph(
+        f"You speak for *{mrkdwn(name)}* already. The chair can change it: "
+        "`/sig members change`."
+    )
+
+
+def _heading(entry: Entry) -> str:
+    if entry.member.place.role is Role.EXTERNAL:
+        return "Externals"
+    if entry.cluster is None:
+        return "Without a cluster"
+    return cut(mrkdwn(entry.cluster.name), _NAME)
+
+
+def _line(entry: Entry) -> str:
+    facts = [_role(entry)] if entry.member.person.user_id else []
+    if entry.member.place.role is Role.EXTERNAL:
+        facts += filter(None, _represented(entry))
+    line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
+    return line if entry.member.is_active else f"{line} (account deactivated)"
+
+
+def _represented(entry: Entry) -> tuple[str, ...]:
+    """Return what an external stands for: it tells apart those without an account."""
+    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
+    last = entry.member.place.expires_on
+    return (
+        cut(mrkdwn(entry.organisation), _NAME),
+        cut(mrkdwn(_kind(entry)), _KIND),
+        f"invited by {cut(sponsor, _NAME)}" if sponsor else "",
+        f"until {long_date(last)}" if last else "",
+    )
+
+
+def _kind(entry: Entry) -> str:
+    """Return the sort of organisation in words; "other" says nothing."""
+    if entry.kind in {"", OrganisationKind.OTHER}:
+        return ""
+    return inside(look_up(_KINDS, entry.kind))
+
+
+def _role(entry: Entry) -> str:
+    role = labels.ROLES[entry.member.place.role]
+    return f"{role}, votes for the cluster" if entry.is_voting else role
+
+
+def _terms(entry: Entry, kind: str = "") -> list[str]:
+    place = entry.member.place
+    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "nobody named"
+    return [
+        f"Organisation: {mrkdwn(entry.organisation) or 'not named'}",
+        *([f"Kind of organisation: {mrkdwn(kind)}"] if kind else []),
+        f"Invited by: {sponsor}",
+        f"What for: {mrkdwn(place.purpose) or 'not said'}",
+        f"Last day: {long_date(place.expires_on) if place.expires_on else 'none'}",
+        f"Meetings: {meetings_of(place, 'all of them') or 'none'}",
+        f"May share practices: {'yes' if place.may_submit else 'no'}",
+    ]
+
+
+def _buttons(roster: Roster, offset: int, only: str) -> list[Block]:
+    buttons = pages.turning(
+        (BEFORE, AFTER),
+        pages.start_of(len(roster.entries), offset, PAGE),
+        len(roster.entries),
+        value=lambda at: f"{at}:{only}",
+        size=PAGE,
+    )
+    if roster.may_manage:
+        buttons.append(button("Change a role or cluster", CHANGE, "0"))
+    if roster.may_invite:
+        buttons.append(button("Invite an external", INVITE, "0"))
+    return row(*buttons)
+
+
+def read_page(value: str) -> tuple[int, str]:
+    """Read which page of which people a button is about."""
+    offset, _, only = value.partition(":")
+    return int(offset), only
+
+
+def _remove(entry: Entry) -> ButtonElement:
+    """A button that asks first: on a phone it lies under the thumb."""
+    confirm = Sure(
+        title="Take them out?",
+        text=_CONSEQUENCES,
+        yes="Take out",
+        no="Cancel",
+        is_danger=True,
+    )
+    return button(
+        "Take out", REMOVE, str(entry.member.person.id), sure=confirm, style="danger"
+    )
+
+
+def _name(member: Member) -> str:
+    if member.person.user_id:
+        return f"<@{member.person.user_id}>"
+    return f"{labels.ROLES[member.place.role]} (not linked to a Slack account)"

@@ -15,7 +15,7 @@ from bot.domain.minutes import Done, Note, Record, TakesIn, spaced
 from bot.domain.zones import in_words
 from templates.documents.pages import render_html
 from templates.documents.words import long_date
-from templates.holding.cards import (
+from templates.holding import (
     ITEM_STATES,
     STATES,
     kind_word,

@@ -11,12 +11,11 @@ from slack_sdk.models.views import View
 from bot.domain.polls import Poll, PollAnswer, Sheet
 from bot.domain.polls.drafting import DURATIONS, MOST_SLOTS, TITLE_LIMIT, Draft
 from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
-from templates import forms
+from templates import forms, polls
 from templates.growing import Growing
-from templates.meetings.words import length
+from templates.meetings import length
 from templates.messages import button, row, section
-from templates.polls import words
-from templates.sigs import inputs
+from templates.sigs import form
 
 NEW = "poll_new"
 BALLOT = "poll_ballot"
@@ -111,23 +110,23 @@ def new(about: Form, draft: Draft) -> View:
 def ballot(about: Form, sheet: Sheet) -> View:
     """Return the form in which one person answers."""
     poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
-    until = f"You can change your answers until {words.deadline(poll)}."
+    until = f"You can change your answers until {polls.deadline(poll)}."
     blocks: list[Block] = [] if sheet.is_saved else [section(_MOVED)]
-    blocks.append(section(f"{words.named(poll)}\n{words.facts(poll)}\n{until}"))
+    blocks.append(section(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}"))
     for number, slot in enumerate(poll.slots, start=1):
         name, label = f"{_SLOT}{slot.id}", f"Time {number}: can your cluster come?"
         asked = forms.radios(name, label, answers, sheet.answers.get(slot.id))
-        blocks += [section(words.when(slot)), asked]
-    blocks.append(forms.note(words.RULE))
+        blocks += [section(polls.when(slot)), asked]
+    blocks.append(forms.note(polls.RULE))
     return _modal(BALLOT, about, blocks, poll.ref)
 
 
 def deadline(about: Form, poll: Poll) -> View:
     """Return the form for another deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
-    city = words.city(poll.zone)
+    city = polls.city(poll.zone)
     blocks = [
-        section(f"{words.named(poll)}: answers until {words.deadline(poll)} so far."),
+        section(f"{polls.named(poll)}: answers until {polls.deadline(poll)} so far."),
         *_deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(f"What the clocks show in {city}. A closed poll opens again."),
     ]
@@ -138,10 +137,10 @@ def zone(about: Form, poll: Poll) -> View:
     """Return the form for another zone of all times."""
     blocks = [
         section(
-            f"{words.named(poll)}: the times keep what the clocks show, in another "
+            f"{polls.named(poll)}: the times keep what the clocks show, in another "
             "zone. Answers are kept, and those who answered are told."
         ),
-        inputs.zone(poll.zone, hint="Type the name of a large city."),
+        form.zone(poll.zone, hint="Type the name of a large city."),
     ]
     return _modal(NEW_ZONE, about, blocks, "Time zone")
 
@@ -157,12 +156,12 @@ def _details(draft: Draft) -> list[Block]:
         forms.menu(
             "minutes", "How long is it?", lengths, typed("minutes"), required=True
         ),
-        forms.menu("mode", meet, words.MODES, typed("mode"), required=True),
+        forms.menu("mode", meet, polls.MODES, typed("mode"), required=True),
         forms.text(
             "join_url", "Link", typed("join_url"), limit=ADDRESS_LIMIT, hint=link
         ),
         forms.text("place", "Place", typed("place"), limit=ADDRESS_LIMIT),
-        inputs.zone(typed("zone"), hint=clocks),
+        form.zone(typed("zone"), hint=clocks),
         *_deadline(typed("deadline_day"), typed("deadline_time")),
     ]
 
@@ -184,7 +183,7 @@ def _fairness(draft: Draft) -> Block:
     lines = [
         f"{local:%-d %B, %H:%M}: {note}"
         for local, moment in draft.times()
-        if (note := words.fairness(moment, draft.minutes, draft.zones))
+        if (note := polls.fairness(moment, draft.minutes, draft.zones))
     ]
     if not lines:
         return forms.note("These times are in working hours for all members.")

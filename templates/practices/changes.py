@@ -14,7 +14,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import Practice, PracticeContent
-from bot.domain.practices.differences import Piece, PieceKind, differences
+from bot.domain.practices.texts import Piece, PieceKind, differences
 from templates import forms, pages
 from templates.forms import note
 from templates.messages import row, section

@@ -22,8 +22,8 @@ from bot.domain.practices.checks import (
     read_funding,
     read_links,
 )
-from bot.domain.practices.formatting import document_of
 from bot.domain.practices.practice import Practice
+from bot.domain.practices.texts import document_of
 from bot.domain.practices.values import FIELDS, FORMATTABLE, Funding, PracticeContent
 from bot.domain.records import Declared, Line, declared
 from bot.domain.rich_text import to_slack

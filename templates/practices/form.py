@@ -25,7 +25,7 @@ from bot.domain.practices import (
     PracticeContent,
 )
 from bot.domain.practices.checks import with_region, without_other_region
-from bot.domain.practices.formatting import with_document
+from bot.domain.practices.texts import with_document
 from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
 from bot.domain.rich_text import Document, from_slack
 from bot.domain.rich_text.blocks import Names

@@ -9,8 +9,8 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent
-from bot.domain.practices.formatting import with_document
 from bot.domain.practices.outside import MAX_BYTES, Outside, Reading
+from bot.domain.practices.texts import with_document
 from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads

@@ -10,10 +10,11 @@ from slack_sdk.models.views import View
 from bot.domain.clusters import Cluster
 from bot.domain.countries import COUNTRIES
 from bot.domain.practices import Idea, Practice, PracticeContent
-from bot.domain.practices.ideas import Question
+from bot.domain.practices.beginning import Question
 from bot.domain.practices.values import FIELDS
 from templates import forms, labels, privacy
-from templates.members import messages, welcome
+from templates.members import forms as welcome
+from templates.members import messages
 from templates.messages import Post, button, paragraph, row, section
 from templates.practices import buttons, fields
 from templates.practices.fields import Choices

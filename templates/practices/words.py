@@ -10,8 +10,8 @@ from bot.domain.countries import COUNTRIES
 from bot.domain.languages import LANGUAGES
 from bot.domain.practices.checks import ADVISED, LIMITS
 from bot.domain.practices.choices import TARGET_GROUPS, Visibility
-from bot.domain.practices.formatting import readable_text
 from bot.domain.practices.practice import Label, Practice
+from bot.domain.practices.texts import readable_text
 from bot.domain.practices.values import (
     FIELDS,
     FORMATTABLE,

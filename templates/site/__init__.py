@@ -15,7 +15,7 @@ from typing import TYPE_CHECKING, Any
 from bot.domain.pictures import LOGO, Picture, name_of
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.document import CaseBox
-from bot.domain.whitepaper.publications import Publication, by_country
+from bot.domain.whitepaper.editions import Publication, by_country
 from templates.documents import Draft, words
 from templates.documents.pages import language_tag, read_tree
 

@@ -5,8 +5,7 @@ from collections.abc import Sequence
 from slack_sdk.models.blocks import Block
 
 from bot.domain.whitepaper import Edition, EditionState, Snapshot
-from bot.domain.whitepaper.editions import Format
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Format, Publication
 from templates.documents import Draft
 from templates.documents.exporting import file_name
 from templates.documents.pages import Written

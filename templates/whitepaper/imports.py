@@ -9,7 +9,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.whitepaper.aligning import changed
 from bot.domain.whitepaper.conflicts import Choice, Chosen, Conflict, Pick
-from bot.domain.whitepaper.incoming import MAX_BYTES
+from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms, uploads

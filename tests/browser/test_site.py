@@ -7,7 +7,7 @@ from browser.hands import assert_open_to_all
 from factories_paper import AS_OF, corpus_snapshot
 from playwright.sync_api import expect
 
-from bot.cli.files import write_all
+from bot.cli.opening import write_all
 from bot.domain.privacy import Choices, Consent
 from templates import documents, linked, site
 

@@ -19,7 +19,7 @@ from bot.playground.server import Playground
 from bot.services.meetings import reminding
 from bot.services.work import Work
 from storage import meetings, sigs
-from storage.meetings import reminders
+from storage.meetings import series
 from storage.tables import OutboxRow
 
 from groups import TEAM
@@ -82,7 +82,7 @@ def plan(database, total, *, seconds):
         keys = {
             row.key
             for sig in sigs.all_sigs(session)
-            for row in reminders.waiting(session, sig.id)
+            for row in series.waiting(session, sig.id)
         }
     assert len(keys) == total
     return keys

@@ -22,8 +22,8 @@ from hypothesis import strategies as st
 from bot.domain import dates
 from bot.domain.dates import Ambiguous, Impossible, Now, Past, Understood
 from bot.domain.dates.days import UNCLEAR
+from templates import meetings
 from templates.documents.words import long_date
-from templates.meetings import words
 
 DATA = Path(__file__).parents[1] / "data"
 
@@ -149,7 +149,7 @@ def test_what_is_understood_is_never_over(phrase, today):
 @given(TODAY, st.integers(0, 364))
 def test_each_date_that_the_bot_writes_is_read_again_as_the_same_day(today, ahead):
     day = today + timedelta(days=ahead)
-    written = [long_date(day), words.day(day), day.isoformat(), f"{day:%d.%m.%Y}"]
+    written = [long_date(day), meetings.day(day), day.isoformat(), f"{day:%d.%m.%Y}"]
     if ahead < HALF:
         written += [f"{day:%A %-d %B}", f"{day:%-d %B}"]
 

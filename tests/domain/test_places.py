@@ -7,7 +7,12 @@ import pytest
 
 from bot.domain import nuts
 from bot.domain.countries import COUNTRIES, from_nuts_prefix, to_nuts_prefix
-from bot.domain.registers.places import check_country, check_nuts, check_zone, find_zone
+from bot.domain.registers.clusters import (
+    check_country,
+    check_nuts,
+    check_zone,
+    find_zone,
+)
 
 SAMPLE = Path(__file__).parents[2] / "bot" / "cli" / "sample_group.json"
 GROUP = json.loads(SAMPLE.read_text("utf-8"))

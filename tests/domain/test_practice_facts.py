@@ -17,6 +17,7 @@ from bot.domain.practices import (
     PracticeContent,
     Scope,
 )
+from bot.domain.practices.beginning import beginning, laid_over
 from bot.domain.practices.checks import (
     check_as_of,
     check_details,
@@ -24,7 +25,6 @@ from bot.domain.practices.checks import (
     with_region,
     without_other_region,
 )
-from bot.domain.practices.ideas import beginning, laid_over
 
 from factories import a_content
 

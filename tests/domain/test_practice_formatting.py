@@ -9,14 +9,14 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import FORMATTABLE, LIMITS, tidy
+from bot.domain.practices.beginning import MAX_BYTES, read_text_file
 from bot.domain.practices.checks import ADVISED, changed_fields, check_lengths
-from bot.domain.practices.formatting import (
+from bot.domain.practices.texts import (
     document_of,
     plain_document,
     readable_text,
     with_document,
 )
-from bot.domain.practices.messages import MAX_BYTES, read_text_file
 from bot.domain.rich_text import (
     Block,
     BlockKind,

@@ -4,7 +4,7 @@ import pytest
 from ideas_typed import TYPED
 
 from bot.domain.practices import PracticeContent, check_limits, tidy
-from bot.domain.practices.ideas import Idea
+from bot.domain.practices.beginning import Idea
 
 CLUSTER = PracticeContent(organisation="Cluster", country="EE", nuts="EE00")
 

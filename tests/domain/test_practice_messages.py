@@ -6,8 +6,8 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import LIMITS, tidy
-from bot.domain.practices.formatting import readable_text
-from bot.domain.practices.messages import mentioned, nonce_of, practice_of
+from bot.domain.practices.beginning import mentioned, nonce_of, practice_of
+from bot.domain.practices.texts import readable_text
 
 LINK = "https://group.slack.com/archives/C1/p1795309779944441"
 

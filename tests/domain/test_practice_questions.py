@@ -13,12 +13,7 @@ from bot.domain.practices import (
     PracticeContent,
     check_submission,
 )
-from bot.domain.practices.ideas import (
-    is_time,
-    key_of,
-    next_morning,
-    open_questions,
-)
+from bot.domain.practices.beginning import is_time, key_of, next_morning, open_questions
 
 from factories import a_content, a_practice
 

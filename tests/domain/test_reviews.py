@@ -17,7 +17,6 @@ from bot.domain.practices import (
     Verdict,
     remarks_of,
 )
-from bot.domain.practices.differences import PieceKind, differences
 from bot.domain.practices.reviews import (
     Answer,
     Candidate,
@@ -32,6 +31,7 @@ from bot.domain.practices.reviews import (
     require_independent,
     tidy_opinion,
 )
+from bot.domain.practices.texts import PieceKind, differences
 
 from factories import NOW, a_practice
 

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, holds_marker
-from bot.domain.whitepaper.incoming import MAX_BYTES, looks_like_a_draft, read
+from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, read
 from bot.domain.whitepaper.roundtrip import UNPLACED, Fate, plan
 from templates import documents
 

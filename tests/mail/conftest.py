@@ -9,7 +9,7 @@ from slack_sdk import WebClient
 from bot.domain.mail_server import MailServer
 from bot.mail import MailCarrier
 from bot.playground.server import Playground
-from bot.services.calendars import keys
+from bot.services import calendars
 
 
 @pytest.fixture
@@ -56,7 +56,7 @@ def start(slack, sqlite_database, clock):
             mail_from=FROM,
             context=context,
         )
-        carriers = {keys.MAIL: carrier, keys.FILE: lambda _: None}
+        carriers = {calendars.MAIL: carrier, calendars.FILE: lambda _: None}
         return a_worker(sqlite_database, clock, client, carriers)
 
     return run

@@ -6,9 +6,9 @@ from scenarios_papers import CHANNEL
 
 from bot.domain.permissions import Role
 from bot.domain.recommendations.rounds import Answer, Stance
-from bot.services import members
+from bot.services import members, recommendations
 from bot.services.members import Origin
-from bot.services.recommendations import proposing, rounds
+from bot.services.recommendations import rounds
 
 from groups import TEAM, seat
 from scenarios_forms import seen
@@ -112,8 +112,10 @@ def change_words(convenor, **changes):
     deps = convenor.deps
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     chair = members.find(deps.db, origin)
-    found = proposing.shown(deps.db, deps.clock, caller=chair, text="R-1").proposed
-    saved = proposing.edit(
+    found = recommendations.shown(
+        deps.db, deps.clock, caller=chair, text="R-1"
+    ).proposed
+    saved = recommendations.edit(
         deps.db,
         deps.clock,
         caller=chair,
@@ -191,7 +193,9 @@ def end_and_ask_again(convenor, **changes):
     rounds.say(deps.db, deps.clock, caller=latvian, number=1, answer=objection)
     rounds.end(deps.db, deps.clock, caller=chair, number=1)
     change_words(convenor, **changes)
-    found = proposing.shown(deps.db, deps.clock, caller=chair, text="R-1").proposed
+    found = recommendations.shown(
+        deps.db, deps.clock, caller=chair, text="R-1"
+    ).proposed
     rounds.open_round(
         deps.db,
         deps.clock,

@@ -8,9 +8,9 @@ from ticking import tick
 
 from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
-from bot.services import members
+from bot.services import members, recommendations
 from bot.services.members import Origin
-from bot.services.recommendations import proposing, rounds
+from bot.services.recommendations import rounds
 from storage import sigs
 
 from groups import TEAM, seat
@@ -52,7 +52,7 @@ def ask(convenor):
     db, clock = convenor.deps.db, convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     who = {"caller": members.find(db, origin)}
-    made = proposing.propose(db, clock, nonce="n", typed=WORDS, **who).proposed
+    made = recommendations.propose(db, clock, nonce="n", typed=WORDS, **who).proposed
     day = (clock().date() + timedelta(days=14)).isoformat()
     asked = {"number": 1, "version": made.version, "typed": {"closes_on": day}}
     rounds.open_round(db, clock, **asked, **who)
@@ -61,7 +61,9 @@ def ask(convenor):
 def position(convenor):
     db, clock = convenor.deps.db, convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
-    found = proposing.shown(db, clock, caller=members.find(db, origin), text="R-1")
+    found = recommendations.shown(
+        db, clock, caller=members.find(db, origin), text="R-1"
+    )
     return found.mine
 
 

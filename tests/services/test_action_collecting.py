@@ -7,7 +7,7 @@ import pytest
 from action_group import TODAY, an_office
 
 from bot.domain.actions.drafts import Said
-from bot.services.actions import understanding
+from bot.services.actions import recording
 
 from factories import NOW
 
@@ -24,7 +24,7 @@ def collect(office, line, *, whole=None, days_ago=0, **changes):
         written_at=NOW - timedelta(days=days_ago),
         **changes,
     )
-    return office.do(understanding.collect, "member", said=said, source="message:1")
+    return office.do(recording.collect, "member", said=said, source="message:1")
 
 
 def test_a_request_is_read_as_a_typed_line_is(office):

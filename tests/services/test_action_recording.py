@@ -11,7 +11,7 @@ from bot.domain.dates import Ambiguous, Understood
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.sigs import PersonState
 from bot.services import actions
-from bot.services.actions import understanding
+from bot.services.actions import recording
 from bot.services.actions.recording import to_record
 from storage import actions as rows
 from storage import meetings, members, outbox
@@ -27,7 +27,7 @@ def hall(database):
 
 
 def understand(hall, typed, name="member"):
-    return hall.do(understanding.understand, name, typed=typed)
+    return hall.do(recording.understand, name, typed=typed)
 
 
 def record(hall, name="member", *, source="1", **changes):

@@ -21,7 +21,7 @@ from bot.domain.errors import (
 from bot.domain.permissions import Role
 from bot.domain.references import Kind
 from bot.domain.sigs import Sig
-from bot.services.actions import assigning, linking, showing, working
+from bot.services.actions import assigning, showing, working
 from storage import actions, sigs
 from storage.directory import directory
 from templates.actions.words import line
@@ -216,14 +216,14 @@ def test_links_are_set_and_taken_away(office):
     office.hall.start()
     office.hall.decide("We go on.")
 
-    office.do(linking.link, "member", number=1, to="d-1")
-    office.do(linking.link, "member", number=1, to="M-1")
+    office.do(working.link, "member", number=1, to="d-1")
+    office.do(working.link, "member", number=1, to="M-1")
     with pytest.raises(NotFoundError):
-        office.do(linking.link, "member", number=1, to="D-9")
+        office.do(working.link, "member", number=1, to="D-9")
     with pytest.raises(InvalidInputError, match="Say what it belongs to"):
-        office.do(linking.link, "member", number=1, to="A-3")
+        office.do(working.link, "member", number=1, to="A-3")
     with pytest.raises(NotFoundError, match="no section"):
-        office.do(linking.link, "member", number=1, to="introduction")
+        office.do(working.link, "member", number=1, to="introduction")
     told = office.do(showing.show, "member", named="A-1")
 
     assert (told.meeting.ref, told.decision.ref) == ("M-1", "D-1")
@@ -232,7 +232,7 @@ def test_links_are_set_and_taken_away(office):
     assert [each.ref for each in around.decisions] == ["D-1"]
     of_guest = office.do(showing.around, "guest", kind=Kind.DECISION, number=1)
     assert (of_guest.actions, of_guest.decisions) == ((), ())
-    office.do(linking.unlink, "member", number=1, to="D-1")
+    office.do(working.unlink, "member", number=1, to="D-1")
     assert office.read().decision is None
     assert office.read().meeting == 1
 
@@ -242,14 +242,14 @@ def test_a_form_of_links_says_each_mistake_beside_its_field(office):
 
     with pytest.raises(InvalidInputError) as caught:
         office.do(
-            linking.relink,
+            working.relink,
             "member",
             number=1,
             typed={"meeting": "M-77", "decision": "D-8", "practice": "", "section": ""},
         )
 
     assert sorted(caught.value.fields) == ["decision", "meeting"]
-    office.do(linking.relink, "member", number=1, typed={"meeting": "1"})
+    office.do(working.relink, "member", number=1, typed={"meeting": "1"})
     assert office.read().meeting == 1
 
 
@@ -296,18 +296,18 @@ def test_the_sample_group_is_overdue_and_late_as_expected(database):
 
 def test_a_point_of_the_agenda_is_linked_and_shown_with_its_meeting(office):
     office.add()
-    office.do(linking.link, "member", number=1, to="M-1")
+    office.do(working.link, "member", number=1, to="M-1")
     (first, _) = office.do(showing.show, "member", named=1).meeting.agenda
 
     typed = {"meeting": "M-1", "point": str(first.id)}
-    office.do(linking.relink, "member", number=1, typed=typed)
+    office.do(working.relink, "member", number=1, typed=typed)
     with pytest.raises(InvalidInputError, match="not on the agenda any more"):
         office.do(
-            linking.relink, "member", number=1, typed={"meeting": "1", "point": "99"}
+            working.relink, "member", number=1, typed={"meeting": "1", "point": "99"}
         )
 
     assert office.do(showing.show, "member", named=1).point == first
     around = office.do(showing.around, "member", kind=Kind.MEETING, number=1)
     assert around.points[around.actions[0].action.agenda_item] == first.title
-    office.do(linking.unlink, "member", number=1, to="M-1")
+    office.do(working.unlink, "member", number=1, to="M-1")
     assert office.read().agenda_item is None

@@ -16,7 +16,6 @@ from bot.domain.permissions import Role
 from bot.domain.practices import Idea
 from bot.domain.successions import Plan, SuccessionKind
 from bot.services import calls, home, practices, successions
-from bot.services.calls import planning
 from bot.services.work import Work
 from storage import clusters, members, outbox
 
@@ -271,7 +270,7 @@ def test_the_weekly_summary_names_it_to_the_voice_of_a_silent_cluster(asking):
             known = members.roster(session, sig.id)
             reader = next(e for e in known if e.person.id == who.person.id)
             work = Work(session=session, sig=sig, now=now)
-            return len(planning.waiting_for(work, reader, known))
+            return len(calls.waiting_for(work, reader, known))
 
     assert (waits(asking.one), waits(alternate)) == (1, 0)
     asking.say(asking.one, call)

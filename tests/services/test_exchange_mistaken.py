@@ -6,7 +6,7 @@ import pytest
 from exchange_files import clock, problems_of, record, take, the_corpus
 
 from bot.domain.errors import ImportRejectedError
-from bot.domain.exchange import decoding
+from bot.domain.exchange import reading
 from bot.domain.exchange.sheets import csv_files
 from bot.services import exchange
 
@@ -45,7 +45,7 @@ def test_a_misspelt_field_of_a_consent_is_refused(sqlite_database, corpus):
 def test_of_a_file_on_disk_no_more_than_the_limit_is_read(
     sqlite_database, tmp_path, monkeypatch
 ):
-    monkeypatch.setattr(decoding, "MAX_BYTES", 2**20)
+    monkeypatch.setattr(reading, "MAX_BYTES", 2**20)
     monkeypatch.setattr(exchange, "MAX_BYTES", 2**20)
     (tmp_path / "large.json").write_bytes(b" " * (2**20 + 2))
 

@@ -21,8 +21,7 @@ from exchange_small import (
 from bot.domain.recommendations.rounds import Position, Stance
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.comments import CommentKind, position_nonce
-from storage import directory, sigs
-from storage.recommendations import rounds
+from storage import directory, recommendations, sigs
 from storage.tables import MeetingNoteRow
 from storage.whitepaper import comments, credit, sections
 
@@ -117,7 +116,7 @@ def test_the_later_word_of_each_cluster_counts(database, file, tmp_path):
     (asked,) = exported(database, tmp_path)["recommendations"][0]["rounds"]
     assert asked["positions"] == [a_position("c", "support"), changed]
     with database.read() as session:
-        (proposed,) = rounds.listed(session, 1)
+        (proposed,) = recommendations.listed(session, 1)
     assert {each.cluster: each.stance for each in proposed.positions} == {
         "c": Stance.SUPPORT,
         "d": Stance.OBJECT,
@@ -287,7 +286,7 @@ def test_whoever_left_stays_who_wrote_and_spoke(database, file, tmp_path):
 
     assert set(report.changed) == {"recommendations", "white_paper", "meetings"}
     with database.read() as session:
-        (proposed,) = rounds.listed(session, 1)
+        (proposed,) = recommendations.listed(session, 1)
         summary = sections.listed(session, 1)[0]
         texts = sections.revisions(session, summary.id)
         said = comments.listed(session, 1)

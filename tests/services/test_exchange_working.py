@@ -10,11 +10,11 @@ from people import Group, reload
 from bot.domain.permissions import Role
 from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.whitepaper.comments import CommentKind
-from bot.services import exchange
-from bot.services.recommendations import proposing, rounds
+from bot.services import exchange, recommendations
+from bot.services.recommendations import rounds
 from bot.services.whitepaper import commenting, importing, windows
-from storage.recommendations import rounds as consensus
-from storage.whitepaper import comments, imports, sections
+from storage import recommendations as consensus
+from storage.whitepaper import comments, editions, sections
 
 TYPED = {
     "title": "Let vouchers cross borders",
@@ -39,7 +39,7 @@ def later(desk, days):
 
 
 def ask_about_a_recommendation(desk):
-    found = desk.do(proposing.propose, desk.estonian, nonce="form", typed=TYPED)
+    found = desk.do(recommendations.propose, desk.estonian, nonce="form", typed=TYPED)
     desk.do(
         rounds.open_round,
         desk.chair,
@@ -102,7 +102,7 @@ def test_a_group_at_work_goes_on_where_it_was(desk, second_database, tmp_path):
             consensus.listed(session, sig_id)[0]
             for session, sig_id in ((here, sig.id), (moved, there.id))
         )
-        (conflict,) = imports.conflicts(moved, there.id)
+        (conflict,) = editions.conflicts(moved, there.id)
         texts = [
             [each.body for each in sections.revisions(session, kept.id)]
             for session, sig_id in ((here, sig.id), (moved, there.id))

@@ -14,11 +14,11 @@ from bot.domain.meetings import MeetingStatus, Rsvp
 from bot.domain.permissions import Role
 from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.sigs import Sig
-from bot.services import home, rsvps
-from bot.services.recommendations import proposing, rounds
+from bot.services import home, recommendations, rsvps
+from bot.services.recommendations import rounds
 from storage import audit, sigs
 from storage.tables import RecommendationRoundRow
-from templates.recommendations import cards
+from templates import recommendations as cards
 
 from factories import NOW
 from groups import TEAM, a_caller
@@ -129,7 +129,9 @@ def ask(database, sig, chair, nonce="n"):
     """Let a chair ask the clusters about a recommendation; return its number."""
     who = {"caller": chair}
     typed = {"title": nonce, "statement": "Do it.", "addressees": ["regional"]}
-    made = proposing.propose(database, clock, nonce=nonce, typed=typed, **who).proposed
+    made = recommendations.propose(
+        database, clock, nonce=nonce, typed=typed, **who
+    ).proposed
     day = (NOW + timedelta(days=7)).date().isoformat()
     number = made.recommendation.number
     asked = {"number": number, "version": made.version, "typed": {"closes_on": day}}

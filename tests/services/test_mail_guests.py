@@ -11,7 +11,8 @@ from bot.domain.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.meetings import MeetingStatus
 from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
-from bot.services.calendars import enclosing, guests
+from bot.services import calendars
+from bot.services.calendars import guests
 from storage import outbox
 from storage.tables import MembershipRow, OutboxRow
 
@@ -140,7 +141,7 @@ def test_an_invitation_that_ended_leaves_no_address_and_sends_nothing(
         rows = list(session.exec(select(MembershipRow)))
         key = f"meeting:{meeting.id}:mail:0:{guest.person_id}"
         message = outbox.by_key(session, key)
-    said = enclosing.mail_for_message(database, message, now=group.clock())
+    said = calendars.mail_for_message(database, message, now=group.clock())
 
     assert EMAIL not in repr(rows)
     assert said is None

@@ -15,8 +15,8 @@ from bot.domain.permissions import Role
 from bot.domain.recommendations import RecommendationStatus as Status
 from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.successions import Plan, SuccessionKind
-from bot.services import successions
-from bot.services.recommendations import proposing, rounds
+from bot.services import recommendations, successions
+from bot.services.recommendations import rounds
 from storage.database import open_database
 
 WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
@@ -48,7 +48,7 @@ class Asking:
         return self.do(rounds.say, who, number=1, answer=answer).standing
 
     def shown(self):
-        return self.do(proposing.shown, None, text=1)
+        return self.do(recommendations.shown, None, text=1)
 
     def end(self):
         return self.do(rounds.end, None, number=1)
@@ -90,7 +90,7 @@ def asking(database):
     asking = Asking(group, chair)
     asking.one = group.add(Role.MEMBER, ONE, group.estonia)
     asking.other = group.add(Role.MEMBER, OTHER, group.latvia)
-    made = asking.do(proposing.propose, None, nonce="n", typed=WORDS).proposed
+    made = asking.do(recommendations.propose, None, nonce="n", typed=WORDS).proposed
     day = (group.clock.moment.date() + timedelta(days=7)).isoformat()
     named = {"number": 1, "version": made.version, "typed": {"closes_on": day}}
     asking.do(rounds.open_round, None, **named)

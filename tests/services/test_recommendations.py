@@ -16,8 +16,8 @@ from bot.domain.outbox import Message
 from bot.domain.permissions import Role
 from bot.domain.recommendations import RecommendationStatus as Status
 from bot.domain.recommendations.rounds import Answer, Facet, Ruling, Stance, mark
-from bot.services import practices
-from bot.services.recommendations import proposing, rounds, ruling
+from bot.services import practices, recommendations
+from bot.services.recommendations import rounds
 
 from factories import a_content
 
@@ -44,7 +44,7 @@ def desk(database):
 def propose(desk, nonce="form", caller=None, **changes):
     caller = caller or desk.estonian
     return desk.do(
-        proposing.propose, caller, nonce=nonce, typed=TYPED | changes
+        recommendations.propose, caller, nonce=nonce, typed=TYPED | changes
     ).proposed
 
 
@@ -76,13 +76,13 @@ def say(desk, caller, stance, **changes):
 def rule(desk, status, number=1, **changes):
     version = shown(desk, number).proposed.version
     ruled = Ruling(status=status, version=version, **{"reason": "So."} | changes)
-    found = desk.do(ruling.rule, desk.chair, number=number, ruling=ruled)
+    found = desk.do(rounds.rule, desk.chair, number=number, ruling=ruled)
     assert found.is_done
     return found.standing.proposed
 
 
 def shown(desk, number=1, caller=None):
-    return desk.do(proposing.shown, caller or desk.estonian, text=number)
+    return desk.do(recommendations.shown, caller or desk.estonian, text=number)
 
 
 def wait_until_over(desk):
@@ -124,7 +124,7 @@ def test_what_is_wrong_stands_beside_its_field_and_nothing_is_saved(
         propose(desk, **changes)
 
     assert field in error.value.fields
-    assert desk.do(proposing.listed) == ()
+    assert desk.do(recommendations.listed) == ()
 
 
 def test_its_author_and_editors_change_its_words_and_nobody_else(desk):
@@ -133,8 +133,8 @@ def test_its_author_and_editors_change_its_words_and_nobody_else(desk):
     changed = {"number": 1, "version": shown(desk).proposed.version, "typed": typed}
 
     with pytest.raises(NotAllowedError, match="Only its author"):
-        desk.do(proposing.edit, desk.latvian, **changed)
-    saved = desk.do(proposing.edit, desk.editor, **changed).standing.proposed
+        desk.do(recommendations.edit, desk.latvian, **changed)
+    saved = desk.do(recommendations.edit, desk.editor, **changed).standing.proposed
 
     assert saved.recommendation.title == "Other words"
     assert shown(desk).proposed == saved
@@ -143,7 +143,7 @@ def test_its_author_and_editors_change_its_words_and_nobody_else(desk):
 def edit(desk, caller, proposed, **changes):
     """Save words typed into a form that was opened when it read like this."""
     return desk.do(
-        proposing.edit,
+        recommendations.edit,
         caller,
         number=proposed.recommendation.number,
         version=proposed.version,
@@ -174,7 +174,7 @@ def test_the_chair_decides_on_the_words_they_read(desk):
     edit(desk, desk.editor, before, statement="Nobody should.", rationale="")
     wanted = Ruling(status=Status.ADOPTED, reason="All agree.", **read)
 
-    refused = desk.do(ruling.rule, desk.chair, number=1, ruling=wanted)
+    refused = desk.do(rounds.rule, desk.chair, number=1, ruling=wanted)
 
     assert not refused.is_done
     assert refused.changed == (Facet.STATEMENT, Facet.RATIONALE)
@@ -190,7 +190,7 @@ def test_the_chair_does_not_end_a_round_that_began_meanwhile(desk):
         status=Status.REJECTED, reason="No.", version=before.version, seen=mark(before)
     )
 
-    refused = desk.do(ruling.rule, desk.chair, number=1, ruling=wanted)
+    refused = desk.do(rounds.rule, desk.chair, number=1, ruling=wanted)
 
     assert refused.changed == (Facet.STATUS, Facet.ROUND)
     assert shown(desk).proposed.has_open_round
@@ -412,7 +412,7 @@ def test_a_practice_tells_which_recommendations_rest_on_it(desk):
     propose(desk, "third", title="Rests on nothing")
     rule(desk, Status.REJECTED, 2)
 
-    found = desk.do(proposing.resting_on, desk.latvian, practice=practice.number)
+    found = desk.do(recommendations.resting_on, desk.latvian, practice=practice.number)
 
     assert [each.title for each in found] == [TYPED["title"]]
     draft = desk.draft()

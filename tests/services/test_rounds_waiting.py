@@ -7,8 +7,9 @@ from reminded import MONDAY, START, deliver, pass_by, text_of
 from review_board import Board
 
 from bot.domain.recommendations.rounds import Answer, Stance
+from bot.services import recommendations
 from bot.services.actions import reminding
-from bot.services.recommendations import proposing, rounds
+from bot.services.recommendations import rounds
 
 WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 
@@ -22,7 +23,7 @@ def board(database):
 
 def ask(board, nonce="n", days=14):
     who = {"caller": board.people["chair"]}
-    made = proposing.propose(
+    made = recommendations.propose(
         board.database, board.clock, nonce=nonce, typed=WORDS, **who
     ).proposed
     day = (board.moment.date() + timedelta(days=days)).isoformat()

@@ -18,7 +18,7 @@ from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Role
 from bot.domain.privacy import Consent, Keeping, Period, Signs, full_names
 from bot.domain.sigs import Membership, Sig
-from bot.services import backups, exchange, mailboxes, pictures, privacy, retention
+from bot.services import backups, exchange, mailboxes, pictures, privacy
 from bot.services.upkeep import Upkeep
 from bot.services.whitepaper import drafting
 from storage import archives, members, sigs
@@ -216,7 +216,7 @@ def test_another_group_keeps_its_own_when_a_person_or_a_group_goes(scene):
     assert scene.do(privacy.preview, "chair", person_id=person.id).is_elsewhere
 
     scene.do(privacy.erase, "chair", person_id=person.id)
-    retention.erase_group(scene.database, scene.sig)
+    privacy.erase_group(scene.database, scene.sig)
 
     left = {name: len(rows) for name, rows in dump(scene.database).items() if rows}
     assert left.keys() <= {
@@ -236,15 +236,15 @@ def test_what_is_over_goes_and_the_secretariat_hears_once(scene):
     later, before = Clock(clock() + timedelta(500)), paper(scene).counts.practices
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
-    assert not any(retention.sweep(scene.database, clock, YEAR)[scene.sig].values())
+    assert not any(privacy.sweep(scene.database, clock, YEAR)[scene.sig].values())
     for_ever = Keeping(days=dict.fromkeys(Period, 0))
-    assert retention.sweep(scene.database, later, for_ever) == {scene.sig: {}}
+    assert privacy.sweep(scene.database, later, for_ever) == {scene.sig: {}}
 
-    counted = retention.over(scene.database, later, YEAR)
+    counted = privacy.over(scene.database, later, YEAR)
     assert all(counted[scene.sig].values())
-    assert retention.sweep(scene.database, later, YEAR) == counted
+    assert privacy.sweep(scene.database, later, YEAR) == counted
 
-    assert not any(retention.sweep(scene.database, later, YEAR)[scene.sig].values())
+    assert not any(privacy.sweep(scene.database, later, YEAR)[scene.sig].values())
     rows = dump(scene.database)
     assert [e.recipient for e in rows["outbox"] if e.kind == "retention"] == [
         "USECRETARIAT"

@@ -11,7 +11,6 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations import steps as rules
 from bot.domain.sigs import Sig
 from storage import recommendations, sigs
-from storage.recommendations import rounds
 
 from factories import NOW
 
@@ -31,10 +30,10 @@ def fill(database, sig, first, last):
     with database.begin() as session:
         recommendations.save(session, sig.id, new)
         for each in new[::2]:
-            found = rounds.find(session, sig.id, each.number)
+            found = recommendations.find(session, sig.id, each.number)
             closes_at = NOW + timedelta(days=7)
             asked = rules.open_round(found, now=NOW, closes_at=closes_at)
-            rounds.store(session, asked)
+            recommendations.store(session, asked)
 
 
 def cost(database, work):
@@ -48,7 +47,7 @@ def cost(database, work):
 
 def test_one_is_found_without_loading_the_others(database, sig):
     def find(session):
-        return rounds.find(session, sig.id, 3)
+        return recommendations.find(session, sig.id, 3)
 
     fill(database, sig, 1, 4)
     first, few, rows = cost(database, find)
@@ -62,7 +61,7 @@ def test_one_is_found_without_loading_the_others(database, sig):
 
 def test_open_rounds_are_found_in_as_many_statements_for_many_as_for_one(database, sig):
     def asked(session):
-        return rounds.open_rounds(session, sig.id)
+        return recommendations.open_rounds(session, sig.id)
 
     fill(database, sig, 1, 2)
     first, few, _ = cost(database, asked)
@@ -79,22 +78,22 @@ def test_a_recommendation_of_another_group_is_not_found(database, sig):
         other = sigs.add(session, Sig(name="Other"))
     fill(database, sig, 1, 1)
     with database.begin() as session:
-        found = rounds.find(session, sig.id, 1)
+        found = recommendations.find(session, sig.id, 1)
 
-        assert rounds.by_id(session, other.id, found.id) is None
-        assert rounds.open_rounds(session, other.id) == ()
+        assert recommendations.by_id(session, other.id, found.id) is None
+        assert recommendations.open_rounds(session, other.id) == ()
         with pytest.raises(NotFoundError):
-            rounds.lock(session, other.id, 1)
+            recommendations.lock(session, other.id, 1)
 
 
 def test_what_took_its_place_is_told_by_its_number(database, sig):
     fill(database, sig, 1, 2)
     with database.begin() as session:
-        found = rounds.find(session, sig.id, 2)
+        found = recommendations.find(session, sig.id, 2)
         merged = rules.rule(
             found, RecommendationStatus.MERGED, reason="So.", other=1, now=NOW
         )
-        rounds.store(session, merged)
+        recommendations.store(session, merged)
 
     with database.read() as session:
-        assert rounds.find(session, sig.id, 2).other == 1
+        assert recommendations.find(session, sig.id, 2).other == 1

@@ -10,11 +10,9 @@ from hypothesis import strategies as st
 from meeting_group import a_meeting
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
-from bot.domain.actions.carrying import Raised
-from bot.domain.actions.listing import Filter, Listing, Which, read_filter
-from bot.domain.actions.states import Verb
-from bot.domain.actions.telling import Notice, Story, Worked
-from templates.actions import answers, cards, carried, files, forms
+from bot.domain.actions.listing import Filter, Listing, Raised, Which, read_filter
+from bot.domain.actions.states import Notice, Story, Verb, Worked
+from templates.actions import answers, cards, files, forms, reminders
 from templates.messages import Post
 from templates.text import size
 
@@ -53,9 +51,9 @@ def everything(each):
         yield answer(worked)
     for verb in Verb:
         yield answers.notice(Notice(shown=each, verb=verb, today=TODAY))
-    yield carried.to_assign(Raised(actions=[each] * 20, today=TODAY))
+    yield reminders.to_assign(Raised(actions=[each] * 20, today=TODAY))
     raised = Raised(meeting=a_meeting().ref, actions=[each] * 20, today=TODAY)
-    yield carried.carried(raised)
+    yield reminders.carried(raised)
     yield cards.listing(a_list([each] * 11))
 
 

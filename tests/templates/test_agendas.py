@@ -21,8 +21,7 @@ from bot.domain.meetings import AgendaState, Attendance, Rsvp
 from bot.domain.quorum import Count, Forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.playground.schema import elements
-from templates import attendance, rsvps
-from templates.agendas import lists
+from templates import agendas, attendance, rsvps
 from templates.forms import About
 
 from factories import NOW, a_practice
@@ -69,12 +68,12 @@ def assert_safe(post):
 
 @pytest.mark.parametrize("offset", [0, 10, 50, 999])
 def test_a_full_agenda_fits_page_by_page(offset):
-    assert_safe(lists.listing(an_agenda(), offset=offset))
-    assert_safe(lists.saved(an_agenda(may_order=False, own=frozenset({59}))))
+    assert_safe(agendas.listing(an_agenda(), offset=offset))
+    assert_safe(agendas.saved(an_agenda(may_order=False, own=frozenset({59}))))
 
 
 def test_a_full_agenda_fits_into_one_message_of_the_channel():
-    post = lists.posted(an_agenda())
+    post = agendas.posted(an_agenda())
 
     assert_safe(post)
     assert "20 more points are proposed" in str(post.content())
@@ -82,33 +81,33 @@ def test_a_full_agenda_fits_into_one_message_of_the_channel():
 
 
 def test_proposals_are_told_to_those_who_lead():
-    assert_safe(lists.proposals(an_agenda()))
+    assert_safe(agendas.proposals(an_agenda()))
 
 
 def test_buttons_are_for_those_who_may_use_them():
     def names(agenda):
-        blocks = lists.listing(agenda).content()["blocks"]
+        blocks = agendas.listing(agenda).content()["blocks"]
         return {element["action_id"] for _, element in elements(blocks)}
 
     agenda = an_agenda(3, suggestion=None)
-    ordering = {lists.UP, lists.DOWN, lists.EDIT}
-    assert names(agenda) == {*ordering, lists.PROPOSE}
-    assert names(replace(agenda, may_order=False)) == {lists.PROPOSE}
+    ordering = {agendas.UP, agendas.DOWN, agendas.EDIT}
+    assert names(agenda) == {*ordering, agendas.PROPOSE}
+    assert names(replace(agenda, may_order=False)) == {agendas.PROPOSE}
     assert names(replace(agenda, is_open=False)) == set()
-    assert names(replace(agenda, is_running=True)) >= {lists.FINISH}
+    assert names(replace(agenda, is_running=True)) >= {agendas.FINISH}
 
 
 def test_a_meeting_without_points_says_what_to_do():
     agenda = an_agenda(0, openings=(), suggestion=None)
 
-    assert "Be the first to propose one" in str(lists.listing(agenda).content())
-    assert "Propose one: press the button" in str(lists.posted(agenda).content())
+    assert "Be the first to propose one" in str(agendas.listing(agenda).content())
+    assert "Propose one: press the button" in str(agendas.posted(agenda).content())
 
 
 def test_the_form_of_a_point_keeps_every_word_of_a_long_text():
     text = "word " * 600
     choices = Choices(meeting=a_meeting(title=TITLE), person="U1")
-    view = lists.new(About(nonce="n", channel="C1", record_id=1), choices, text=text)
+    view = agendas.new(About(nonce="n", channel="C1", record_id=1), choices, text=text)
 
     shown = json.dumps(view.to_dict())
     assert shown.count("word ") >= 590

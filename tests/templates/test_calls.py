@@ -6,7 +6,8 @@ from datetime import date, timedelta
 import pytest
 
 from bot.domain.calls import Answer, Brought, Call, Standing
-from templates.calls import cards, files
+from templates import calls
+from templates.calls import files
 
 from factories import NOW
 
@@ -47,7 +48,7 @@ def text_of(post):
 def test_the_same_words_are_counted_and_long_answers_listed():
     found = a_standing("Money", "money.", LONG, "", named=(1,))
 
-    said = text_of(cards.result(found))
+    said = text_of(calls.result(found))
 
     assert "4 of 5 clusters answered." in said
     assert "*50 %* Money (Cluster 0, Cluster 1: <@U1>)" in said
@@ -73,7 +74,7 @@ def test_no_cell_of_the_table_is_a_formula():
 def test_what_people_write_stays_text(hostile):
     found = a_standing(hostile)
 
-    for view in (cards.result, cards.card):
+    for view in (calls.result, calls.card):
         assert hostile not in text_of(view(found))
 
 
@@ -81,8 +82,8 @@ def test_what_came_in_so_far_is_for_those_who_lead():
     found = a_standing("Money", is_open=True)
     leads = a_standing("Money", is_open=True, may_lead=True)
 
-    assert "Money" not in text_of(cards.card(found))
-    assert "Money" in text_of(cards.card(leads))
+    assert "Money" not in text_of(calls.card(found))
+    assert "Money" in text_of(calls.card(leads))
 
 
 def test_practices_are_listed_with_their_numbers_and_nothing_is_counted():
@@ -91,7 +92,7 @@ def test_practices_are_listed_with_their_numbers_and_nothing_is_counted():
     call = replace(found.call, is_for_practices=True, practices=(one,))
     found = replace(found, call=call)
 
-    said = text_of(cards.result(found))
+    said = text_of(calls.result(found))
 
     assert "Practices about What next?" in said
     assert "• *P-7* A &lt;b&gt; test (Cluster 1)" in said
@@ -103,7 +104,7 @@ def test_practices_are_listed_with_their_numbers_and_nothing_is_counted():
 def test_a_hundred_long_answers_fit_into_one_message():
     found = a_standing(*(f"{number} {'&' * 990}" for number in range(100)))
 
-    post = cards.result(found)
+    post = calls.result(found)
 
     assert len(post.blocks) <= 50
     assert all(len(block.text.text) <= 3000 for block in post.blocks)

@@ -13,8 +13,8 @@ from bot.domain.errors import ConvenorError
 from bot.domain.whitepaper import SectionMode
 from bot.settings import load
 from templates import documents, labels
-from templates.documents import checking, words
-from templates.documents.custom import NONE
+from templates.documents import own_templates, words
+from templates.documents.own_templates import NONE
 from templates.documents.writing import FOLDER
 
 HOSTILE = "<script>*x*</script> [a](javascript:1)"
@@ -32,13 +32,15 @@ def drafted(custom, **changes):
 
 
 def test_without_a_folder_nothing_changes(tmp_path):
-    assert checking.load(None) is NONE
-    assert drafted(checking.load(tmp_path)) == drafted(NONE)
+    assert own_templates.load(None) is NONE
+    assert drafted(own_templates.load(tmp_path)) == drafted(NONE)
 
 
 def test_a_template_replaces_a_section_and_escapes_every_value(tmp_path):
     source = "{% for p in paper.register %}\n- {{ p.content.title }}\n{% endfor %}\r\n"
-    custom = checking.load(folder_with(tmp_path, practices=source, README="# Read"))
+    custom = own_templates.load(
+        folder_with(tmp_path, practices=source, README="# Read")
+    )
 
     written = drafted(custom, practices=(a_practice(title=HOSTILE),))
 
@@ -50,7 +52,7 @@ def test_a_template_replaces_a_section_and_escapes_every_value(tmp_path):
 
 def test_a_template_of_a_new_name_writes_a_section_that_asks_for_it(tmp_path):
     source = "{{ paper.counts.practices }} practices, version {{ stamp.version }}."
-    custom = checking.load(folder_with(tmp_path, at_a_glance=source))
+    custom = own_templates.load(folder_with(tmp_path, at_a_glance=source))
     snapshot = a_snapshot()
     extra = a_section("own", "generated", template="at_a_glance", position=99)
     sections = (*snapshot.paper.sections, extra)
@@ -77,7 +79,7 @@ def test_every_template_of_ours_passes_as_ones_own(tmp_path):
     for path in FOLDER.glob("*.md"):
         (tmp_path / path.name).write_bytes(path.read_bytes())
 
-    custom = checking.load(tmp_path)
+    custom = own_templates.load(tmp_path)
 
     practices = (a_practice(),)
     assert drafted(custom, practices=practices) == drafted(NONE, practices=practices)
@@ -99,7 +101,7 @@ def test_every_template_of_ours_passes_as_ones_own(tmp_path):
 )
 def test_a_mistake_is_told_with_file_and_line(tmp_path, source, line, said):
     with pytest.raises(ConvenorError) as refused:
-        checking.load(folder_with(tmp_path, analysis=source))
+        own_templates.load(folder_with(tmp_path, analysis=source))
 
     where = f"{tmp_path / 'analysis.md'}, line {line}: "
     assert where in str(refused.value)
@@ -109,17 +111,17 @@ def test_a_mistake_is_told_with_file_and_line(tmp_path, source, line, said):
 def test_a_marker_text_that_is_no_text_and_a_missing_folder_are_refused(tmp_path):
     marker = "<!-- sig:begin a rev=1 sha=00000000 -->"
     with pytest.raises(ConvenorError, match="marks"):
-        checking.load(folder_with(tmp_path, analysis=marker))
+        own_templates.load(folder_with(tmp_path, analysis=marker))
     (tmp_path / "analysis.md").write_bytes(b"\xff\xfe")
     with pytest.raises(ConvenorError, match="UTF-8"):
-        checking.load(tmp_path)
+        own_templates.load(tmp_path)
     with pytest.raises(ConvenorError, match="cannot be read"):
-        checking.load(tmp_path / "none")
+        own_templates.load(tmp_path / "none")
 
 
 def test_what_fails_only_with_the_groups_data_is_told_too(tmp_path):
     source = "x\n{{ 1 // (paper.counts.practices - 2) }}"
-    custom = checking.load(folder_with(tmp_path, practices=source))
+    custom = own_templates.load(folder_with(tmp_path, practices=source))
     practices = (a_practice(1), a_practice(2))
 
     with pytest.raises(ConvenorError, match=r"practices\.md, line 2"):
@@ -127,7 +129,7 @@ def test_what_fails_only_with_the_groups_data_is_told_too(tmp_path):
 
 
 def test_a_section_that_people_write_needs_no_template(tmp_path):
-    custom = checking.load(folder_with(tmp_path, analysis="Never printed."))
+    custom = own_templates.load(folder_with(tmp_path, analysis="Never printed."))
     section = a_section("analysis", SectionMode.HANDWRITTEN, body="Words.")
     paper = replace(a_snapshot().paper, sections=(section,))
 

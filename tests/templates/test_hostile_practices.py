@@ -28,12 +28,12 @@ from paper_readers import READERS, folded
 from bot.domain.clusters import Theme
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import LIMITS, PracticeStatus, tidy
+from bot.domain.practices.beginning import practice_of, read_text_file
 from bot.domain.practices.checks import changed_fields, check_details
-from bot.domain.practices.formatting import with_document
 from bot.domain.practices.listing import Filters
-from bot.domain.practices.messages import practice_of, read_text_file
 from bot.domain.practices.outside import read
 from bot.domain.practices.search import Found, Labels, hit_of, is_query, parse_query
+from bot.domain.practices.texts import with_document
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
 from templates.practices import asides, cards, changes, files, imports, listing, news

@@ -22,7 +22,7 @@ from bot.domain.sigs import Person, ProposalState, Sig
 from bot.playground import checks
 from storage.privacy import register
 from templates import labels, privacy
-from templates.members import forms, lists, messages, welcome
+from templates.members import forms, messages
 
 from factories import a_member
 
@@ -60,7 +60,7 @@ def test_the_welcome_fits_whatever_the_group_is(number, chairs):
     about = forms.About(sig_id=1, asked={"command": "/practice"})
 
     view = view_of(
-        welcome.view(
+        forms.view(
             about, group=NASTY, clusters=clusters, chairs=chairs, is_new=bool(number)
         )
     )
@@ -73,7 +73,7 @@ def test_the_welcome_fits_whatever_the_group_is(number, chairs):
 def test_what_is_too_long_to_keep_is_dropped_and_known_to_be():
     about = forms.About(sig_id=1, asked={"text": "x" * 5000})
 
-    view = view_of(welcome.not_listed(about))
+    view = view_of(forms.not_listed(about))
 
     assert forms.read_about(view).asked == {}
 
@@ -101,16 +101,16 @@ def test_the_notice_says_everything_that_it_must():
 @pytest.mark.parametrize(
     ("value", "expected"),
     [
-        ("7", welcome.Chosen(cluster_id=7)),
-        (welcome.UNLISTED, welcome.Chosen(is_unlisted=True)),
-        (welcome.NONE, welcome.Chosen()),
+        ("7", forms.Chosen(cluster_id=7)),
+        (forms.UNLISTED, forms.Chosen(is_unlisted=True)),
+        (forms.NONE, forms.Chosen()),
     ],
 )
 def test_a_choice_is_read(value, expected):
     state = {"cluster": {"value": {"selected_option": {"value": value}}}}
 
-    assert welcome.read_chosen({"state": {"values": state}}) == expected
-    assert welcome.read_chosen({}) == welcome.Chosen()
+    assert forms.read_chosen({"state": {"values": state}}) == expected
+    assert forms.read_chosen({}) == forms.Chosen()
 
 
 @pytest.mark.parametrize("offset", [0, 15, 30, 999])
@@ -121,7 +121,7 @@ def test_a_page_of_long_names_fits_and_is_harmless(offset):
     )
     roster = Roster(entries=entries, may_manage=True, may_invite=True)
 
-    post = lists.listing(roster, SIG, offset=offset, only="latvia")
+    post = messages.listing(roster, SIG, offset=offset, only="latvia")
 
     blocks = [block.to_dict() for block in post.blocks]
     checks.check_blocks(blocks)
@@ -131,7 +131,7 @@ def test_a_page_of_long_names_fits_and_is_harmless(offset):
 
 
 def test_nobody_found_says_how_to_see_everybody():
-    post = lists.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
+    post = messages.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
 
     assert "/sig members" in post.text
 
@@ -140,14 +140,14 @@ def test_the_buttons_of_a_card_are_those_the_reader_may_press():
     member, external = an_entry(), an_entry(2, Role.EXTERNAL)
 
     def buttons(card):
-        found = [block.to_dict() for block in lists.card(card).blocks]
+        found = [block.to_dict() for block in messages.card(card).blocks]
         return [e["text"]["text"] for b in found for e in b.get("elements", ())]
 
     assert buttons(Card(entry=member)) == []
     assert buttons(Card(entry=member, may_invite=True)) == []
     assert buttons(Card(entry=member, may_manage=True)) == ["Change", "Take out"]
     assert buttons(Card(entry=external, may_invite=True)) == ["Change"]
-    assert is_harmless(lists.card(Card(entry=external, may_manage=True)))
+    assert is_harmless(messages.card(Card(entry=external, may_manage=True)))
 
 
 def test_somebody_without_an_account_is_named_by_role():
@@ -157,7 +157,7 @@ def test_somebody_without_an_account_is_named_by_role():
         member=replace(role_only.member, person=Person(id=1)),
     )
 
-    post = lists.card(Card(entry=role_only, may_manage=True))
+    post = messages.card(Card(entry=role_only, may_manage=True))
 
     assert "Member (not linked to a Slack account)" in post.text
 
@@ -182,7 +182,7 @@ def test_externals_without_an_account_are_told_apart_and_not_named():
         may_invite=False,
     )
 
-    text = lists.listing(roster, SIG).text
+    text = messages.listing(roster, SIG).text
 
     assert "Somebody" not in text
     assert [line for line in text.splitlines() if line.startswith("•")] == [
@@ -201,8 +201,8 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
     entry = replace(entry, sponsor=replace(CLUSTER, name="Estonia"))
     roster = Roster(entries=(entry,), may_manage=False, may_invite=False)
 
-    line = lists.listing(roster, SIG).text.splitlines()[-1]
-    card = lists.card(Card(entry=entry)).text
+    line = messages.listing(roster, SIG).text.splitlines()[-1]
+    card = messages.card(Card(entry=entry)).text
 
     assert line == (
         "• <@U2> — External, Hospital, care provider, invited by Estonia, "
@@ -215,7 +215,7 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
 def test_the_welcome_reads_well_with_any_name(name):
     about = forms.About(sig_id=1)
 
-    view = welcome.view(about, group=name, clusters=None, chairs=(), is_new=True)
+    view = forms.view(about, group=name, clusters=None, chairs=(), is_new=True)
 
     said = view.to_dict()["blocks"][0]["text"]["text"]
     assert said.startswith(f"*Welcome to the group: {name}.* ")
@@ -275,8 +275,8 @@ def test_messages_about_externals_are_harmless():
         messages.invited(guest),
         messages.ending(guest),
         messages.stays(guest.entry, is_longer=True),
-        lists.invitation_stands(guest.entry),
-        lists.ask_to_leave(SIG),
+        messages.invitation_stands(guest.entry),
+        messages.ask_to_leave(SIG),
     ):
         checks.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
@@ -284,4 +284,4 @@ def test_messages_about_externals_are_harmless():
 
 def test_the_values_of_buttons_are_read_back():
     assert messages.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
-    assert lists.read_page("15:health: valley") == (15, "health: valley")
+    assert messages.read_page("15:health: valley") == (15, "health: valley")

@@ -21,8 +21,9 @@ from bot.domain.minutes import (
     Version,
 )
 from bot.domain.text import normalise
-from templates.holding import cards as thread
-from templates.minutes import cards, document
+from templates import holding as thread
+from templates import minutes
+from templates.minutes import document
 
 from factories import NOW
 
@@ -178,9 +179,11 @@ def test_every_message_fits_however_long_the_texts_are(length):
     posts = [
         thread.head(record),
         thread.skeleton(record),
-        cards.public((record, 1)),
-        cards.versions(record),
-        cards.card(record, document.text_of(record), may_write=True, may_approve=True),
+        minutes.public((record, 1)),
+        minutes.versions(record),
+        minutes.card(
+            record, document.text_of(record), may_write=True, may_approve=True
+        ),
     ]
 
     for post in posts:
@@ -195,7 +198,7 @@ def test_no_line_is_lost_where_slack_counts_more_than_python():
     text = "\N{PARTY POPPER}" * 100
     decisions = tuple(a_recorded(id=n, number=n, text=text) for n in range(1, 31))
     record = a_record(decisions=decisions)
-    read = cards.card(
+    read = minutes.card(
         record, document.text_of(record), may_write=True, may_approve=True
     )
 
@@ -246,9 +249,9 @@ def test_approved_minutes_have_no_button_that_changes_them():
         approval=Approval(revision=2, approved_on=NOW.date(), meeting=5),
     )
 
-    card = cards.card(record, "# Mine", may_write=True, may_approve=True)
+    card = minutes.card(record, "# Mine", may_write=True, may_approve=True)
 
     assert "in M-5" in card.text
     shown = str(card.content())
-    for word in (cards.EDIT, cards.UPLOAD, cards.CIRCULATE, cards.APPROVE):
+    for word in (minutes.EDIT, minutes.UPLOAD, minutes.CIRCULATE, minutes.APPROVE):
         assert f"'{word}'" not in shown

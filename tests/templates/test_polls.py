@@ -18,9 +18,10 @@ from bot.domain.polls import (
 )
 from bot.domain.polls.drafting import MOST_SLOTS, Draft, blank
 from bot.domain.successions import Lineage
-from templates.meetings.words import length
+from templates import polls as cards
+from templates.meetings import length
 from templates.messages import SECTION_LIMIT
-from templates.polls import cards, form
+from templates.polls import form
 from templates.polls.form import Form
 
 from factories import NOW

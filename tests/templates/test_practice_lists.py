@@ -11,12 +11,12 @@ from filled_forms import ANSWERS, QUESTIONS, as_markdown
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.exchange.tables import cell
 from bot.domain.practices import Funding, PracticeStatus
 from bot.domain.practices.listing import Filters, Known, parse
 from bot.domain.practices.outside import read
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
+from bot.domain.tables import cell
 from bot.domain.text import decode_slack
 from bot.playground import checks
 from templates import labels

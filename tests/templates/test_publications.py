@@ -14,8 +14,7 @@ from pypdf import PdfReader
 
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.pictures import Picture
-from bot.domain.whitepaper.editions import Format
-from bot.domain.whitepaper.publications import Publication
+from bot.domain.whitepaper.editions import Format, Publication
 from templates import documents, site
 from templates.documents import publications
 from templates.documents.photos import made_small

@@ -22,8 +22,9 @@ from bot.domain.recommendations.rounds import (
 from bot.domain.successions import Lineage
 from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.changes import between
+from templates import recommendations
 from templates.forms import About
-from templates.recommendations import cards, forms
+from templates.recommendations import forms
 from templates.whitepaper import editions
 
 NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
@@ -63,8 +64,14 @@ def a_standing(text, status=RecommendationStatus.DISCUSSED):
 def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
     found = a_standing(text)
     messages = (
-        *(cards.question, cards.reminder, cards.ended, cards.disputed, cards.ruled),
-        *(cards.card, cards.proposed),
+        *(
+            recommendations.question,
+            recommendations.reminder,
+            recommendations.ended,
+            recommendations.disputed,
+            recommendations.ruled,
+        ),
+        *(recommendations.card, recommendations.proposed),
     )
     outdated = Outcome(standing=found, is_done=False, changed=tuple(Facet))
     steps = (forms.ROUND, forms.OBJECTION, *forms.RULED)
@@ -73,9 +80,9 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
 
     assert_slack_shows_text(
         posts=[
-            cards.listing([found] * 12),
+            recommendations.listing([found] * 12),
             *(show(found) for show in messages),
-            *map(cards.answered, answers),
+            *map(recommendations.answered, answers),
         ],
         views=[
             forms.words_form(

@@ -6,8 +6,8 @@ from datetime import date
 import pytest
 
 from bot.domain.clusters import Cluster, Hub, Network, OrganisationStatus, Theme
+from bot.domain.registers import Edited, Shelf
 from bot.domain.registers.clusters import ClusterCard, ClusterList
-from bot.domain.registers.edited import Edited, Shelf
 from bot.domain.registers.networks import NetworkCard
 from bot.domain.registers.themes import ThemeCard, ThemeUse
 from templates import clusters, forms, networks, pages, themes

@@ -16,7 +16,6 @@ from templates import returned
 from templates.actions import files as action_files
 from templates.practices import files as practice_files
 from templates.practices import forms_outside
-from templates.practices import returned as practice_tables
 
 from factories import a_content, a_practice
 
@@ -61,7 +60,7 @@ def of_actions(data):
 
 
 def of_practices(data):
-    return practice_tables.read(data, PRACTICES, DEFAULT_THEMES)
+    return practice_files.read(data, PRACTICES, DEFAULT_THEMES)
 
 
 TABLES = {

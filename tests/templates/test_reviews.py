@@ -25,11 +25,10 @@ from bot.domain.practices.reviews import (
     tidy_opinion,
 )
 from bot.playground import checks
+from templates import reviews as review_form
 from templates.practices import asides, cards, changes, fields, form, news, words
 from templates.practices.buttons import Target, read_target, value_of
 from templates.practices.form import Form
-from templates.reviews import messages
-from templates.reviews import messages as review_form
 
 from factories import NOW, a_content, a_practice
 
@@ -82,18 +81,18 @@ def test_any_text_makes_valid_views_and_messages(typed, other):
     )
     view_is_fine(review_form.step_2(practice, a_review(id=3, opinion=opinion)))
     view_is_fine(review_form.not_needed(practice, opinion))
-    view_is_fine(messages.said_view(practice, [review] * 3, {4: cluster}))
+    view_is_fine(review_form.said_view(practice, [review] * 3, {4: cluster}))
     view_is_fine(asides.reject_form(practice, reason=typed * 3))
     view_is_fine(asides.supersede_form(practice, newer=typed))
     for post in (
-        messages.asked(practice, review),
-        messages.asked(practice, replace(review, kind=ReviewKind.REFEREE)),
-        messages.nudge(practice, review),
-        messages.over(practice),
-        messages.missing(practice, 1),
-        messages.advice(practice, [review]),
-        messages.thanks(practice, review),
-        messages.queue([(practice, review)] * 60),
+        review_form.asked(practice, review),
+        review_form.asked(practice, replace(review, kind=ReviewKind.REFEREE)),
+        review_form.nudge(practice, review),
+        review_form.over(practice),
+        review_form.missing(practice, 1),
+        review_form.advice(practice, [review]),
+        review_form.thanks(practice, review),
+        review_form.queue([(practice, review)] * 60),
         news.changes(practice, dict.fromkeys(REMARKABLE, (other, typed))),
         news.rejected(practice),
         cards.announcement(practice, [cluster]),

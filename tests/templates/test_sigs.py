@@ -11,7 +11,7 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.setup import STEPS, applied, typed_of
 from bot.domain.sigs import Sig
 from bot.playground import checks
-from templates.sigs import form, notices, views
+from templates.sigs import form, views
 from templates.sigs.form import Form
 
 # Everything as long as it may be, and every sign that means something to Slack.
@@ -107,12 +107,12 @@ def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
 @pytest.mark.parametrize(
     "view",
     [
-        notices.home,
-        notices.archived,
-        notices.deleted,
-        notices.left,
-        notices.shared,
-        notices.chairs_channel_lost,
+        views.home,
+        views.archived,
+        views.deleted,
+        views.left,
+        views.shared,
+        views.chairs_channel_lost,
         views.founded,
         views.moved,
         views.took_over,

@@ -15,9 +15,8 @@ from word_editor import WordEditor
 
 from bot.domain.errors import ImportRejectedError
 from bot.domain.whitepaper.editions import COVERAGE
-from templates.documents.word import render_docx
+from templates.documents.word import render_docx, snapshot_of
 from templates.documents.word_changes import read_word
-from templates.documents.word_reading import snapshot_of
 from templates.documents.word_return import returned
 
 _ADDRESS = "<https://example.org/a?b=1&c=2>"

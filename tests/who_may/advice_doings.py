@@ -4,7 +4,8 @@ from datetime import timedelta
 
 from who_may.scene import TODAY
 
-from bot.services.recommendations import proposing, rounds
+from bot.services import recommendations
+from bot.services.recommendations import rounds
 
 
 def typed(scene):
@@ -25,7 +26,7 @@ def write(scene):
     """Let the chair propose two, and ask about one of them."""
     made = [
         scene.do(
-            proposing.propose, "chair", nonce=f"advice{place}", typed=typed(scene)
+            recommendations.propose, "chair", nonce=f"advice{place}", typed=typed(scene)
         ).proposed
         for place in range(2)
     ]

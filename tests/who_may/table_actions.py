@@ -69,9 +69,9 @@ ACTIONS: Table = {
         ),
     ),
     "actions.assigning.take": (asks(RECORD, arguments=numbered()),),
-    "actions.linking.link": nobodys(to="M-1"),
-    "actions.linking.unlink": nobodys(to="M-1"),
-    "actions.linking.relink": nobodys(typed={"meeting": "M-1"}),
+    "actions.working.link": nobodys(to="M-1"),
+    "actions.working.unlink": nobodys(to="M-1"),
+    "actions.working.relink": nobodys(typed={"meeting": "M-1"}),
     "actions.showing.listed": (
         asks(READ, arguments=lambda _s, _w: {"chosen": Filter()}),
     ),
@@ -92,5 +92,5 @@ ACTIONS: Table = {
     "actions.returning.parties": (asks(READ),),
     "actions.returning.check": (asks(MANAGE, arguments=returned),),
     "actions.returning.take": (asks(MANAGE, arguments=returned),),
-    "actions.understanding.collect": (asks(RECORD, arguments=a_message),),
+    "actions.recording.collect": (asks(RECORD, arguments=a_message),),
 }

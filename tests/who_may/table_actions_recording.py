@@ -17,7 +17,7 @@ ACTIONS_RECORDING: Table = {
     "actions.recording.record": (
         asks(ACT, arguments=lambda s, w: a_draft(s, w) | {"source": "new"}),
     ),
-    "actions.understanding.understand": (
+    "actions.recording.understand": (
         asks(ACT, arguments=lambda _s, _w: {"typed": "go on by 3 December"}),
     ),
 }

@@ -41,9 +41,9 @@ def suggested(s, _):
 
 
 AGENDAS: Table = {
-    "agendas.reading.shown": (asks(READ, arguments=coming),),
-    "agendas.editing.choices": (asks(PROPOSE, arguments=suggested),),
-    "agendas.editing.propose": (
+    "agendas.shown": (asks(READ, arguments=coming),),
+    "agendas.choices": (asks(PROPOSE, arguments=suggested),),
+    "agendas.propose": (
         asks(
             PROPOSE,
             arguments=lambda s, _: {
@@ -53,17 +53,17 @@ AGENDAS: Table = {
             },
         ),
     ),
-    "agendas.editing.editable": (
+    "agendas.editable": (
         asks(PROPOSE, arguments=own()),
         asks(ORDER, arguments=lambda s, _: {"item_id": s.ids.point}),
     ),
-    "agendas.editing.edit": (
+    "agendas.edit": (
         asks(PROPOSE, arguments=own(version=1, typed=TYPED)),
         asks(ORDER, arguments=point(typed=TYPED)),
     ),
-    "agendas.editing.accept": (asks(ORDER, arguments=waiting),),
-    "agendas.editing.finish": (asks(ORDER, arguments=point()),),
-    "agendas.editing.move": (asks(ORDER, arguments=point(to=Move.UP)),),
+    "agendas.accept": (asks(ORDER, arguments=waiting),),
+    "agendas.finish": (asks(ORDER, arguments=point()),),
+    "agendas.move": (asks(ORDER, arguments=point(to=Move.UP)),),
     "rsvps.answer": (asks(ANSWER, arguments=invited(said=Rsvp.YES)),),
     "rsvps.answerable": (asks(ANSWER, arguments=invited()),),
     "rsvps.remind": (

@@ -20,10 +20,10 @@ CALENDARS: Table = {
     "calendars.feeds.open_feed": (asks(READ),),
     "calendars.feeds.renew": (asks(READ, arguments=lambda _s, _w: {"mark": ""}),),
     "calendars.feeds.switch_off": (asks(READ),),
-    "calendars.giving.take": (
+    "calendars.take": (
         asks(READ, arguments=lambda s, _: {"meeting_id": s.ids.coming_id}),
     ),
-    "calendars.giving.take_named": (
+    "calendars.take_named": (
         asks(READ, arguments=lambda s, _: {"text": f"M-{s.ids.coming}"}),
     ),
     "calendars.guests.form": (asks(INVITE),),

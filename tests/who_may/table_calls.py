@@ -15,16 +15,16 @@ def call(**more):
 
 
 CALLS: Table = {
-    "calls.asking.begun": (asks(ASK, arguments=lambda _s, _w: {"text": "What?"}),),
-    "calls.asking.draft": (asks(ASK, arguments=lambda _s, _w: {"values": FORM}),),
-    "calls.asking.ask": (
+    "calls.begun": (asks(ASK, arguments=lambda _s, _w: {"text": "What?"}),),
+    "calls.draft": (asks(ASK, arguments=lambda _s, _w: {"values": FORM}),),
+    "calls.ask": (
         asks(ASK, arguments=lambda _s, _w: {"nonce": "new", "values": FORM}),
     ),
-    "calls.asking.listed": (asks(READ),),
-    "calls.asking.shown": (asks(READ, arguments=call()),),
-    "calls.asking.sheet": (asks(ANSWER, arguments=call()),),
-    "calls.asking.answer": (asks(ANSWER, arguments=call(values={"text": "Time"})),),
-    "calls.asking.extend": (asks(ASK, arguments=call(values={"until": "2026-12-11"})),),
-    "calls.asking.end": (asks(ASK, arguments=call()),),
-    "calls.asking.withdraw": (asks(ASK, arguments=call()),),
+    "calls.listed": (asks(READ),),
+    "calls.shown": (asks(READ, arguments=call()),),
+    "calls.sheet": (asks(ANSWER, arguments=call()),),
+    "calls.answer": (asks(ANSWER, arguments=call(values={"text": "Time"})),),
+    "calls.extend": (asks(ASK, arguments=call(values={"until": "2026-12-11"})),),
+    "calls.end": (asks(ASK, arguments=call()),),
+    "calls.withdraw": (asks(ASK, arguments=call()),),
 }

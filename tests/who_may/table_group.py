@@ -134,17 +134,17 @@ MEMBERS: Table = {
         ),
     ),
     "members.inviting.let_end": (asks(INVITE, arguments=one("person_id", "guest")),),
-    "members.proposing.accept_cluster": (
+    "members.joining.accept_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
-    "members.proposing.decline_cluster": (
+    "members.joining.decline_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
-    "members.roster.listed": (asks(READ_MEMBERS),),
-    "members.roster.shown": (
+    "members.people.listed": (asks(READ_MEMBERS),),
+    "members.people.shown": (
         asks(READ_MEMBERS, arguments=one("person_id", "someone")),
     ),
-    "members.roster.id_of": (
+    "members.people.id_of": (
         asks(READ_MEMBERS, arguments=lambda s, _: {"user_id": s.account("someone")}),
     ),
 }

@@ -10,7 +10,7 @@ HOME: Table = {
         Case(_TYPED, lambda _scene, _who: {"form": "form:", "view": "V", "typed": {}}),
     ),
     "unsent.forget": (Case(_TYPED, lambda _scene, _who: {"view": "V"}),),
-    "home.reading.read": (
+    "home.read": (
         Case(
             Theirs(words="one's own things of the group"),
             lambda _scene, _who: {"places": {}},

@@ -68,28 +68,28 @@ HOLDING: Table = {
     ),
 }
 DECIDING: Table = {
-    "decisions.recording.form": (asks(RECORD),),
-    "decisions.recording.record": (
+    "decisions.form": (asks(RECORD),),
+    "decisions.record": (
         asks(RECORD, arguments=a_proposal(DecisionKind.CONSENSUS)),
         asks(RULE, arguments=a_proposal(DecisionKind.RULING)),
     ),
-    "decisions.recording.to_reword": (asks(RECORD, arguments=named("decision_first")),),
-    "decisions.recording.reword": (
+    "decisions.to_reword": (asks(RECORD, arguments=named("decision_first")),),
+    "decisions.reword": (
         asks(
             RECORD,
             arguments=named("decision_first", version=1, typed={"text": "Better said"}),
         ),
     ),
-    "decisions.voting.vote": (
+    "decisions.vote": (
         asks(VOTE, arguments=named("decision_open", choice=Choice.FOR)),
     ),
-    "decisions.voting.cluster_of": (Case(Step(words=STEP)),),
-    "decisions.voting.to_enter": (asks(RECORD, arguments=named("decision_open")),),
-    "decisions.voting.enter": (asks(RECORD, arguments=votes),),
+    "decisions.cluster_of": (Case(Step(words=STEP)),),
+    "decisions.to_enter": (asks(RECORD, arguments=named("decision_open")),),
+    "decisions.enter": (asks(RECORD, arguments=votes),),
     # Nobody has voted yet, so closing is possible only for what is closed already.
-    "decisions.voting.close": (asks(RULE, arguments=named("decision_first")),),
-    "decisions.voting.withdraw": (asks(RULE, arguments=named("decision_open")),),
-    "decisions.recording.supersede": (
+    "decisions.close": (asks(RULE, arguments=named("decision_first")),),
+    "decisions.withdraw": (asks(RULE, arguments=named("decision_open")),),
+    "decisions.supersede": (
         asks(
             RULE,
             arguments=lambda s, _: {
@@ -98,8 +98,8 @@ DECIDING: Table = {
             },
         ),
     ),
-    "decisions.common.listed": (asks(READ_DECISIONS),),
-    "decisions.common.shown": (asks(READ_DECISIONS, arguments=named("decision_open")),),
+    "decisions.listed": (asks(READ_DECISIONS),),
+    "decisions.shown": (asks(READ_DECISIONS, arguments=named("decision_open")),),
 }
 WRITING_MINUTES: Table = {
     "minutes.to_edit": (asks(WRITE, arguments=named("circulated_meeting")),),

@@ -32,29 +32,27 @@ def choice(s, _):
 
 
 POLLS: Table = {
-    "polls.leading.blank": (asks(ASK),),
-    "polls.leading.more": (asks(ASK, arguments=draft),),
-    "polls.leading.suggest": (asks(ASK, arguments=draft),),
-    "polls.leading.open_poll": (asks(ASK, arguments=form),),
-    "polls.leading.sheet": (asks(ANSWER, arguments=poll("open")),),
-    "polls.leading.answer": (asks(ANSWER, arguments=answers),),
-    "polls.leading.listed": (asks(READ),),
-    "polls.leading.numbered": (
+    "polls.blank": (asks(ASK),),
+    "polls.more": (asks(ASK, arguments=draft),),
+    "polls.suggest": (asks(ASK, arguments=draft),),
+    "polls.open_poll": (asks(ASK, arguments=form),),
+    "polls.sheet": (asks(ANSWER, arguments=poll("open")),),
+    "polls.answer": (asks(ANSWER, arguments=answers),),
+    "polls.listed": (asks(READ),),
+    "polls.numbered": (
         asks(
             READ,
             arguments=lambda _s, _w: {"text": "1"},
             shared="each group has a poll of this number",
         ),
     ),
-    "polls.leading.shown": (asks(READ, arguments=poll("open")),),
-    "polls.leading.to_change": (asks(ASK, arguments=poll("open")),),
-    "polls.leading.close": (asks(ASK, arguments=poll("open")),),
-    "polls.leading.cancel": (asks(ASK, arguments=poll("open")),),
-    "polls.leading.extend": (
-        asks(ASK, arguments=poll("open", version=1, values=LATER)),
-    ),
-    "polls.leading.correct_zone": (
+    "polls.shown": (asks(READ, arguments=poll("open")),),
+    "polls.to_change": (asks(ASK, arguments=poll("open")),),
+    "polls.close": (asks(ASK, arguments=poll("open")),),
+    "polls.cancel": (asks(ASK, arguments=poll("open")),),
+    "polls.extend": (asks(ASK, arguments=poll("open", version=1, values=LATER)),),
+    "polls.correct_zone": (
         asks(ASK, arguments=poll("open", version=1, values={"zone": "Europe/Lisbon"})),
     ),
-    "polls.leading.decide": (asks(ASK, arguments=choice),),
+    "polls.decide": (asks(ASK, arguments=choice),),
 }

@@ -127,7 +127,7 @@ READING: Table = {
     "practices.reading.of_group": (
         Case(Helper(words="lets pass what is of the group")),
     ),
-    "practices.searching.search": (
+    "practices.reading.search": (
         Case(SHOWS, lambda _s, _w: {"words": "accepted about"}),
     ),
     "practices.reading.reach_of": (
@@ -173,21 +173,21 @@ WRITING: Table = {
         asks(ACCEPT, arguments=about("edited", **WRITTEN_ON)),
         Case(Theirs((SUBMIT,), words=OWN), own(revision=1, change=shorter)),
     ),
-    "practices.entering.become_version": (
+    "practices.writing.become_version": (
         asks(ACCEPT, arguments=lambda s, who: draft(s, who, s.ids.waiting)),
         Case(
             Theirs((SUBMIT,), words=OWN),
             lambda s, who: draft(s, who, s.mine("practice", who)),
         ),
     ),
-    "practices.entering.doubts": (
+    "practices.writing.doubts": (
         asks(SUBMIT, arguments=lambda s, who: written(s, who) | DECLARING),
     ),
-    "practices.entering.doubts_of_edit": (
+    "practices.writing.doubts_of_edit": (
         asks(ACCEPT, arguments=about("waiting", change=shorter)),
         Case(Theirs((SUBMIT,), words=OWN), own(change=shorter)),
     ),
-    "practices.entering.doubts_of_idea": (asks(SUBMIT, arguments=idea),),
+    "practices.writing.doubts_of_idea": (asks(SUBMIT, arguments=idea),),
     "practices.writing.share": (
         asks(SUBMIT, arguments=lambda s, who: idea(s, who) | {"nonce": "new"}),
     ),
@@ -209,12 +209,12 @@ WRITING: Table = {
 }
 
 REVIEWING: Table = {
-    "reviews.giving.take_up": (asks(REVIEW, arguments=about("waiting")),),
-    "reviews.giving.keep": (asks(REVIEW, arguments=reviewed()),),
-    "reviews.giving.give": (asks(REVIEW, arguments=reviewed(needed=1)),),
-    "reviews.reading.queue": (asks(REVIEW),),
-    "reviews.reading.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
-    "reviews.reading.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
+    "reviews.take_up": (asks(REVIEW, arguments=about("waiting")),),
+    "reviews.keep": (asks(REVIEW, arguments=reviewed()),),
+    "reviews.give": (asks(REVIEW, arguments=reviewed(needed=1)),),
+    "reviews.queue": (asks(REVIEW),),
+    "reviews.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
+    "reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
     "whitepaper.drafting.material": (asks(DRAFT),),
     "whitepaper.drafting.keep": (
         asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),

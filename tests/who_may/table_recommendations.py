@@ -21,20 +21,20 @@ def a_form(s, _):
 
 
 RECOMMENDATIONS: Table = {
-    "recommendations.proposing.listed": (asks(READ),),
-    "recommendations.proposing.shown": (
+    "recommendations.listed": (asks(READ),),
+    "recommendations.shown": (
         asks(READ, arguments=lambda s, _: {"text": s.ids.advice}),
     ),
-    "recommendations.proposing.resting_on": (
+    "recommendations.resting_on": (
         Case(
             Sifts((READ,), shows="Let vouchers cross", words="nothing for externals"),
             lambda s, _: {"practice": s.ids.number_of[s.ids.accepted]},
         ),
     ),
-    "recommendations.proposing.form": (asks(PROPOSE),),
-    "recommendations.proposing.propose": (asks(PROPOSE, arguments=a_form),),
+    "recommendations.form": (asks(PROPOSE),),
+    "recommendations.propose": (asks(PROPOSE, arguments=a_form),),
     # Beyond the permission its author and editors are asked for.
-    "recommendations.proposing.edit": (
+    "recommendations.edit": (
         asks(
             Permission.DRAFT_WHITEPAPER,
             arguments=lambda s, _: {
@@ -53,7 +53,7 @@ RECOMMENDATIONS: Table = {
         ),
     ),
     "recommendations.rounds.end": (asks(RULE, arguments=named("advice_asked")),),
-    "recommendations.ruling.rule": (
+    "recommendations.rounds.rule": (
         asks(
             RULE,
             arguments=named(

@@ -14,7 +14,7 @@ from typing import Any
 
 from bot.domain import dates
 from bot.domain.actions import Shown
-from bot.domain.actions.telling import Story
+from bot.domain.actions.states import Story
 from bot.domain.clusters import Cluster
 from bot.domain.dates import Ambiguous, Impossible, Now, Past, Reading, Understood
 from bot.domain.errors import InvalidInputError

@@ -15,7 +15,7 @@ from bot.domain.exchange.rules import Voice, completed, followed, kept, taken
 from bot.domain.exchange.shapes import UNSAID, checked, lay_out
 from bot.domain.matching import Offer, OfferState, Statement, check_statement
 from bot.domain.records import PERSON, Column, Refers
-from bot.domain.registers import clusters, networks, places
+from bot.domain.registers import clusters, networks
 from bot.domain.registers.typed import Typed, read_form
 from bot.domain.schemes import Scheme
 from bot.domain.successions import Lineage, Succession, shape_problem
@@ -138,7 +138,7 @@ def _cluster(cluster: Cluster, given: Fields) -> Cluster:
     given.complain_of(_said_in(form, _PROFILE))
     edition = cluster.nuts_version if cluster.nuts else None
     if edition and cluster.nuts:
-        problem = places.check_nuts(cluster.nuts, cluster.country, edition)
+        problem = clusters.check_nuts(cluster.nuts, cluster.country, edition)
         given.complain_of({"nuts_version": problem} if problem else {})
     return taken(replace(cluster, nuts_version=edition or None), read, *_PROFILE)
 

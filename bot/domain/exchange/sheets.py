@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.domain.exchange.documents import LISTS, PAPER, as_part, records_in
 from bot.domain.exchange.shapes import Json
-from bot.domain.exchange.tables import cell, unguarded
+from bot.domain.tables import cell, unguarded
 from bot.domain.text import normalise_line
 
 # Lists within records that are tables of their own: whose they are, and which field.

@@ -1,5 +1,6 @@
 """Practices: what they contain, what they must contain, how they change state."""
 
+from bot.domain.practices.beginning import Idea
 from bot.domain.practices.checks import (
     LIMITS,
     REQUIRED,
@@ -20,7 +21,6 @@ from bot.domain.practices.choices import (
     TwinningRole,
     Visibility,
 )
-from bot.domain.practices.ideas import Idea
 from bot.domain.practices.practice import (
     BEING_REVISED,
     IN_REVIEW,

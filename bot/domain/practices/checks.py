@@ -14,7 +14,7 @@ from bot.domain.dates import first_day, partial
 from bot.domain.errors import InvalidInputError
 from bot.domain.money import CURRENCIES
 from bot.domain.practices.choices import Attribution, Visibility
-from bot.domain.practices.formatting import readable_text, tidy_formatted
+from bot.domain.practices.texts import readable_text, tidy_formatted
 from bot.domain.practices.values import (
     FIELDS,
     FORMATTABLE,
@@ -23,7 +23,7 @@ from bot.domain.practices.values import (
     PracticeContent,
 )
 from bot.domain.records import Line, Words, declared
-from bot.domain.registers.places import check_nuts
+from bot.domain.registers.clusters import check_nuts
 from bot.domain.text import normalise, normalise_line
 
 # These come from a menu, and nobody types them.

@@ -19,8 +19,8 @@ from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.choices import Visibility
-from bot.domain.practices.formatting import readable_text
 from bot.domain.practices.practice import Practice, PracticeStatus
+from bot.domain.practices.texts import readable_text
 from bot.domain.text import normalise_line
 
 MAX_QUERY = 200

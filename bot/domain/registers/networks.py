@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 
 from bot.domain.clusters import Network
-from bot.domain.registers.edited import Card
+from bot.domain.registers import Card
 from bot.domain.registers.typed import Typed, read_form
 
 BLANK = Network(slug="", name="", kind="network", relation="liaison")

@@ -4,7 +4,7 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
 from bot.domain.clusters import Theme
-from bot.domain.registers.edited import Card
+from bot.domain.registers import Card
 from bot.domain.registers.typed import Typed
 
 BLANK = Theme(slug="", label="", position=0)

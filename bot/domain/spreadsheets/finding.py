@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from bot.domain import tables
 from bot.domain.errors import InvalidInputError
-from bot.domain.exchange.tables import unguarded
 from bot.domain.spreadsheets.columns import FIELDS, Column, Kind, Told, look, matched
 from bot.domain.spreadsheets.headings import folded, meanings
+from bot.domain.tables import unguarded
 from bot.domain.text import normalise
 
 MOST_ROWS, MOST_COLUMNS = 500, 60

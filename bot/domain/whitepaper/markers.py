@@ -1,16 +1,23 @@
-"""Protected regions: the lines in the file around what only people write.
+"""Protected regions: the marks around what only people write, and a returned draft.
 
 ::
 
     <!-- sig:begin KEY rev=7 sha=ab12cd34 -->
     the body, byte for byte
     <!-- sig:end KEY -->
+
+Strict where a mistake could lose a sentence (the markers), lenient where programs
+differ without anybody meaning it: line endings, a byte order mark, markers broken over
+two lines.
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
+from bot.domain.encodings import text_of
+from bot.domain.errors import ImportRejectedError, InvalidInputError
 from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.values import Section
 
@@ -88,3 +95,168 @@ def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
     return Region(
         key=begin["key"], revision=revision, sha=begin["sha"], body=body, line=line
     )
+
+
+# The sample paper of 21 practices has 70 kB; some two thousand practices fit.
+MAX_BYTES = 8_000_000
+_REFUSED = "This file cannot be read as an edited draft. Nothing was changed."
+_MOST_PROBLEMS = 20
+# A marker that an editor broke has two or three lines; what is longer is no marker.
+_ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<said>.{0,300}?)-->", re.DOTALL)
+_OPENED = re.compile(r"<!--\s*sig\s*:")
+_BEGIN = re.compile(
+    rf"begin\s+(?P<key>{KEY})\s+rev=(?P<revision>\d{{1,9}})\s+sha=(?P<sha>[0-9a-f]{{8}})"
+)
+_END = re.compile(rf"end\s+(?P<key>{KEY})")
+_FRONT = re.compile(r'^(?P<name>\w+): "(?P<value>[^"\\]*)"$', re.MULTILINE)
+
+
+class Text(NamedTuple):
+    """What stands outside of the regions, from line ``line`` of the file on."""
+
+    line: int
+    text: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Incoming:
+    """An edited draft. There is one text more than there are bodies, around them."""
+
+    version: str
+    snapshot: str
+    texts: tuple[Text, ...]
+    bodies: tuple[Region, ...]
+
+
+class _Marker(NamedTuple):
+    """A marker at ``start``; the line after it begins at ``after``."""
+
+    said: str
+    start: int
+    after: int
+    line: int
+
+
+def decoded(data: bytes) -> str:
+    """Return the file's text with one kind of line ending.
+
+    Raises:
+        ImportRejectedError: it is too large, or no text.
+    """
+    require_size(len(data))
+    try:
+        text = text_of(data, "Please save it as Markdown in UTF-8.")
+    except InvalidInputError as error:
+        raise rejected(str(error)) from None
+    if "\0" in text:
+        raise rejected("It is no text. Save it as Markdown.")
+    return text
+
+
+def require_size(size: int) -> None:
+    """Let pass what is not larger than a draft can be; ``size`` is in bytes.
+
+    Raises:
+        ImportRejectedError: it is.
+    """
+    if size > MAX_BYTES:
+        has, most = size // 1_000_000, MAX_BYTES // 1_000_000
+        raise rejected(f"The file has {has} MB; up to {most} MB can be read.")
+
+
+def rejected(*problems: str) -> ImportRejectedError:
+    """Return the refusal of a whole file, with the reasons."""
+    shown = problems[:_MOST_PROBLEMS]
+    if more := len(problems) - len(shown):
+        shown = (*shown, f"and {more} more")
+    return ImportRejectedError(_REFUSED, shown)
+
+
+def looks_like_a_draft(data: bytes) -> bool:
+    """Whether a file holds a marker of a paper, so that it is none of other forms."""
+    return re.search(rb"<!--\s*sig\s*:\s*(?:begin|end)\b", data) is not None
+
+
+def read(data: bytes) -> Incoming:
+    """Return the parts of an edited draft.
+
+    Raises:
+        ImportRejectedError: a marker is missing, doubled, changed or out of its place;
+            each reason names the line.
+    """
+    text = decoded(data)
+    front = FRONT_MATTER.match(text.lstrip("\n"))
+    facts = dict(_FRONT.findall(front["facts"])) if front else {}
+    texts, bodies, at, line = [], [], 0, 1
+    for begin, said, end in _pairs(_markers(text)):
+        texts.append(Text(line, text[at : begin.start]))
+        # Without the line breaks that part it from its markers.
+        stop = max(begin.after, text.rfind("\n", begin.after, end.start))
+        bodies.append(region_of(said, text[begin.after : stop], begin.line))
+        at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
+    return Incoming(
+        version=facts.get("version", ""),
+        snapshot=facts.get("snapshot", ""),
+        texts=(*texts, Text(line, text[at:])),
+        bodies=tuple(bodies),
+    )
+
+
+def _markers(text: str) -> list[_Marker]:
+    whole = {match.start(): match for match in _ANY_MARKER.finditer(text)}
+    problems, markers, line, seen = [], [], 1, 0
+    for opened in _OPENED.finditer(text):
+        start = opened.start()
+        line, seen = line + text.count("\n", seen, start), start
+        match = whole.get(start)
+        if match is None:
+            problems.append(f"Line {line}: a marker has no end (-->).")
+            continue
+        after = text.find("\n", match.end()) + 1 or len(text)
+        before = text[text.rfind("\n", 0, start) + 1 : start]
+        if before.strip() or text[match.end() : after].strip():
+            problems.append(f"Line {line}: a marker needs a line of its own.")
+        markers.append(_Marker(" ".join(match["said"].split()), start, after, line))
+    if problems:
+        raise rejected(*problems)
+    return markers
+
+
+def _pairs(markers: Sequence[_Marker]) -> list[tuple[_Marker, re.Match[str], _Marker]]:
+    """Return each begin, what it says, and its end; or tell all that is wrong."""
+    problems, pairs = [], list[tuple[_Marker, re.Match[str], _Marker]]()
+    opened: tuple[_Marker, re.Match[str]] | None = None
+    for marker in markers:
+        begin, end = _BEGIN.fullmatch(marker.said), _END.fullmatch(marker.said)
+        where, said = f"Line {marker.line}:", f"“{marker.said[:60]}”"
+        if not begin and not end:
+            problems.append(f"{where} the marker was changed: {said}.")
+            continue
+        if opened and end and opened[1]["key"] == end["key"]:
+            pairs.append((*opened, marker))
+        elif opened:
+            problems.append(
+                f"{where} {said} stands inside of the section {opened[1]['key']} that "
+                f"begins in line {opened[0].line}."
+            )
+        elif end:
+            problems.append(f"{where} the begin marker of {end['key']} is missing.")
+        # After a mistake it goes on as if it were meant so: then each is told once.
+        opened = (marker, begin) if begin else None
+    if opened:
+        lacking = f"its end marker (sig:end {opened[1]['key']}) is missing"
+        problems.append(f"Line {opened[0].line}: {lacking}.")
+    if not markers:
+        problems.append("It has no markers (<!-- sig:begin ...). Is it another file?")
+    problems += _doubled((said["key"], begin.line) for begin, said, _ in pairs)
+    if problems:
+        raise rejected(*problems)
+    return pairs
+
+
+def _doubled(begins: Iterable[tuple[str, int]]) -> Iterator[str]:
+    first: dict[str, int] = {}
+    for key, line in begins:
+        if first.setdefault(key, line) != line:
+            said = f"the section {key} is there twice, first in line {first[key]}"
+            yield f"Line {line}: {said}."

@@ -12,8 +12,7 @@ from itertools import groupby
 from typing import Self
 
 from bot.domain.whitepaper.aligning import changed, merge, unchanged
-from bot.domain.whitepaper.incoming import Incoming, Text, rejected
-from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.markers import Incoming, Region, Text, rejected, split
 from bot.domain.whitepaper.values import TITLE_PAGE, Edition, Section
 
 UNPLACED = "unplaced"

@@ -10,7 +10,7 @@ import secrets
 
 from starlette.websockets import WebSocket, WebSocketDisconnect
 
-from bot.playground.delivery.records import CONNECTION, EVENT, Delivery
+from bot.playground.delivery.courier import CONNECTION, EVENT, Delivery
 from bot.playground.faults import Faults
 from bot.playground.records import Json
 from bot.playground.wire import Wire

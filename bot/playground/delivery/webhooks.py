@@ -13,7 +13,7 @@ from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlencode, urlsplit
 
-from bot.playground.delivery.records import (
+from bot.playground.delivery.courier import (
     COMMAND,
     CONNECTION,
     EVENT,

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from functools import cached_property
 
-from bot.playground.delivery.records import COMMAND
+from bot.playground.delivery.courier import COMMAND
 from bot.playground.page import blocks
 from bot.playground.page.messages import SLACKBOT, Drawing
 from bot.playground.page.reader import Reader, day, zone_named

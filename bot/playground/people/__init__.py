@@ -5,7 +5,7 @@ import uuid
 from bot.playground.api.chat import show_answer
 from bot.playground.api.files import share
 from bot.playground.delivery import payloads
-from bot.playground.delivery.records import COMMAND, Delivery
+from bot.playground.delivery.courier import COMMAND, Delivery
 from bot.playground.methods import SlackError
 from bot.playground.people.hands import Hands
 from bot.playground.people.outcome import CannotError, Outcome, outcome

@@ -8,7 +8,7 @@ from typing import Any
 from bot.playground import checks
 from bot.playground.api.views import apply_answer
 from bot.playground.delivery import payloads
-from bot.playground.delivery.records import INTERACTIVE
+from bot.playground.delivery.courier import INTERACTIVE
 from bot.playground.methods import SlackError
 from bot.playground.people import forms
 from bot.playground.people.outcome import TROUBLE, CannotError, Outcome, outcome

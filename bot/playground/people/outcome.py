@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from bot.playground.delivery.records import Delivery
+from bot.playground.delivery.courier import Delivery
 from bot.playground.records import Json
 
 # What Slack writes when a modal's submission gets no proper answer.

@@ -1,8 +1,7 @@
 """Who does it: given to a person or a cluster, or taken by somebody."""
 
 from bot.domain.actions import Shown, states
-from bot.domain.actions.states import Verb
-from bot.domain.actions.telling import Worked
+from bot.domain.actions.states import Verb, Worked
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.members import Member, account_in

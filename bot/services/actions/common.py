@@ -13,8 +13,8 @@ from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import CLUSTER_VOICES, Permission, Role
 from bot.domain.references import Kind, parse
+from bot.domain.registers import find
 from bot.domain.registers.clusters import is_former
-from bot.domain.registers.edited import find
 from bot.domain.text import decode_slack
 from bot.services.actions import reminding
 from bot.services.told import earlier, tells

@@ -14,9 +14,9 @@ from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.rsvps import is_open
 from bot.domain.whitepaper import Section
+from bot.services import calls
 from bot.services.actions import common, reminding
 from bot.services.actions.nudging import reader_of
-from bot.services.calls import planning as calls
 from bot.services.polls import planning as polls
 from bot.services.recommendations import rounds
 from bot.services.told import tells

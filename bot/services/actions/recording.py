@@ -1,30 +1,41 @@
-"""Recording who does what until when: read from a line, or typed into a form."""
+"""Recording who does what until when: from a line, a message, or a form."""
 
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 
-from bot.domain.actions import ActionItem, Shown
+from bot.domain import dates
+from bot.domain.actions import ActionItem, Shown, drafts
 from bot.domain.actions.drafts import (
     MAX_CO_OWNERS,
     MAX_DETAIL,
     MAX_TITLE,
+    Collected,
+    Concern,
+    Dated,
     Draft,
     Form,
+    Line,
+    Proposal,
     Recorded,
+    Said,
+    dated,
 )
 from bot.domain.actions.states import Verb
+from bot.domain.dates import Now, Understood, today_in
 from bot.domain.errors import InvalidInputError
 from bot.domain.externals import is_over
-from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.members import Member
 from bot.domain.outbox import MessageKind
-from bot.domain.permissions import Permission
+from bot.domain.permissions import Permission, Role
 from bot.domain.registers.clusters import ordered
 from bot.domain.registers.typed import Typed
-from bot.services.actions import common, reminding
+from bot.domain.text import normalise_line
+from bot.services.actions import common, reminding, showing
 from bot.services.actions.common import day_of
 from bot.services.holding import head_key, open_meeting
-from bot.services.meetings.common import invited
+from bot.services.meetings import invited
 from bot.services.work import Asked, reads, saves
 from storage import actions as rows
 from storage import clusters as cluster_rows
@@ -165,3 +176,146 @@ def _announce(work: Asked, stored: Shown) -> None:
         until=work.now + _USEFUL,
         thread_key=head if is_reply else None,
     )
+
+
+@reads(Permission.RECORD_ACTION)
+def understand(work: Asked, *, typed: str) -> Proposal:
+    """Return what a line is understood as; nothing is stored.
+
+    ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
+    """
+    session, sig_id, day = work.session, work.sig.id, day_of(work)
+    wanted = set(drafts.accounts(typed))
+    people = {
+        each.person.user_id: each
+        for each in member_rows.roster(session, sig_id)
+        if each.person.user_id in wanted
+    }
+    clusters = cluster_rows.active(session, sig_id)
+    line = drafts.read(typed, clusters=clusters, names=_names(work, people))
+    meetings = meeting_rows.all_meetings(session, sig_id)
+    found = dates.find(line.title, _seen_from(work, meetings, work.now))
+    draft = with_meeting(work, _draft(line, found))
+    named = filter(None, (draft.owner, *draft.co_owners))
+    concerns = {each: _concern(people.get(each), day) for each in named}
+    return Proposal(
+        draft=draft,
+        whole=found.whole,
+        today=day,
+        when=found.reading,
+        cluster=line.cluster.name if line.cluster else "",
+        meeting=next((m for m in meetings if m.number == draft.meeting), None),
+        concerns={account: each for account, each in concerns.items() if each},
+        unknown=line.unknown,
+        is_sure=found.is_sure,
+    )
+
+
+def _draft(line: Line, found: dates.Found) -> Draft:
+    sure = found.reading if isinstance(found.reading, Understood) else None
+    return Draft(
+        title=found.title,
+        owner=line.owner,
+        co_owners=line.co_owners,
+        cluster=line.cluster.key if line.cluster else None,
+        due_on=sure.day if sure else None,
+    )
+
+
+def _names(work: Asked, people: Mapping[str, Member]) -> dict[str, str]:
+    """Return what to call people in a text: their name, else what they are."""
+    who = directory(work.session, work.sig.id)
+    return {
+        account: each.person.display_name or who.names[who.people[each.person.id]]
+        for account, each in people.items()
+        if each.person.id in who.people
+    }
+
+
+def _concern(member: Member | None, today: date) -> Concern | None:
+    if member is None:
+        return Concern.NOT_HERE
+    if not is_there(member, today):
+        return Concern.GONE
+    return Concern.EXTERNAL if member.place.role is Role.EXTERNAL else None
+
+
+def _seen_from(work: Asked, meetings: Iterable[Meeting], moment: datetime) -> Now:
+    """Return the caller's day, and that of their next meeting where it takes place.
+
+    Seen from an earlier moment than now it may have begun since.
+    """
+    states = {MeetingStatus.SCHEDULED}
+    if moment < work.now:
+        states |= {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
+    ahead = [
+        each
+        for each in meetings
+        if each.status in states
+        and each.starts_at > moment
+        and work.caller.actor.may_attend(each.number)
+    ]
+    first = min(ahead, key=lambda each: each.starts_at, default=None)
+    day = today_in(moment, work.caller.person.zone or work.sig.zone)
+    return Now(day=day, next_meeting=first.starts_local.date() if first else None)
+
+
+@reads(Permission.RECORD_ACTION)
+def collect(work: Asked, *, said: Said, source: str) -> Collected:
+    """Return what the form of a message shows: who does what until when.
+
+    It is read as a typed line is. Words such as "by Friday" are read as of the day, for
+    the caller, on which the message was written. Whoever is not in the group is left
+    out, as the form could not be sent.
+    """
+    session, sig_id, day = work.session, work.sig.id, day_of(work)
+    found = rows.by_source(session, sig_id, source)
+    known = showing.story(work, common.one(work, found)) if found else None
+    roster = member_rows.roster(session, sig_id)
+    people = {str(m.person.user_id) for m in roster if is_there(m, day)}
+    clusters = cluster_rows.active(session, sig_id)
+    line = drafts.read(said.line, clusters=clusters, names={})
+    meetings = meeting_rows.all_meetings(session, sig_id)
+    written = _seen_from(work, meetings, min(said.written_at, work.now))
+    today = _seen_from(work, meetings, work.now)
+    until = dated(line.title, written=written, today=today)
+    accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
+    author = accounts.get(said.author, 0) if said.author else 0
+    said_by = directory(session, sig_id).people.get(author)
+    draft = _drafted(_given_to(line, said, people), until, said)
+    return Collected(draft=replace(draft, said_by=said_by), until=until, known=known)
+
+
+def _given_to(line: Line, said: Said, people: Collection[str]) -> Line:
+    """Return a line with those of the group alone, and with the one whom it names.
+
+    Somebody named amid the text may be the owner where nobody else of the group is.
+    """
+    helpers = tuple(each for each in line.co_owners if each in people)
+    if line.owner:
+        owner = line.owner if line.owner in people else ""
+        return replace(line, owner=owner, co_owners=helpers[:MAX_CO_OWNERS])
+    there = [each for each in said.named if each in people]
+    is_one = line.cluster is None and len(there) == 1
+    return replace(line, owner=there[0] if is_one else "")
+
+
+def _drafted(line: Line, until: Dated, said: Said) -> Draft:
+    """Return what is to be recorded; a title without some of the words keeps them all.
+
+    The words of a date leave the title only where they are surely one.
+    """
+    found, is_dated = until.found, isinstance(until.found.reading, Understood)
+    title = found.title if is_dated and found.is_sure else found.whole
+    is_all = normalise_line(said.whole) == title and len(title) <= MAX_TITLE
+    only_names = not title and not is_dated
+    return replace(
+        _draft(line, found),
+        title=_cut(title, MAX_TITLE),
+        detail="" if is_all or only_names else _cut(said.whole, MAX_DETAIL),
+        permalink=said.permalink,
+    )
+
+
+def _cut(text: str, limit: int) -> str:
+    return text if len(text) <= limit else text[: limit - 1].rstrip() + "…"

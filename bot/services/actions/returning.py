@@ -6,7 +6,7 @@ from typing import Any
 
 from bot.domain.actions import ActionItem
 from bot.domain.actions.drafts import Draft
-from bot.domain.actions.telling import changed, verb_of
+from bot.domain.actions.states import changed, verb_of
 from bot.domain.clock import Clock
 from bot.domain.permissions import Permission
 from bot.domain.returned import Change

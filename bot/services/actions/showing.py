@@ -1,21 +1,34 @@
-"""Shows action items: one with all it comes from, those of a thing, and lists."""
+"""Shows action items: one in full, those of a thing, lists, what the chair hears."""
 
 from collections.abc import Callable, Sequence
 
 from bot.domain.actions import NUMBERED, ActionItem, Shown
-from bot.domain.actions.listing import Filter, Listing, Which, read_filter, stands_in
-from bot.domain.actions.telling import Around, Story
+from bot.domain.actions.listing import (
+    RAISED_AFTER,
+    Filter,
+    Listing,
+    Raised,
+    Which,
+    read_filter,
+    stands_in,
+)
+from bot.domain.actions.states import Around, Story
 from bot.domain.decisions import Recorded
 from bot.domain.errors import NotFoundError
 from bot.domain.meetings import Meeting
+from bot.domain.outbox import Message
 from bot.domain.permissions import Permission
 from bot.domain.practices import Practice
 from bot.domain.references import Kind, label
 from bot.services.actions import common
+from bot.services.meetings import told
 from bot.services.practices.reading import may_read
-from bot.services.work import Asked, reads
+from bot.services.told import tells
+from bot.services.work import Asked, Work, reads
+from storage import actions as rows
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
+from storage import members as member_rows
 from storage import practices as practice_rows
 from storage import whitepaper as paper_rows
 from storage.directory import directory
@@ -146,3 +159,27 @@ def _practice(work: Asked, action: ActionItem) -> Practice | None:
         return None
     found = practice_rows.get(work.session, work.sig.id, action.practice)
     return found if may_read(work.clock, work.caller, found) else None
+
+
+@told
+def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
+    """Return what a meeting left open for the second time and is open still."""
+    ids = rows.carry_rows(work.session, meeting.id)
+    again = common.those(work, lambda it: it.id in ids and it.carried == RAISED_AFTER)
+    if found := [each for each in again if each.action.is_open]:
+        return Raised(meeting=meeting.ref, actions=found, today=work.today)
+    return None
+
+
+@tells
+def to_assign_for_message(work: Work, _: Message) -> Raised | None:
+    """Return the open action items that somebody has to find an owner for."""
+    members = member_rows.roster(work.session, work.sig.id)
+    gone = {each.person.id for each in members if not each.is_active}
+    found = tuple(
+        each
+        for each in common.those(work, lambda each: each.is_open)
+        if not each.owner
+        or (each.owner_user_id is None and gone.intersection(each.people[:1]))
+    )
+    return Raised(actions=found, today=work.today) if found else None

@@ -1,13 +1,380 @@
-"""Agendas: read, proposed to, put in order, carried to the next meeting."""
+"""Agendas: read with all that stands on them, proposed to, edited, put in order."""
 
-from bot.services.agendas.carrying import carry_over, pick_up
-from bot.services.agendas.editing import (
-    accept,
-    choices,
-    edit,
-    editable,
-    finish,
-    move,
-    propose,
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain import agendas as rules
+from bot.domain.agendas import Move, listed, require_open
+from bot.domain.agendas.openings import (
+    Agenda,
+    Choices,
+    Presenter,
+    Situation,
+    openings,
+    suggestion,
+    timing,
 )
-from bot.services.agendas.reading import for_message, proposal_of, shown
+from bot.domain.errors import NotAllowedError, NotFoundError
+from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import TABLE, Permission
+from bot.domain.practices import PracticeStatus
+from bot.domain.practices.listing import waiting
+from bot.domain.registers import Edited
+from bot.domain.registers.clusters import ordered
+from bot.domain.registers.typed import Typed, Values
+from bot.services.agendas.carrying import carry_over, pick_up, reading_out, take_back
+from bot.services.meetings import asked, numbered, told
+from bot.services.practices.reading import may_read
+from bot.services.work import Asked, Work, reads, saves
+from storage import actions as action_rows
+from storage import agendas as rows
+from storage import clusters as cluster_rows
+from storage import inbound
+from storage import meetings as meeting_rows
+from storage import members as member_rows
+from storage import networks as network_rows
+from storage import practices as practice_rows
+from storage.database import Database, alone
+from storage.directory import Directory, directory
+from storage.practices import outlines
+
+
+@reads(Permission.READ_MEETINGS)
+def shown(work: Asked, *, text: str) -> Agenda:
+    """Return the agenda of the meeting that the text names, else of the next one."""
+    return seen(work, asked(work, text))
+
+
+def seen(work: Asked, meeting: Meeting) -> Agenda:
+    """Return a meeting's agenda with what the caller may see of it, and do about it."""
+    found, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
+    own = (each.id for each in meeting.agenda if each.proposed_by == work.actor_id)
+    return replace(
+        found,
+        suggestion=found.suggestion if is_full else None,
+        own=frozenset(own),
+        is_full=is_full,
+        may_order=work.may(Permission.ORDER_AGENDA),
+    )
+
+
+@told
+def for_message(work: Work, meeting: Meeting, _: Message) -> Agenda | None:
+    """Return the agenda of the meeting that a message is about, as the channel sees it.
+
+    None: the meeting is cancelled, or over.
+    """
+    return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
+
+
+def proposal_of(db: Database, message: Message) -> Agenda | None:
+    """Return the agenda on which a message says that something is proposed.
+
+    None: the chair has said their word to everything, or the meeting is over.
+    """
+    found = for_message(db, message)
+    return found if found and found.proposed else None
+
+
+def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
+    """Return everybody who could present a point, by key."""
+    members = member_rows.roster(work.session, work.sig.id)
+    accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
+    return {
+        key: Presenter(name=name, user_id=accounts.get(key))
+        for key, name in who.names.items()
+    }
+
+
+def _agenda(work: Work, meeting: Meeting) -> Agenda:
+    session, sig_id = work.session, work.sig.id
+    who = directory(session, sig_id)
+    known = practice_rows.numbered(session, sig_id)
+    actions = action_rows.all_actions(session, sig_id, who=who)
+    situation = Situation(
+        meetings=meeting_rows.all_meetings(session, sig_id, who=who),
+        actions=actions,
+        done=reading_out(work, actions, meeting),
+        networks=network_rows.networks(session, sig_id),
+        practice=next(iter(waiting(known, outlines.presented(session, sig_id))), None),
+        today=work.today,
+    )
+    opened = openings(meeting, situation)
+    return Agenda(
+        meeting=meeting,
+        timing=timing(meeting, opened),
+        openings=opened,
+        suggestion=suggestion(meeting, situation),
+        presenters=presenters(work, who),
+        is_open=rules.is_open(meeting, now=work.now),
+        is_running=meeting.status is MeetingStatus.IN_PROGRESS,
+    )
+
+
+_NOT_YOURS = (
+    "Only the chair and the secretariat change what is on the agenda. What you propose "
+    "you can change yourself until they accept it."
+)
+_NO_SUGGESTION = (
+    "There is a presentation on the agenda already, or no practice waits for its turn. "
+    "Look at it again: /meeting agenda."
+)
+_PROPOSAL_USEFUL = timedelta(days=7)
+_NOT_HERE = (
+    "This person is not in the group yet. Choose their cluster, or ask them to type "
+    "/meeting in the group's channel first."
+)
+_NOT_OFFERED = {
+    PracticeStatus.DRAFT,
+    PracticeStatus.WITHDRAWN,
+    PracticeStatus.REJECTED,
+}
+
+
+@reads(Permission.PROPOSE_AGENDA)
+def choices(work: Asked, *, text: str, suggested: bool = False) -> Choices:
+    """Return what the form of a new point offers, for the meeting the text names.
+
+    ``suggested``: filled in with the practice that somebody could present.
+    """
+    meeting = asked(work, text)
+    require_open(meeting, now=work.now)
+    found = _choices(work, meeting)
+    if not suggested:
+        return replace(found, person=work.caller.person.user_id)
+    practice = seen(work, meeting).suggestion
+    if practice is None:
+        raise NotFoundError(_NO_SUGGESTION)
+    key = directory(work.session, work.sig.id).key_of(None, practice.cluster_id)
+    return replace(found, item=rules.presentation(practice, key))
+
+
+@saves(Permission.PROPOSE_AGENDA)
+def propose(work: Asked, *, number: int, nonce: str, typed: Values) -> Agenda:
+    """Add a point to a meeting's agenda; the same nonce adds it once.
+
+    What those who lead propose is accepted at once.
+    """
+    alone(work.session)
+    meeting = numbered(work, number)
+    require_open(meeting, now=work.now)
+    item = _read(work, Typed(typed), to=_blank(work, meeting))
+    if not inbound.first_time(work.session, f"agenda:{work.sig.id}:{nonce}", work.now):
+        return seen(work, meeting)
+    rules.require_space(meeting)
+    added = rows.add(work.session, work.sig.id, meeting, item=item)
+    work.log("proposed", "agenda_item", added.id)
+    if added.state is AgendaState.PROPOSED:
+        _tell_leaders(work, meeting)
+    return seen(work, numbered(work, number))
+
+
+@reads(Permission.PROPOSE_AGENDA)
+def editable(work: Asked, *, item_id: int) -> Choices:
+    """Return a point with what its form offers."""
+    meeting, item = _theirs(work, item_id)
+    known = presenters(work, directory(work.session, work.sig.id))
+    person = known[item.presenter].user_id if item.presenter else None
+    return replace(_choices(work, meeting), item=item, person=person)
+
+
+@saves(Permission.PROPOSE_AGENDA)
+def edit(
+    work: Asked, *, item_id: int, version: int, typed: Values
+) -> Edited[AgendaItem]:
+    """Save what the form of a point says: its text, what becomes of it, its place."""
+    alone(work.session)
+    form = Typed(typed)
+    meeting, stored = _theirs(work, item_id)
+    changed = _decided(work, form, _read(work, form, to=stored))
+    place = _place(form, meeting, stored)
+    if changed == stored and place is None:
+        return Edited(stored=stored)  # nothing new, or the same save twice
+    if stored.version != version:
+        return Edited(stored=stored, typed=changed)
+    rows.change(work.session, work.sig.id, changed)
+    work.log("edited", "agenda_item", item_id)
+    if place is not None:
+        before = listed(numbered(work, meeting.number))
+        rows.reorder(work.session, before, rules.placed(before, item_id, place))
+    if changed.state is AgendaState.DEFERRED:
+        pick_up(work)
+    return Edited(stored=_found(work, item_id)[1])
+
+
+@saves(Permission.ORDER_AGENDA)
+def accept(work: Asked, *, item_id: int, version: int) -> Agenda:
+    """Take a proposal onto the agenda; accepting it twice is accepting it once."""
+    return _become(work, item_id, version, AgendaState.ACCEPTED)
+
+
+@saves(Permission.ORDER_AGENDA)
+def finish(work: Asked, *, item_id: int, version: int) -> Agenda:
+    """Note that a point is done; what is not done goes on in the next meeting.
+
+    After the meeting too, until its minutes are approved: what went on in the next
+    meeting is withdrawn there.
+    """
+    return _become(work, item_id, version, AgendaState.DONE)
+
+
+@saves(Permission.ORDER_AGENDA)
+def move(work: Asked, *, item_id: int, version: int, to: Move) -> Agenda:
+    """Move a point a place up or down.
+
+    The version is the one that the caller saw the point at: a second click on the
+    same button moves nothing, nor does one on what somebody else moved meanwhile.
+    """
+    alone(work.session)
+    meeting, item = _found(work, item_id)
+    require_open(meeting, now=work.now)
+    is_stale = item.version != version
+    if not is_stale:
+        before = listed(meeting)
+        rows.reorder(work.session, before, rules.moved(before, item_id, to))
+        work.log("moved", "agenda_item", item.id)
+    return replace(seen(work, numbered(work, meeting.number)), is_stale=is_stale)
+
+
+def _become(work: Asked, item_id: int, version: int, state: AgendaState) -> Agenda:
+    alone(work.session)
+    meeting, item = _found(work, item_id)
+    if not (state is AgendaState.DONE and rules.is_correctable(meeting)):
+        require_open(meeting, now=work.now)
+    is_stale = item.state is not state and item.version != version
+    if item.state is not state and not is_stale:
+        rows.change(work.session, work.sig.id, rules.after(item, state))
+        if item.state is AgendaState.DEFERRED:
+            take_back(work, item)
+        work.log(state.value, "agenda_item", item.id)
+    return replace(seen(work, numbered(work, meeting.number)), is_stale=is_stale)
+
+
+def _decided(work: Asked, form: Typed, item: AgendaItem) -> AgendaItem:
+    """Read what becomes of a point: theirs can be withdrawn by whoever proposed it."""
+    chosen = form.raw("state")
+    if chosen not in set(AgendaState):
+        return item
+    state = AgendaState(chosen)
+    is_theirs = state in {item.state, AgendaState.WITHDRAWN}
+    if not is_theirs and not work.may(Permission.ORDER_AGENDA):
+        raise NotAllowedError(_NOT_YOURS)
+    return rules.after(item, state)
+
+
+def _place(form: Typed, meeting: Meeting, item: AgendaItem) -> int | None:
+    """Read the place that a point goes to, where it is in order and is to move."""
+    chosen, now = form.raw("place"), rules.place_of(listed(meeting), item.id)
+    is_place = now and chosen.isascii() and chosen.isdecimal()
+    return int(chosen) if is_place and int(chosen) != now else None
+
+
+def _found(work: Asked, item_id: int) -> tuple[Meeting, AgendaItem]:
+    meeting = numbered(work, rows.number_of(work.session, work.sig.id, item_id))
+    for item in meeting.agenda:
+        if item.id == item_id:
+            return meeting, item
+    raise NotFoundError(rows.GONE)
+
+
+def _theirs(work: Asked, item_id: int) -> tuple[Meeting, AgendaItem]:
+    """Return a point that the caller may change now."""
+    meeting, item = _found(work, item_id)
+    is_own = item.proposed_by == work.actor_id and item.state is AgendaState.PROPOSED
+    if not is_own and not work.may(Permission.ORDER_AGENDA):
+        raise NotAllowedError(_NOT_YOURS)
+    require_open(meeting, now=work.now)
+    return meeting, item
+
+
+def _blank(work: Asked, meeting: Meeting) -> AgendaItem:
+    """Return a point with nothing but its place, and the caller to present it."""
+    person_id, leads = work.caller.person.id, work.may(Permission.ORDER_AGENDA)
+    return AgendaItem(
+        position=rules.last_position(meeting) + 1,
+        kind="",
+        title="",
+        minutes=0,
+        presenter=directory(work.session, work.sig.id).people.get(person_id),
+        state=AgendaState.ACCEPTED if leads else AgendaState.PROPOSED,
+        proposed_by=person_id,
+    )
+
+
+def _tell_leaders(work: Asked, meeting: Meeting) -> None:
+    """Tell those who lead, in one place and once an hour, that something waits."""
+    places = [work.sig.chairs_channel_id]
+    if work.sig.chairs_channel_id is None:
+        leaders = TABLE[Permission.ORDER_AGENDA]
+        known = member_rows.members_with(work.session, work.sig.id, leaders)
+        places = [each.user_id for each in known]
+    for place in places:
+        work.send(
+            MessageKind.AGENDA_PROPOSED,
+            meeting.id,
+            to=place,
+            key=f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{place}",
+            until=work.now + _PROPOSAL_USEFUL,
+        )
+
+
+def _choices(work: Asked, meeting: Meeting) -> Choices:
+    """Return what the form of a point offers to the caller."""
+    is_full = work.may(Permission.READ_GROUP)
+    clusters = cluster_rows.active(work.session, work.sig.id) if is_full else ()
+    networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
+    return Choices(
+        meeting=meeting,
+        clusters={each.key: each.name for each in ordered(clusters)},
+        networks={each.slug: each.name for each in networks},
+        is_full=is_full,
+        may_order=work.may(Permission.ORDER_AGENDA),
+    )
+
+
+def _read(work: Asked, form: Typed, *, to: AgendaItem) -> AgendaItem:
+    """Return a point with what the form says, or raise ``InvalidInputError``.
+
+    Whoever may not see the clusters and networks cannot name them, and leaves alone
+    what others have named.
+    """
+    item = rules.read(form, to)
+    if item.practice is not None and item.practice != to.practice:
+        _check_practice(work, form, item.practice)
+    if work.may(Permission.READ_GROUP):
+        known = network_rows.networks(work.session, work.sig.id)
+        network = form.choice("network", {to.network or "", *(e.slug for e in known)})
+        item = replace(item, network=network, presenter=_presenter(work, form, to))
+    form.require()
+    return item
+
+
+def _check_practice(work: Asked, form: Typed, number: int) -> None:
+    """Let a practice pass that the caller may read, and that is still there."""
+    try:
+        found = practice_rows.get(work.session, work.sig.id, number)
+    except NotFoundError:
+        found = None
+    if found is None or not may_read(work.clock, work.caller, found):
+        said = f"There is no practice P-{number} that you can read."
+        form.complain("practice", f"{said} /practice list shows them.")
+    elif found.status in _NOT_OFFERED:
+        form.complain("practice", f"{found.ref} is not there any more.")
+
+
+def _presenter(work: Asked, form: Typed, item: AgendaItem) -> str | None:
+    """Read who presents a point, by their key."""
+    who = directory(work.session, work.sig.id)
+    if account := form.raw("person"):
+        people = member_rows.in_group(work.session, work.sig.id, user_id=account)
+        found = next((who.people.get(each.id) for each in people), None)
+        if found is None:
+            form.complain("person", _NOT_HERE)
+        return found
+    if cluster := form.choice("cluster", who.clusters.values()):
+        return cluster
+    # Somebody known by role only has no account that the form could show.
+    if item.presenter and item.presenter in who.people.values():
+        return None if presenters(work, who)[item.presenter].user_id else item.presenter
+    return None

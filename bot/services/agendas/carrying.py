@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.domain import agendas as rules
 from bot.domain.actions import ActionItem
-from bot.domain.actions.carrying import RAISED_AFTER, left_over, to_read_out
+from bot.domain.actions.listing import RAISED_AFTER, left_over, to_read_out
 from bot.domain.agendas.openings import last_held
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
 from bot.domain.outbox import MessageKind

@@ -17,7 +17,7 @@ from bot.domain.externals import InvitationForm, Terms
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
-from bot.services.calendars.enclosing import catch_up
+from bot.services.calendars import catch_up
 from bot.services.members import Caller, invitation_form, people, today
 from bot.services.work import Asked, Work, reads, saves
 from storage import calendars as rows

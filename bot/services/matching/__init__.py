@@ -1,6 +1,15 @@
 """Needs and offers: stating them, what fits, and introducing two people."""
 
-from bot.services.matching.introducing import answer, matches, propose
+from bot.services.matching.introducing import (
+    answer,
+    direct,
+    introduce_directly,
+    matches,
+    propose,
+    question_of,
+    request_of,
+    together,
+)
 from bot.services.matching.stating import (
     change,
     choices,
@@ -11,11 +20,4 @@ from bot.services.matching.stating import (
     practices_to_choose,
     reopen,
     state,
-)
-from bot.services.matching.telling import (
-    direct,
-    introduce_directly,
-    question_of,
-    request_of,
-    together,
 )

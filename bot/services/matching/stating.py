@@ -20,7 +20,7 @@ from bot.domain.permissions import Permission
 from bot.domain.practices import Practice, PracticeStatus, Visibility
 from bot.domain.text import normalise_line
 from bot.services.callers import Caller
-from bot.services.matching.telling import contact, is_of, refresh_requests
+from bot.services.matching.introducing import contact, is_of, refresh_requests
 from bot.services.work import Asked, reads, saves
 from storage import matching as rows
 from storage import practices as practice_rows

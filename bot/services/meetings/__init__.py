@@ -1,1 +1,138 @@
-"""Meetings: scheduled, announced, held, and what comes out of them."""
+"""Meetings: which one somebody means, among those they may see, and who has a voice."""
+
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass
+from typing import TypeVar
+
+from sqlmodel import Session
+
+from bot.domain import meetings
+from bot.domain.clusters import Cluster, OrganisationStatus
+from bot.domain.errors import NotFoundError
+from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.recurrence import Series
+from bot.domain.members import Member, asked_in_private
+from bot.domain.outbox import Message
+from bot.domain.quorum import Count, counted
+from bot.domain.references import Kind, label, parse
+from bot.domain.sigs import Sig
+from bot.domain.successions import Lineage
+from bot.services.told import Told, tells
+from bot.services.work import Asked, Work, named
+from storage import clusters as cluster_rows
+from storage import meetings as rows
+from storage.meetings import series as series_rows
+from storage.queries import only
+from storage.successions.loading import lineage
+
+T = TypeVar("T")
+COMING = meetings.COMING
+_NEXT = {"", "next"}
+
+
+def asked(work: Asked, text: str) -> Meeting:
+    """Return the meeting called ``M-4``, or with no name the running or next one.
+
+    Raises:
+        InvalidInputError: the text is not such a name.
+        NotFoundError: the group has no such meeting, or the caller is not invited.
+    """
+    if text.strip().lower() in _NEXT:
+        return _coming(work)
+    return numbered(work, parse(text, Kind.MEETING))
+
+
+def numbered(work: Asked, number: int) -> Meeting:
+    """Return a meeting by its number.
+
+    Raises:
+        NotFoundError: the group has no such meeting, or the caller is not invited.
+    """
+    return _attended(work, rows.find(work.session, work.sig.id, number), number)
+
+
+def with_id(work: Asked, meeting_id: int, *, missing: str) -> Meeting:
+    """Return the same by the id that a button carries, or say that it is missing."""
+    found = only(rows.all_meetings(work.session, work.sig.id, id=meeting_id), missing)
+    return _attended(work, found, found.number)
+
+
+def invited(work: Asked) -> list[Meeting]:
+    """Return the meetings of the group that the caller may attend."""
+    known = rows.all_meetings(work.session, work.sig.id)
+    return [each for each in known if work.caller.actor.may_attend(each.number)]
+
+
+def series_of(work: Work, meeting: Meeting) -> Series | None:
+    """Return the series that a meeting belongs to."""
+    return series_rows.find(work.session, work.sig.id, id=meeting.series_id or 0)
+
+
+@dataclass(frozen=True, slots=True)
+class Seats:
+    """The clusters of a group, each with one voice; those that became one have one."""
+
+    clusters: tuple[Cluster, ...]
+    lineage: Lineage
+
+    @property
+    def active(self) -> list[str]:
+        """The keys of those that still exist under their name."""
+        return [e.key for e in self.clusters if e.status is OrganisationStatus.ACTIVE]
+
+    def key_of(self, cluster_id: int | None) -> str:
+        """Return the key of a cluster, or nothing."""
+        return next((each.key for each in self.clusters if each.id == cluster_id), "")
+
+    def to_ask(
+        self, silent: Collection[str], members: Iterable[Member]
+    ) -> list[Member]:
+        """Return who votes for each of these voices, as far as they can be reached."""
+        return [
+            each
+            for cluster_id, each in asked_in_private(members).items()
+            if self.lineage.voice(self.key_of(cluster_id)) in silent
+        ]
+
+
+def seats_of(session: Session, sig: Sig) -> Seats:
+    """Return the clusters of a group, and what became of which."""
+    return Seats(cluster_rows.clusters(session, sig.id), lineage(session, sig.id))
+
+
+def count_of(session: Session, sig: Sig, keys: Iterable[str]) -> Count:
+    """Return how many voices these clusters are, and how many a quorum needs."""
+    seats, percent = seats_of(session, sig), sig.quorum_percent
+    return counted(keys, clusters=seats.active, lineage=seats.lineage, percent=percent)
+
+
+def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:
+    """Let a function find what a message says of its meeting, while that is there."""
+
+    def run(work: Work, message: Message) -> T | None:
+        found = rows.all_meetings(work.session, work.sig.id, id=message.object_id)
+        return find(work, found[0], message) if found else None
+
+    return tells(named(run, find))
+
+
+def _coming(work: Asked) -> Meeting:
+    """Return the meeting that runs now, else the next one."""
+    mine = invited(work)
+    running = [each for each in mine if each.status is MeetingStatus.IN_PROGRESS]
+    ahead = [each for each in mine if each.is_coming and each.ends_at > work.now]
+    chosen = running or ahead
+    if not chosen:
+        raise NotFoundError(
+            "No meeting is planned. The chair schedules one with /meeting schedule."
+        )
+    return min(chosen, key=lambda each: (each.starts_at, each.number))
+
+
+def _attended(work: Asked, found: Meeting | None, number: int) -> Meeting:
+    if found is None or not work.caller.actor.may_attend(number):
+        raise NotFoundError(
+            f"There is no meeting {label(Kind.MEETING, number)} that you are invited "
+            "to. /meeting list shows yours."
+        )
+    return found

@@ -12,8 +12,7 @@ from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
 from bot.services import agendas
-from bot.services.meetings import reminding, telling
-from bot.services.meetings.common import asked, numbered, series_of
+from bot.services.meetings import asked, numbered, reminding, series_of, telling
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings as rows
 

@@ -6,7 +6,7 @@ from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.views import Listed, Shown, Which
 from bot.domain.permissions import Permission
 from bot.services import rsvps
-from bot.services.meetings.common import asked, invited, series_of
+from bot.services.meetings import asked, invited, series_of
 from bot.services.work import Asked, reads
 from storage import sigs as sig_rows
 from storage.database import Database

@@ -17,11 +17,11 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import Person, Sig
 from bot.domain.zones import clock_change_note
 from bot.services import rsvps
-from bot.services.meetings.common import told
+from bot.services.meetings import told
 from bot.services.work import Work
 from storage import members as member_rows
 from storage.database import Database
-from storage.meetings import reminders as rows
+from storage.meetings import series as rows
 from storage.planning import Plan, carry_out, changes, compared, still_waiting
 from storage.sigs import all_sigs
 

@@ -11,8 +11,7 @@ from bot.domain.meetings.views import Changed, Reshaping, Versions
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
-from bot.services.meetings import changing, reminding, telling
-from bot.services.meetings.common import numbered, series_of
+from bot.services.meetings import changing, numbered, reminding, series_of, telling
 from bot.services.meetings.scheduling import next_turns, people_by_zone, top_up
 from bot.services.work import Asked, Work, reads, saves
 from storage import inbound

@@ -12,8 +12,8 @@ from bot.domain.meetings.views import HolidayQuestion, SeriesNews
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.public_holidays import on
-from bot.services.calendars import enclosing
-from bot.services.meetings.common import series_of, told
+from bot.services import calendars
+from bot.services.meetings import series_of, told
 from bot.services.told import earlier, tells
 from bot.services.work import Work
 from storage import meetings as rows
@@ -35,7 +35,7 @@ _NOTICES = (
 
 def announce(work: Work, meeting: Meeting) -> None:
     """Let the channel know of a new meeting: one of a series four weeks before."""
-    due = enclosing.announced_at(meeting, now=work.now)
+    due = calendars.announced_at(meeting, now=work.now)
     _post(work, meeting, kind=MessageKind.MEETING_ANNOUNCED, due=due)
 
 
@@ -52,7 +52,7 @@ def with_series(work: Work, meeting: Meeting, *, news: Message) -> None:
     later is said later, if it takes place.
     """
     if not _drop(work, meeting):
-        enclosing.enclose(work, meeting, notice=news)
+        calendars.enclose(work, meeting, notice=news)
     elif meeting.is_coming:
         announce(work, meeting)
 
@@ -178,4 +178,4 @@ def _post(work: Work, meeting: Meeting, *, kind: MessageKind, due: datetime) -> 
         until=max(meeting.ends_at, due + timedelta(days=1)),
     )
     if notice.recipient:  # a group may have no channel yet
-        enclosing.enclose(work, meeting, notice=notice)
+        calendars.enclose(work, meeting, notice=notice)

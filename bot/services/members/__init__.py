@@ -9,21 +9,20 @@ from bot.services.callers import (
     require_permission,
     today,
 )
-from bot.services.members.accounts import (
+from bot.services.members.changing import (
     AccountNews,
     account_changed,
     chairless_for_message,
-)
-from bot.services.members.changing import (
     change,
+    ending_for_message,
     leave,
     place_form,
     put_back,
     remove,
+    replan,
     require_leavable,
     to_remove,
 )
-from bot.services.members.following import ending_for_message, replan
 from bot.services.members.inviting import (
     extend,
     invitation_for_message,
@@ -33,17 +32,14 @@ from bot.services.members.inviting import (
 )
 from bot.services.members.joining import (
     Joined,
+    accept_cluster,
     arrival,
+    decline_cluster,
     join,
+    proposal_for_message,
+    question_of,
     require_welcome,
     returned,
     search_clusters,
 )
-from bot.services.members.people import Account
-from bot.services.members.proposing import (
-    accept_cluster,
-    decline_cluster,
-    proposal_for_message,
-    question_of,
-)
-from bot.services.members.roster import id_of, listed, shown
+from bot.services.members.people import Account, id_of, listed, shown

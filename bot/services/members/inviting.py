@@ -15,7 +15,7 @@ from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
 from bot.services.callers import Caller
 from bot.services.members import people
-from bot.services.members.following import note
+from bot.services.members.changing import note
 from bot.services.members.people import Account, Group
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves

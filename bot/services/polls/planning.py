@@ -18,7 +18,7 @@ from bot.domain.permissions import TABLE, Permission
 from bot.domain.polls import Board, Poll, PollState, Tally, tally
 from bot.domain.references import Kind, label
 from bot.domain.sigs import Person
-from bot.services.meetings.common import Seats, seats_of
+from bot.services.meetings import Seats, seats_of
 from bot.services.told import earlier, settles
 from bot.services.work import Asked, Work
 from storage import members as member_rows

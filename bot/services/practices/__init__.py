@@ -21,12 +21,6 @@ from bot.services.practices.deciding import (
     withdraw,
 )
 from bot.services.practices.editing import Edited, edit, keep_edit, resume
-from bot.services.practices.entering import (
-    become_version,
-    doubts,
-    doubts_of_edit,
-    doubts_of_idea,
-)
 from bot.services.practices.listing import chosen, export, referred, suggested
 from bot.services.practices.questions import (
     answer,
@@ -40,14 +34,26 @@ from bot.services.practices.reading import (
     compare,
     find,
     listed,
+    look_alikes,
     may_edit,
     mine,
     possible,
     read,
+    remember,
     require_possible,
     require_steppable,
+    search,
     version,
 )
-from bot.services.practices.searching import look_alikes, remember, search
 from bot.services.practices.telling import announcement_of, for_message, refresh
-from bot.services.practices.writing import Check, choices, save_draft, share, submit
+from bot.services.practices.writing import (
+    Check,
+    become_version,
+    choices,
+    doubts,
+    doubts_of_edit,
+    doubts_of_idea,
+    save_draft,
+    share,
+    submit,
+)

@@ -21,8 +21,8 @@ from bot.domain.members import asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, tidy
+from bot.domain.practices.beginning import nonce_of_file
 from bot.domain.practices.checks import check_lengths, require_valid
-from bot.domain.practices.messages import nonce_of_file
 from bot.domain.practices.outside import Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Person, Sig

@@ -11,14 +11,14 @@ from bot.domain.errors import InvalidInputError, StaleVersionError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, may
 from bot.domain.practices import checks
-from bot.domain.practices.checks import Declaration
-from bot.domain.practices.ideas import (
+from bot.domain.practices.beginning import (
     Question,
     is_time,
     key_of,
     next_morning,
     open_questions,
 )
+from bot.domain.practices.checks import Declaration
 from bot.domain.practices.practice import Practice, PracticeStatus
 from bot.domain.practices.reviews import DEFAULT_REVIEWS
 from bot.domain.practices.values import ASKED_LATER

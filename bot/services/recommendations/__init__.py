@@ -1,1 +1,215 @@
-"""Recommendations: proposed, asked about, decided."""
+"""Recommendations: how one stands for its reader, proposing one, changing its words."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.clusters import OrganisationStatus, Theme
+from bot.domain.errors import NotAllowedError
+from bot.domain.permissions import Permission
+from bot.domain.recommendations import (
+    ADDRESSEES,
+    BLANK,
+    FIELDS,
+    HORIZONS,
+    Recommendation,
+    RecommendationStatus,
+)
+from bot.domain.recommendations import steps as rules
+from bot.domain.recommendations.rounds import (
+    Outcome,
+    Proposed,
+    Standing,
+    changed_since,
+    count,
+)
+from bot.domain.references import Kind, is_reference, parse
+from bot.domain.registers.typed import Typed, Values, read_form
+from bot.services.work import Asked, Work, reads, saves
+from storage import clusters as cluster_rows
+from storage import decisions as decision_rows
+from storage import practices as practice_rows
+from storage import recommendations as recommendation_rows
+from storage import themes as theme_rows
+from storage.successions.loading import lineage
+
+
+def standing(work: Work, proposed: Proposed) -> Standing:
+    """Return a recommendation as whoever asked may see it; a message has no reader."""
+    session, sig_id = work.session, work.sig.id
+    decision = proposed.recommendation.decision
+    line, clusters = lineage(session, sig_id), cluster_rows.clusters(session, sig_id)
+    voices = [each.key for each in clusters if each.status is OrganisationStatus.ACTIVE]
+    decided = decision_rows.find(session, sig_id, decision) if decision else None
+    found = Standing(
+        proposed=proposed,
+        tally=count(proposed, voices, line),
+        names={each.key: line.name(each.key) for each in clusters},
+        meeting=decided.meeting if decided else None,
+    )
+    if not isinstance(work, Asked):
+        return found
+    keys: dict[int | None, str] = {each.id: each.key for each in clusters}
+    mine = keys.get(work.caller.actor.cluster_id)
+    voice = line.voice(mine) if mine else None
+    is_edited = proposed.is_open and not proposed.has_open_round
+    has_voice = voice is not None and work.may(Permission.VOTE)
+    return replace(
+        found,
+        author=found.names.get(keys.get(proposed.author_cluster_id, ""), ""),
+        mine=next((each for each in found.tally.said if each.cluster == voice), None),
+        may_edit=is_edited and is_theirs(work, proposed),
+        may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
+        may_answer=proposed.takes(work.now) and has_voice,
+    )
+
+
+def is_theirs(work: Asked, proposed: Proposed) -> bool:
+    """Whether the caller is its author or an editor, who alone change its words."""
+    return proposed.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
+
+
+def done(work: Asked, proposed: Proposed) -> Outcome:
+    """Say that it is stored, and how the recommendation stands now."""
+    return Outcome(standing=standing(work, proposed))
+
+
+def outdated(work: Asked, proposed: Proposed, *, seen: str) -> Outcome:
+    """Say that something was decided about what reads otherwise by now."""
+    changed = changed_since(proposed, seen)
+    return Outcome(standing=standing(work, proposed), is_done=False, changed=changed)
+
+
+_PRACTICES = 30
+_OVER = {
+    RecommendationStatus.REJECTED,
+    RecommendationStatus.MERGED,
+    RecommendationStatus.SUPERSEDED,
+}
+_NOT_YOURS = "Only its author and the editors change its words."
+
+
+@reads(Permission.READ_WHITEPAPER)
+def listed(work: Asked) -> tuple[Standing, ...]:
+    """Return the group's recommendations, those that are still open first."""
+    found = [
+        standing(work, each)
+        for each in recommendation_rows.listed(work.session, work.sig.id)
+    ]
+    return tuple(sorted(found, key=lambda each: not each.proposed.is_open))
+
+
+@reads(Permission.READ_WHITEPAPER)
+def shown(work: Asked, *, text: str | int) -> Standing:
+    """Return one recommendation as the caller may see it, by its name or number."""
+    number = text if isinstance(text, int) else parse(text, Kind.RECOMMENDATION)
+    return standing(work, recommendation_rows.find(work.session, work.sig.id, number))
+
+
+@reads(None)
+def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ...]:
+    """Return the recommendations that rest on the practice with this number.
+
+    Not those that were rejected, merged or replaced. Nothing for externals:
+    what is proposed is for members of the group.
+    """
+    if not work.may(Permission.READ_WHITEPAPER):
+        return ()
+    known = recommendation_rows.all_recommendations(work.session, work.sig.id)
+    return tuple(
+        each for each in known if practice in each.evidence and each.status not in _OVER
+    )
+
+
+@reads(Permission.PROPOSE_RECOMMENDATION)
+def form(
+    work: Asked, *, number: int | None = None
+) -> tuple[Sequence[Theme], Proposed | None]:
+    """Return the themes that the form offers; with a number, also the one to change."""
+    found = None if number is None else _editable(work, number)
+    return theme_rows.themes(work.session, work.sig.id), found
+
+
+@saves(Permission.PROPOSE_RECOMMENDATION)
+def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
+    """Store a new recommendation; the same form twice is one."""
+    found = recommendation_rows.by_source(work.session, work.sig.id, nonce)
+    if found is None:
+        found = recommendation_rows.add(
+            work.session,
+            work.sig.id,
+            _read(work, typed, BLANK),
+            source=nonce,
+            author_id=work.caller.person.id,
+            cluster_id=work.caller.actor.cluster_id,
+        )
+        work.log("proposed", "recommendation", found.id)
+    return standing(work, found)
+
+
+@saves(Permission.PROPOSE_RECOMMENDATION)
+def edit(
+    work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
+) -> Outcome:
+    """Change the words of a recommendation that nobody decided yet.
+
+    Where somebody else changed it since ``version`` nothing is saved: ``seen`` is the
+    mark of what the caller read, to say what is different.
+    """
+    recommendation_rows.lock(work.session, work.sig.id, number)
+    found = _editable(work, number)
+    words = _read(work, typed, found.recommendation)
+    if words == found.recommendation:
+        return done(work, found)
+    if found.version != version:
+        return outdated(work, found, seen=seen)
+    saved = recommendation_rows.store(
+        work.session, replace(found, recommendation=words)
+    )
+    work.log("edited", "recommendation", saved.id)
+    return done(work, saved)
+
+
+def _editable(work: Asked, number: int) -> Proposed:
+    found = recommendation_rows.find(work.session, work.sig.id, number)
+    if not is_theirs(work, found):
+        raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
+    rules.require_editable(found)
+    return found
+
+
+def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
+    """Return a recommendation with what its form says."""
+    form = Typed(typed)
+    themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
+    missing = "Say in a sentence what should be done, and by whom."
+    limit = FIELDS["statement"].kind.limit
+    wanted = replace(
+        read_form(form, known, "title"),
+        statement=form.text("statement", limit, missing=missing) or "",
+        rationale=form.text("rationale", limit) or "",
+        addressees=form.choices("addressees", ADDRESSEES),
+        evidence=_evidence(work, form),
+        themes=form.choices("themes", themes),
+        horizon=form.choice("horizon", HORIZONS),
+    )
+    if not wanted.addressees:
+        form.complain("addressees", "Choose who should do it.")
+    form.require()
+    return wanted
+
+
+def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
+    """Read the practices it rests on: their numbers, in any order, each once."""
+    written = form.raw("evidence").replace(",", " ").replace(";", " ").split()
+    numbered = practice_rows.numbered(work.session, work.sig.id)
+    known = {each.number for each in numbered}
+    found: list[int] = []
+    for name in written[:_PRACTICES]:
+        is_name = name.isdecimal() or is_reference(name, Kind.PRACTICE)
+        number = parse(name, Kind.PRACTICE) if is_name else 0
+        if number not in known:
+            form.complain("evidence", f"There is no practice {name[:20]}.")
+        found.append(number)
+    if len(written) > _PRACTICES:
+        form.complain("evidence", f"Up to {_PRACTICES} practices fit here.")
+    return tuple(dict.fromkeys(found))

@@ -1,4 +1,4 @@
-"""Asking the clusters about a recommendation, and counting what they said."""
+"""Deciding on a recommendation: by a round of the clusters, or as the chair."""
 
 from dataclasses import replace
 from datetime import datetime
@@ -16,6 +16,7 @@ from bot.domain.permissions import Permission
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations import steps as rules
 from bot.domain.recommendations.rounds import (
+    OPEN,
     REASON_LIMIT,
     REMINDER,
     WORDS,
@@ -23,6 +24,7 @@ from bot.domain.recommendations.rounds import (
     Outcome,
     Position,
     Proposed,
+    Ruling,
     Stance,
     Standing,
     changed_since,
@@ -31,15 +33,15 @@ from bot.domain.recommendations.rounds import (
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Sig
 from bot.services import holding
-from bot.services.decisions.voting import cluster_of
-from bot.services.recommendations.common import done, outdated, standing
+from bot.services.decisions import cluster_of
+from bot.services.recommendations import done, outdated, standing
 from bot.services.told import tells
 from bot.services.work import Asked, Work, saves
 from storage import clusters as cluster_rows
 from storage import decisions as decision_rows
+from storage import recommendations as rows
 from storage import sigs as sig_rows
 from storage.database import Database
-from storage.recommendations import rounds as rows
 from storage.successions.loading import lineage
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
@@ -208,3 +210,33 @@ def _announce(work: Work, proposed: Proposed) -> None:
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER
         work.send(kind, proposed.id, to=to, key=f"{key}:soon", due=due, until=end)
+
+
+@saves(Permission.RULE_RECOMMENDATIONS)
+def rule(work: Asked, *, number: int, ruling: Ruling) -> Outcome:
+    """Decide; objections that want to be printed become its dissent. Told to all.
+
+    Nothing is decided about words, or a round, that changed since the chair looked.
+    """
+    empty = "" if ruling.status in OPEN else "Say why: the group reads it."
+    reason = tidy("reason", ruling.reason, REASON_LIMIT, empty=empty)
+    if ruling.status in rules.NEEDS_OTHER and ruling.other is None:
+        raise InvalidInputError({"other": "Write its number, for example R-4."})
+    found = rows.lock(work.session, work.sig.id, number)
+    wanted = ruling.status, reason, ruling.other
+    if (found.status, found.reason, found.other) == wanted:
+        return done(work, found)  # the form was sent twice
+    if ruling.other is not None:
+        rows.find(work.session, work.sig.id, ruling.other)
+    decided = rules.rule(
+        found,
+        ruling.status,
+        reason=reason,
+        dissent=standing(work, found).tally.dissent or None,
+        other=ruling.other,
+        now=work.now,
+    )
+    if found.version != ruling.version:
+        return outdated(work, found, seen=ruling.seen)
+    kind = MessageKind.RECOMMENDATION_RULED
+    return done(work, decide(work, decided, kind, ruling.status.value))

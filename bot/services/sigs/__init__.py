@@ -9,7 +9,6 @@ from bot.services.sigs.channels import (
     seen,
     welcome,
 )
-from bot.services.sigs.configured import only, set_up
 from bot.services.sigs.founding import (
     Founded,
     Founder,
@@ -24,4 +23,4 @@ from bot.services.sigs.founding import (
     require_successor,
     take_over,
 )
-from bot.services.sigs.settings import Settings, conflict, read, save
+from bot.services.sigs.settings import Settings, conflict, only, read, save, set_up

@@ -7,12 +7,10 @@ from sqlmodel import Session
 
 from bot.domain.whitepaper import Edition, Section, Snapshot
 from bot.domain.whitepaper.editions import before
-from bot.domain.whitepaper.incoming import Incoming, rejected
-from bot.domain.whitepaper.markers import protect, short_sha
+from bot.domain.whitepaper.markers import Incoming, protect, rejected, short_sha
 from storage import whitepaper as papers
 from storage.database import Database
 from storage.whitepaper import editions, sections
-from storage.whitepaper import imports as rows
 
 _UNKNOWN = (
     "It is a draft of another group, or of an edition that this group does not have. "
@@ -58,7 +56,7 @@ def keep(
     """
     with db.begin() as session:
         if _known(session, sig_id, of.snapshot, of.version) is None:
-            rows.add_base(session, sig_id, markdown, of, is_exact=is_exact)
+            editions.add_base(session, sig_id, markdown, of, is_exact=is_exact)
 
 
 def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
@@ -86,7 +84,7 @@ def _known(
     found = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
     if found:
         return found, True
-    kept = rows.base(session, sig_id, version=version, snapshot=snapshot)
+    kept = editions.base(session, sig_id, version=version, snapshot=snapshot)
     return (_edition(kept[0], version), kept[1]) if kept else None
 
 

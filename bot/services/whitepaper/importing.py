@@ -23,17 +23,17 @@ from bot.domain.whitepaper.conflicts import (
     preview_of,
     remark,
 )
-from bot.domain.whitepaper.incoming import decoded, read
+from bot.domain.whitepaper.markers import decoded, read
 from bot.domain.whitepaper.roundtrip import UNPLACED, GeneratedEdit, Plan, plan
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
 from bot.domain.whitepaper.values import TITLE_PAGE
 from bot.services.callers import Caller, require_permission
-from bot.services.whitepaper import bases, proposing
+from bot.services.whitepaper import bases, windows
 from bot.services.whitepaper.commenting import say
 from bot.services.whitepaper.common import ensure, listed, write
 from bot.services.work import Asked, Work, reads, saves
 from storage.database import Database
-from storage.whitepaper import imports as rows
+from storage.whitepaper import editions as rows
 from storage.whitepaper import sections
 
 # Long enough for a holiday; what nobody wanted then is not kept any longer.
@@ -283,7 +283,7 @@ def keep_as_comments(
         about = there.get(edit.section) or there.get(TITLE_PAGE) or here[0]
         said = remark(edit, file_name=kept.name)
         made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
-        proposing.pass_on(work, made, anchor=edit.anchor)
+        windows.pass_on(work, made, anchor=edit.anchor)
         titles.append(about.section.title)
     left = max(0, len(found.generated) - most)
     return Remarked(titles=tuple(dict.fromkeys(titles)), left=left)

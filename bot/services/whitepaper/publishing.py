@@ -27,7 +27,7 @@ from bot.services.whitepaper.common import is_writer, listed, reads_outline
 from bot.services.work import Asked, Work, reads, saves
 from storage import practices as practice_rows
 from storage import whitepaper as rows
-from storage.whitepaper import comments, editions, imports
+from storage.whitepaper import comments, editions
 
 REASON_LIMIT = 500
 _BLOCKED = "The paper cannot be published yet. What is in the way: /whitepaper status"
@@ -76,7 +76,7 @@ def publish(work: Asked, *, publication: Publication) -> Edition:
         if known.is_published and known.sha256 == edition.sha256:
             return known
     printed = printable(practice_rows.numbered(session, sig.id), sig.licence)
-    if not printed or imports.conflicts(session, sig.id) or has_unplaced(listed(work)):
+    if not printed or editions.conflicts(session, sig.id) or has_unplaced(listed(work)):
         raise InvalidTransitionError(_BLOCKED)
     if {each.number for each in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
@@ -131,7 +131,7 @@ def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
         sections=here,
         gaps=document.missing,
         practices=document.counts.practices,
-        conflicts=len(imports.conflicts(work.session, work.sig.id)),
+        conflicts=len(editions.conflicts(work.session, work.sig.id)),
         comments=sum(comments.open_counts(work.session, work.sig.id).values()),
         allowed=frozenset(filter(work.may, Permission)),
         to_write=tuple(each.section.key for each in unwritten if is_writer(work, each)),

@@ -1,10 +1,12 @@
-"""Times for comments: opening and ending one, and what is told about comments."""
+"""Times for comments, and what the channel and authors are told about comments."""
 
+from contextlib import suppress
 from datetime import datetime, timedelta
 
-from bot.domain.errors import InvalidInputError
-from bot.domain.outbox import Message, MessageKind
+from bot.domain.errors import InvalidInputError, NotFoundError
+from bot.domain.outbox import Message, MessageKind, subject_of
 from bot.domain.permissions import Permission
+from bot.domain.practices import Practice
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.whitepaper.comments import (
     NOTE_LIMIT,
@@ -19,8 +21,9 @@ from bot.domain.whitepaper.sections import Kept
 from bot.services.told import tells
 from bot.services.whitepaper.common import listed, reads_outline
 from bot.services.work import Asked, Work, saves
+from storage import members, outbox, practices
 from storage import members as member_rows
-from storage import outbox
+from storage.whitepaper import comments
 from storage.whitepaper import comments as rows
 from storage.whitepaper import sections as section_rows
 
@@ -137,3 +140,29 @@ def answer_for_message(work: Work, message: Message) -> Answered | None:
         return None
     kept = section_rows.find(work.session, work.sig.id, found.section_id)
     return Answered(comment=found, section=kept.section.title, group=work.sig.name)
+
+
+def pass_on(work: Work, comment: Comment, *, anchor: str) -> None:
+    """Tell the author of a comment that stood below the heading of their practice."""
+    kind, _, number = anchor.partition("-")
+    if kind != "p" or not number.isdecimal():
+        return
+    with suppress(NotFoundError):
+        practice = practices.get(work.session, work.sig.id, int(number))
+        author = members.person(work.session, practice.author_id or 0)
+        if members.membership(work.session, work.sig.id, author.id):
+            work.send(
+                MessageKind.PRACTICE_PROPOSAL,
+                comment.id,
+                to=author.user_id,
+                key=f"practice:{practice.id}:proposal:{comment.id}",
+                due=work.sig.when_awake(work.now, author.zone),
+            )
+
+
+@tells
+def for_message(work: Work, message: Message) -> tuple[Practice, Comment] | None:
+    """Return the practice, and what is proposed for it."""
+    about = subject_of(message.key)
+    comment = comments.find(work.session, work.sig.id, message.object_id)
+    return practices.by_id(work.session, about.id if about else 0), comment

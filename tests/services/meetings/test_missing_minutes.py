@@ -17,7 +17,7 @@ from bot.services.meetings import reminding
 from bot.services.work import Work
 from storage import meetings, members, outbox, sigs
 from storage.tables import OutboxRow
-from templates.meetings import reminders as views
+from templates.meetings import notices as views
 
 from groups import TEAM, a_caller
 

@@ -27,7 +27,7 @@ from bot.services.meetings import reminding
 from bot.services.work import Work
 from storage import meetings, members, outbox, sigs
 from storage.tables import MeetingRow, MeetingSeriesRow
-from templates.meetings import reminders as views
+from templates.meetings import notices as views
 
 from groups import TEAM, a_caller
 

@@ -8,7 +8,7 @@ from slack_sdk.models.views import View
 
 from bot.domain import agendas as rules
 from bot.domain.actions import ActionItem
-from bot.domain.actions.carrying import is_raised
+from bot.domain.actions.listing import is_raised
 from bot.domain.agendas import STATE_WORDS, TITLE_LIMIT, AgendaKind, Move, OpeningKind
 from bot.domain.agendas.openings import Agenda, Choices, Opening
 from bot.domain.meetings import AgendaItem, AgendaState
@@ -17,8 +17,8 @@ from templates.actions.words import carried
 from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
-from templates.holding.cards import AGENDA, packed
-from templates.meetings.words import when
+from templates.holding import AGENDA, packed
+from templates.meetings import when
 from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
 from templates.text import cut, mrkdwn, pieces_of
 

@@ -25,7 +25,7 @@ from templates import fields, forms, pages
 from templates.documents.words import long_date
 from templates.forms import About
 from templates.growing import Growing
-from templates.holding.cards import (
+from templates.holding import (
     STATES,
     about_point,
     decision_line,

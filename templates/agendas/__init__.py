@@ -1,1 +1,0 @@
-"""Agendas in Slack: the list, its forms, and the message that is posted."""

@@ -1,1 +1,0 @@
-"""What people see of decisions: cards, lists, forms."""

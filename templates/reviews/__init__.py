@@ -1,1 +1,0 @@
-"""Views of reviews: the queue, the form, what reviewers said, the messages."""
