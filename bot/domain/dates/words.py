@@ -7,6 +7,7 @@ make a date (``forms``). Accents and capitals do not count.
 
 import re
 import unicodedata
+from functools import cache
 from typing import NamedTuple
 
 # The values of the kinds U and E: what time is counted in, and places in it.
@@ -149,33 +150,30 @@ _HOUR = (
 # by its number, with a full stop behind it, and without; k q: 3/4, either of them the
 # month; z: the year of 20270304; K Q S: a numbered week, quarter, half; h: an hour;
 # Y: as many hours as make days.
-_SHAPES = tuple(
-    re.compile(shape, re.ASCII)
-    for shape in (
-        rf"(?P<x>{_NAMED} \d[\d./\u2013-]*)",
-        r"(?P<x>(?:every|each|jeden?|chaque) (?:(?:other|\d?[a-z]+[snrt][tdh]) )?\w+)",
-        r"(?P<y>\d{4})([-/]|\. ?)(?P<m>\d\d?)\2(?P<n>\d\d?)(?!\d)(?:t[\d:]+|\.$)?",
-        r"(?P<y>\d{4})(?:[-/]|\.(?=\d\d\b))(?P<m>\d\d?)(?![\d/-])",
-        r"(?P<z>20\d\d)(?P<m>\d\d)(?P<n>\d\d)(?!\d)",
-        rf"(?P<n>\d\d?)\. ?(?P<m>\d\d?)\. ?{_YEAR}(?![\d:])",
-        r"(?P<n>\d\d?)\. ?(?P<d>\d\d?)\.(?!\d)",
-        r"(?P<n>\d\d?)\.(?P<u>\d\d?)(?=\W*$)",
-        r"(?P<B>(?<=[,\u2013-] )deadline|(?<=\()deadline)\b",
-        rf"(?P<k>\d\d?)-(?P<q>\d\d?)-{_YEAR}(?![\d-])",
-        rf"(?P<k>\d\d?)/(?P<q>\d\d?)(?:/{_YEAR})?(?![\d/])",
-        rf"(?P<m>\d\d?)[./-]{_LONG}(?!\d)",
-        r"(?P<Y>(?:2[4-9]|[3-9]\d|1\d\d)) ?(?:hours?|hrs|stunden|heures|h)\b",
-        rf"(?P<h>{_HOUR})",
-        r"(?P<o>\d\d?)(?:(?:st|nd|rd|th|er|e)\b|\.(?= ?[a-z]))",
-        r"(?:(?<=\ble )|(?<=\bam )|(?<=zum )|(?<=bis ))(?P<o>\d\d?)(?![\d.]\d)\b\.?",
-        r"[qt] ?(?P<Q>[1-4])\b",
-        r"h(?P<S>[12])\b",
-        r"(?:(?:calendar |iso )?week |wk ?|[ck]?w ?|woche |semaine )(?P<K>\d\d?)\b",
-        r"'(?P<s>\d\d)\b",
-        r"(?P<y>(?:19|2[01])\d\d)\b(?![.,:]\d)",
-        r"(?P<n>\d{1,3})\b(?![.,:/]\d| ?%)",
-        r"(?P<p>d)'(?!ici)",
-    )
+_SHAPES = (
+    rf"(?P<x>{_NAMED} \d[\d./\u2013-]*)",
+    r"(?P<x>(?:every|each|jeden?|chaque) (?:(?:other|\d?[a-z]+[snrt][tdh]) )?\w+)",
+    r"(?P<y>\d{4})([-/]|\. ?)(?P<m>\d\d?)\2(?P<n>\d\d?)(?!\d)(?:t[\d:]+|\.$)?",
+    r"(?P<y>\d{4})(?:[-/]|\.(?=\d\d\b))(?P<m>\d\d?)(?![\d/-])",
+    r"(?P<z>20\d\d)(?P<m>\d\d)(?P<n>\d\d)(?!\d)",
+    rf"(?P<n>\d\d?)\. ?(?P<m>\d\d?)\. ?{_YEAR}(?![\d:])",
+    r"(?P<n>\d\d?)\. ?(?P<d>\d\d?)\.(?!\d)",
+    r"(?P<n>\d\d?)\.(?P<u>\d\d?)(?=\W*$)",
+    r"(?P<B>(?<=[,\u2013-] )deadline|(?<=\()deadline)\b",
+    rf"(?P<k>\d\d?)-(?P<q>\d\d?)-{_YEAR}(?![\d-])",
+    rf"(?P<k>\d\d?)/(?P<q>\d\d?)(?:/{_YEAR})?(?![\d/])",
+    rf"(?P<m>\d\d?)[./-]{_LONG}(?!\d)",
+    r"(?P<Y>(?:2[4-9]|[3-9]\d|1\d\d)) ?(?:hours?|hrs|stunden|heures|h)\b",
+    rf"(?P<h>{_HOUR})",
+    r"(?P<o>\d\d?)(?:(?:st|nd|rd|th|er|e)\b|\.(?= ?[a-z]))",
+    r"(?:(?<=\ble )|(?<=\bam )|(?<=zum )|(?<=bis ))(?P<o>\d\d?)(?![\d.]\d)\b\.?",
+    r"[qt] ?(?P<Q>[1-4])\b",
+    r"h(?P<S>[12])\b",
+    r"(?:(?:calendar |iso )?week |wk ?|[ck]?w ?|woche |semaine )(?P<K>\d\d?)\b",
+    r"'(?P<s>\d\d)\b",
+    r"(?P<y>(?:19|2[01])\d\d)\b(?![.,:]\d)",
+    r"(?P<n>\d{1,3})\b(?![.,:/]\d| ?%)",
+    r"(?P<p>d)'(?!ici)",
 )
 
 
@@ -192,16 +190,25 @@ def _folded(text: str) -> str:
     return "".join(map(_plain, text))
 
 
-_KNOWN = {
-    _folded(word): (line[0], value)
-    for line in filter(None, KINDS.splitlines())
-    for first, _, words in [line[2:].partition(": ")]
-    for value, said in enumerate(words.split(" / "), int(first))
-    for word in said.split(", ")
-}
-_WORDS = re.compile(
-    rf"({'|'.join(map(re.escape, sorted(_KNOWN, key=len, reverse=True)))})(?![\w'])"
-)
+@cache
+def _shapes() -> list[re.Pattern[str]]:
+    return [re.compile(shape, re.ASCII) for shape in _SHAPES]
+
+
+@cache
+def _words() -> tuple[dict[str, tuple[str, int]], re.Pattern[str]]:
+    """Return the kind and the value of each word, and what finds the longest one."""
+    known = {
+        _folded(word): (line[0], value)
+        for line in filter(None, KINDS.splitlines())
+        for first, _, words in [line[2:].partition(": ")]
+        for value, said in enumerate(words.split(" / "), int(first))
+        for word in said.split(", ")
+    }
+    ways = "|".join(map(re.escape, sorted(known, key=len, reverse=True)))
+    return known, re.compile(rf"({ways})(?![\w'])")
+
+
 _OTHER = re.compile(r"[^\W_]+(?:['.:/_@-][^\W_]+)*|\S")
 _SIGNS = {",": ",", **dict.fromkeys('.!?:;()[]"-\u2013\u2014', ".")}
 _SHORT = re.compile(r"(?<=\b\w\w)\.|(?<=\b\w{3})\.|(?<=\b\w{4})\.")
@@ -233,7 +240,7 @@ def taken_apart(text: str) -> list[Token]:
 
 
 def _next(small: str, at: int) -> list[Token]:
-    for shape in _SHAPES:
+    for shape in _shapes():
         if match := shape.match(small, at):
             said = {kind: word for kind, word in match.groupdict().items() if word}
             return [
@@ -242,8 +249,9 @@ def _next(small: str, at: int) -> list[Token]:
             ]
     if match := _TIGHT.match(small, at):
         return [Token("-", 0, at, match.end())]
-    if match := _WORDS.match(small, at):
-        kind, value = _KNOWN[match[1]]
+    known, words = _words()
+    if match := words.match(small, at):
+        kind, value = known[match[1]]
         has_stop = kind in "Mwv" and _SHORT.match(small, match.end())
         return [Token(kind, value, at, match.end() + bool(has_stop))]
     match = _OTHER.match(small, at)

@@ -7,7 +7,6 @@ from datetime import date
 from functools import lru_cache
 
 from anyascii import anyascii
-from rapidfuzz import fuzz
 
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import Introduction, Offer, OfferKind, Standing
@@ -127,6 +126,8 @@ def in_common(one: str, other: str) -> int:
     token_set_ratio leaves order and repetition aside and forgives endings (robot,
     robots); https://rapidfuzz.github.io/RapidFuzz/Usage/fuzz.html.
     """
+    from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
+
     return round(fuzz.token_set_ratio(_words(one), _words(other)))
 
 

@@ -7,8 +7,6 @@ mistakes do not either. It only ever asks: a person decides.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from rapidfuzz import fuzz, process
-
 from bot.domain.practices.search import joined_words_of
 from bot.domain.practices.values import PracticeContent
 
@@ -110,6 +108,8 @@ def _alike(text: str, column: Sequence[str], least: float) -> dict[int, float]:
 
     Of thousands few are left; the loop over them is rapidfuzz's own.
     """
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
+
     if not text:
         return {}
     found = process.extract(
@@ -158,6 +158,8 @@ def _ratio(one: str, other: str, least: float = 0.0) -> float:
 
     What is less than ``least`` is 0, which is found out faster.
     """
+    from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
+
     if not one or not other:
         return 0.0
     return fuzz.ratio(one, other, score_cutoff=max(least, 0.0))

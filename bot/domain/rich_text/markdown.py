@@ -4,18 +4,22 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache
-
-from markdown_it import MarkdownIt
-from markdown_it.token import Token
+from typing import TYPE_CHECKING
 
 from bot.domain.rich_text.blocks import Block, BlockKind, Document, Span, tidy
+
+if TYPE_CHECKING:
+    from markdown_it import MarkdownIt
+    from markdown_it.token import Token
 
 _INDENT = 4
 _PLAIN_ADDRESS = re.compile(r"https?://[^\s<>\\]+")
 
 
 @cache
-def _reader() -> MarkdownIt:
+def _reader() -> "MarkdownIt":
+    from markdown_it import MarkdownIt  # noqa: PLC0415 - only now: the start stays quick
+
     reader = MarkdownIt("commonmark", {"html": False}).enable("strikethrough")
     # Addresses are checked when the text is tidied, and shown as they were written.
     reader.validateLink = lambda url: True  # type: ignore[method-assign]  # noqa: ARG005
@@ -137,7 +141,7 @@ def from_markdown(text: str) -> Document:
 
 @dataclass(slots=True)
 class _Reading:
-    tokens: Sequence[Token]
+    tokens: Sequence["Token"]
     lists: list[int | None] = field(default_factory=list)
     quotes: int = 0
     begins_item: bool = False
@@ -157,7 +161,7 @@ class _Reading:
                 yield Block(spans=(Span(token.markup),))
             bold = token.type == "heading_open"
 
-    def _enter(self, token: Token) -> None:
+    def _enter(self, token: "Token") -> None:
         match token.type:
             case "bullet_list_open":
                 self.lists.append(None)
@@ -188,7 +192,7 @@ class _Reading:
         return Block(kind=kind, spans=spans)
 
 
-def _spans(tokens: Sequence[Token]) -> Iterator[Span]:
+def _spans(tokens: Sequence["Token"]) -> Iterator[Span]:
     styles = {"strong": 0, "em": 0, "s": 0}
     url: str | None = None
     for token in tokens:
@@ -208,7 +212,7 @@ def _spans(tokens: Sequence[Token]) -> Iterator[Span]:
             )
 
 
-def _text(token: Token) -> str:
+def _text(token: "Token") -> str:
     if token.type == "hardbreak":
         return "\n"
     if token.type == "softbreak":

@@ -10,8 +10,6 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 
 from anyascii import anyascii
-from rapidfuzz.fuzz import ratio
-from rapidfuzz.process import extractOne
 
 from bot.domain.actions import ActionStatus
 
@@ -137,24 +135,9 @@ STAGES = {
     "scaled": "scal.*|opschaling|roll.*out",
 }
 _MISTYPED = (
-    *(
-        "title",
-        "summary",
-        "description",
-        "organisation",
-        "country",
-        "results",
-        "budget",
-    ),
-    *(
-        "deadline",
-        "responsible",
-        "website",
-        "location",
-        "duration",
-        "status",
-        "cluster",
-    ),
+    *("title", "summary", "description", "organisation", "country", "results"),
+    *("budget", "deadline", "responsible", "website", "location", "duration"),
+    *("status", "cluster"),
 )
 _WHOLE, _INSIDE = 3, 6
 
@@ -167,16 +150,17 @@ def folded(text: str) -> str:
 @lru_cache(maxsize=2048)
 def meanings(heading: str) -> Mapping[str, float]:
     """Return what a heading may mean, and how surely; its first word counts most."""
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
+
     words, found = folded(heading[:200]), dict[str, float]()
     for meaning, weight, pattern in _patterns():
         if met := pattern.search(words):
             sure = weight + (" " in met[0]) + 0.4 * (met.start() == 0)
             found[meaning] = max(sure, found.get(meaning, 0))
-    if not found and (
-        near := extractOne(words, _MISTYPED, scorer=ratio, score_cutoff=85)
-    ):
-        return meanings(near[0])
-    return found
+    if found:
+        return found
+    near = process.extractOne(words, _MISTYPED, scorer=fuzz.ratio, score_cutoff=85)
+    return meanings(near[0]) if near else {}
 
 
 @cache

@@ -180,14 +180,13 @@ _BETWEEN = (
     *("member", "good", "adopted", "accepted", "printed", "collected", "different"),
     *("online", "regular", "national", "plenary", "policy", "European"),
 )
-_CLAIM = re.compile(
+_CLAIM = (
     # Not the second half of 2021-10, 3.10 or 1 000.
     rf"(?<![\w.,\u2013-])(?<!\d[ \u00a0])(?P<number>\d{{1,4}}|{_SPELLED})\W{{1,4}}"
     rf"(?:(?:{'|'.join(_BETWEEN)})\W+){{0,2}}"
     r"(?P<what>times|meetings|clusters|practices|recommendations|countries|themes)\b"
     # "three times more" speaks of no meeting.
-    r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)",
-    re.IGNORECASE,
+    r"(?!\W+(?:more|less|fewer|as|than|higher|lower|larger|smaller|faster|cheaper)\b)"
 )
 # "one practice a year" or "two clusters merged" seldom speak of the whole paper.
 _SMALLEST_CLAIM = 3
@@ -248,7 +247,7 @@ def _contradictions(title: str, body: str, counts: Counts) -> Iterator[Gap]:
         "countries": counts.cluster_countries,
         "practices": counts.practices_accepted,
     }
-    for match in _CLAIM.finditer(body):
+    for match in re.finditer(_CLAIM, body, re.IGNORECASE):
         word, what = match["number"].lower().replace(" ", "-"), match["what"].lower()
         number = _NUMBERS.get(word) or int(word)
         counted = known[what]
