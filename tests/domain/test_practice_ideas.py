@@ -5,6 +5,7 @@ from ideas_typed import TYPED
 
 from bot.domain.practices import PracticeContent, check_limits, tidy
 from bot.domain.practices.beginning import Idea
+from bot.domain.practices.checks import contacts_in
 
 CLUSTER = PracticeContent(organisation="Cluster", country="EE", nuts="EE00")
 
@@ -57,3 +58,9 @@ def test_what_came_of_it_is_kept_before_anybody_says_what_is_done():
     content = Idea(result="Less waiting").onto(CLUSTER)
 
     assert (content.title, content.evidence) == ("", "Less waiting")
+
+
+def test_contact_details_are_found_in_the_place_as_in_the_other_answers():
+    idea = Idea(what="We call patients", where="Tartu, ask anna@example.org")
+
+    assert contacts_in(idea.onto(CLUSTER)) == {"nuts_name": ("anna@example.org",)}

@@ -26,7 +26,7 @@ from bot.domain.records import Line, Words, declared
 from bot.domain.registers.clusters import check_nuts
 from bot.domain.text import normalise, normalise_line
 
-# These come from a menu, and nobody types them.
+# These have no input of their own in which they are typed.
 _PLACE = ("country", "nuts_name", "nuts_version")
 # Characters as one reads them: after normalisation, before any escaping, without the
 # signs of formatting. The title's limit and the summary as a sub-title follow Interreg
@@ -323,9 +323,10 @@ def without_other_region(content: PracticeContent) -> PracticeContent:
 def contacts_in(content: PracticeContent) -> dict[str, tuple[str, ...]]:
     """Return what looks like contact details or numbers of people, by field.
 
-    Links are addresses by nature, and a grant is a number.
+    Links are addresses by nature, and a grant is a number. The name of the region is
+    what somebody typed as the place of an idea.
     """
-    texts = {name: readable_text(content, name) for name in LIMITS}
+    texts = {name: readable_text(content, name) for name in (*LIMITS, "nuts_name")}
     if content.funding is not None:
         texts["funding_programme"] = content.funding.programme or ""
     found = {name: contact_details(text) for name, text in texts.items() if text}
