@@ -1,13 +1,14 @@
 """Who was at a meeting: said by those who lead the group, proposed by the answers."""
 
-import hashlib
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
+from bot.domain.minutes import BEGUN
 from bot.domain.quorum import Count, Forecast
 from bot.domain.registers.typed import Typed
+from bot.domain.text import digest
 
 MOST_GUESTS = 20
 GUEST_LIMIT = 120
@@ -24,8 +25,7 @@ class Marked:
     @property
     def digest(self) -> str:
         """What tells whether somebody else has said something else meanwhile."""
-        said = repr((self.attendance, self.guests))
-        return hashlib.sha256(said.encode()).hexdigest()[:16]
+        return digest(repr((self.attendance, self.guests)))[:16]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -96,8 +96,7 @@ def refusal(meeting: Meeting, *, now: datetime) -> str | None:
             f"{meeting.ref} was cancelled, so nobody was there. /meeting list shows "
             "the others."
         )
-    has_begun = meeting.status in {MeetingStatus.IN_PROGRESS, MeetingStatus.HELD}
-    if not has_begun and now < meeting.starts_at:
+    if meeting.status not in BEGUN and now < meeting.starts_at:
         return (
             f"{meeting.ref} has not begun yet. Who says they come is in /meeting rsvp "
             f"{meeting.ref}; note who was there once it has begun."

@@ -237,9 +237,8 @@ def begun(text: str, today: date) -> Beginning:
 
 def read_day(typed: Typed, today: date) -> date:
     """Read until when clusters can answer; problems stay in ``typed``."""
-    day = typed.day("until")
+    day = typed.day("until", missing="Until which day can the clusters answer?")
     if day is None:
-        typed.complain("until", "Until which day can the clusters answer?")
         return today
     if day <= today:
         typed.complain("until", "Give them a day at least: choose a later one.")

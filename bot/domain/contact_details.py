@@ -2,9 +2,8 @@
 
 import re
 from collections.abc import Mapping
-from hashlib import sha256
 
-from bot.domain.text import normalise
+from bot.domain.text import digest, normalise
 
 # Every repetition has an end, so that no text takes long; the lengths of the parts of
 # an address are those of RFC 5321, section 4.5.3.1.
@@ -53,7 +52,7 @@ def contact_details(text: str) -> tuple[str, ...]:
 
 def fingerprint(text: str) -> str:
     """Return what tells one text from another, to know which was confirmed."""
-    return sha256(normalise(text).encode()).hexdigest()[:16]
+    return digest(normalise(text))[:16]
 
 
 def signs_of(found: Mapping[str, tuple[str, ...]]) -> frozenset[str]:

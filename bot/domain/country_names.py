@@ -178,11 +178,5 @@ def _is_code(typed: str) -> bool:
 
 
 @cache
-def _known() -> names.Index[str]:
-    also = [
-        entry.split(" ", 1) for entry in _NAMES.strip().replace("\n  ", " ").split("\n")
-    ]
-    return names.index(
-        [(name, code) for code, name in COUNTRIES.items()]
-        + [(name, code) for code, listed in also for name in listed.split(", ")]
-    )
+def _known() -> names.Index:
+    return names.index(COUNTRIES, _NAMES, by_code=False)

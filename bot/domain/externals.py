@@ -24,6 +24,7 @@ LONGEST = relativedelta(months=24)
 WARNED_BEFORE = timedelta(days=7)
 _MORNING = time(9)
 MEETINGS_LIMIT = 200
+_NO_SPONSOR = "Please choose the cluster that invites."
 LEADERS = TABLE[Permission.MANAGE_MEMBERS]
 
 
@@ -79,14 +80,19 @@ def read_terms(typed: Typed, *, sponsors: Collection[int], today: date) -> Terms
     organisation = typed.line(
         "organisation", ORGANISATION_LIMIT, missing="Please name their organisation."
     )
-    last = typed.day("expires_on")
-    if problem := _check_end(last, today):
-        typed.complain("expires_on", problem)
+    last = typed.day("expires_on", missing="Please choose their last day.") or today
+    if last < today:
+        said = "This day is over. Choose one that is still to come."
+        typed.complain("expires_on", said)
+    if last > latest_end(today):
+        said = f"At most 24 months: until {latest_end(today):%-d %B %Y}."
+        typed.complain("expires_on", said)
+    sponsor = typed.choice("sponsor", [*map(str, sponsors)], missing=_NO_SPONSOR)
     return Terms(
-        sponsor_cluster_id=_sponsor(typed, sponsors),
+        sponsor_cluster_id=int(sponsor or 0),
         organisation=organisation or "",
         purpose=purpose or "",
-        expires_on=last or today,
+        expires_on=last,
         may_submit=typed.raw("may_submit") == "yes",
         meetings=_meetings(typed),
     )
@@ -136,23 +142,6 @@ def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
     zone = person.zone or sig.zone
     morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
     return sig.when_awake(morning, zone)
-
-
-def _check_end(last: date | None, today: date) -> str | None:
-    if last is None:
-        return "Please choose their last day."
-    if last < today:
-        return "This day is over. Choose one that is still to come."
-    if last > latest_end(today):
-        return f"At most 24 months: until {latest_end(today):%-d %B %Y}."
-    return None
-
-
-def _sponsor(typed: Typed, sponsors: Collection[int]) -> int:
-    value = typed.choice("sponsor", {str(each) for each in sponsors})
-    if value is None:
-        typed.complain("sponsor", "Please choose the cluster that invites.")
-    return int(value or 0)
 
 
 def _meetings(typed: Typed) -> tuple[int, ...] | None:

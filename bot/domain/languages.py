@@ -36,12 +36,7 @@ tt Tatar|tw Twi|ty Tahitian|ug Uyghur|uk Ukrainian|ur Urdu|uz Uzbek|ve Venda
 vi Vietnamese|vo Volapük|wa Walloon|wo Wolof|xh Xhosa|yi Yiddish|yo Yoruba|za Zhuang
 zh Chinese|zu Zulu
 """
-LANGUAGES: dict[str, str] = {
-    code: name
-    for code, _, name in (
-        entry.partition(" ") for entry in _NAMES.strip().replace("\n", "|").split("|")
-    )
-}
+LANGUAGES = names.table(_NAMES)
 # The official languages of the European Union and of its neighbours, by name.
 _OF_EUROPE = """
 bg bs ca cs cy da de el en es et eu fi fo fr ga gl hr hu hy is it ka lb lt lv mk mt nb
@@ -65,9 +60,5 @@ def meant(typed: str) -> Sequence[str]:
 
 
 @cache
-def _known() -> names.Index[str]:
-    own = [entry.split(" ", 1) for entry in _OWN.strip().replace("\n", "|").split("|")]
-    return names.index(
-        [(word, code) for code, name in LANGUAGES.items() for word in (code, name)]
-        + [(name, code) for code, listed in own for name in listed.split(", ")]
-    )
+def _known() -> names.Index:
+    return names.index(LANGUAGES, _OWN)

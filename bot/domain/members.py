@@ -1,6 +1,5 @@
 """Rules about people in a group: coming in, who votes, and the chair who must stay."""
 
-import re
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -12,9 +11,9 @@ from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import CLUSTER_VOICES, Role
 from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Membership, Person, PersonState, ProposalState, Sig
+from bot.domain.text import MENTION
 
 NAME_LIMIT = 150
-_ACCOUNT = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^>]*)?>")
 _NAME_MISSING = "Please write the name of your cluster."
 _LISTED = "{} is in the list already. Go back and choose it there."
 LAST_CHAIR = (
@@ -246,9 +245,7 @@ def read_proposed(typed: Typed, known: Iterable[Cluster]) -> ProposedCluster:
     listed = same_cluster(name, known)
     if name and listed is not None:
         typed.complain("name", _LISTED.format(listed.name))
-    country = typed.choice("country", COUNTRIES)
-    if country is None:
-        typed.complain("country", "Please choose a country.")
+    country = typed.choice("country", COUNTRIES, missing="Please choose a country.")
     return ProposedCluster(
         name=name, country=country or "", website=typed.address("website", None)
     )
@@ -267,12 +264,8 @@ def matching(clusters: Collection[Cluster], typed: str) -> tuple[Cluster, ...]:
 
 
 def account_in(text: str) -> str | None:
-    """Return the first account that a command names, as Slack writes it.
-
-    ``<@U123|name>`` with escaping switched on
-    (https://docs.slack.dev/interactivity/implementing-slash-commands).
-    """
-    found = _ACCOUNT.search(text)
+    """Return the first account that a command names, as Slack writes it."""
+    found = MENTION.search(text)
     return found[1] if found else None
 
 

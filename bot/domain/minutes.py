@@ -1,6 +1,5 @@
 """Minutes: notes, versions, corrections, and the way from a draft to approval."""
 
-import hashlib
 import operator
 import re
 from collections.abc import Sequence
@@ -12,6 +11,7 @@ from bot.domain.decisions import Recorded
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.registers.typed import Typed
+from bot.domain.text import digest as text_digest
 from bot.domain.text import normalise
 
 MAX_NOTE = 3000
@@ -220,9 +220,7 @@ def spaced(body: str) -> str:
     return _BLANKS.sub(_PARAGRAPH, normalise(body))
 
 
-def digest(body: str) -> str:
-    """Return the checksum of a text."""
-    return hashlib.sha256(body.encode()).hexdigest()
+digest = text_digest
 
 
 def split(body: str) -> tuple[str, ...]:

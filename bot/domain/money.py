@@ -77,12 +77,7 @@ XAF Central African CFA franc|XCD East Caribbean dollar|XCG Caribbean guilder
 XOF West African CFA franc|XPF CFP franc|YER Yemeni rial|ZAR South African rand
 ZMW Zambian kwacha|ZWG Zimbabwe gold
 """
-CURRENCIES: dict[str, str] = {
-    code: name
-    for code, _, name in (
-        entry.partition(" ") for entry in _NAMES.strip().replace("\n", "|").split("|")
-    )
-}
+CURRENCIES = names.table(_NAMES)
 # The euro first, then the other currencies of Europe by their codes.
 EUROPEAN: tuple[str, ...] = (
     "EUR",
@@ -211,9 +206,5 @@ def _taken_apart(beside: list[str]) -> tuple[tuple[int, ...], list[str]]:
 
 
 @cache
-def _known() -> names.Index[str]:
-    also = [entry.split(" ", 1) for entry in _ALSO.strip().split("\n")]
-    return names.index(
-        [(word, code) for code, name in CURRENCIES.items() for word in (code, name)]
-        + [(name, code) for code, listed in also for name in listed.split(", ")]
-    )
+def _known() -> names.Index:
+    return names.index(CURRENCIES, _ALSO)

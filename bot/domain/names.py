@@ -60,7 +60,7 @@ _CLOSE = 0.6
 _LONGEST = 6
 _SHORT = 3
 _MOST_WORDS = 100
-Index = Mapping[str, tuple[H, ...]]
+Index = Mapping[str, tuple[str, ...]]
 
 
 # The names of a group and the words of forms are compared again and again.
@@ -102,21 +102,29 @@ def matches(typed: str, known: Collection[tuple[str, H]]) -> tuple[H, ...]:
     return met
 
 
-def index(known: Iterable[tuple[str, H]]) -> Index[H]:
-    """Return who has which name, for ``named``."""
-    found: dict[str, tuple[H, ...]] = {}
-    for name, owner in known:
-        for key in _keys_of_any(name):
-            found[key] = tuple(dict.fromkeys((*found.get(key, ()), owner)))
+def table(text: str) -> dict[str, str]:
+    """Read entries of a code and its words: one a line, or parted by a bar."""
+    entries = re.split(r"[\n|]", text.strip().replace("\n  ", " "))
+    return dict(entry.split(" ", 1) for entry in entries)
+
+
+def index(usual: Mapping[str, str], also: str, *, by_code: bool = True) -> Index:
+    """Return which codes have which name; ``also`` is a table of further names."""
+    known = [(code, (code, e) if by_code else (e,)) for code, e in usual.items()]
+    more = [(code, listed.split(", ")) for code, listed in table(also).items()]
+    found: dict[str, tuple[str, ...]] = {}
+    for code, called in (*known, *more):
+        for key in (key for name in called for key in _keys_of_any(name)):
+            found[key] = tuple(dict.fromkeys((*found.get(key, ()), code)))
     return found
 
 
-def named(typed: str, known: Index[H], *, is_whole: bool = False) -> tuple[H, ...]:
+def named(typed: str, known: Index, *, is_whole: bool = False) -> tuple[str, ...]:
     """Return who is named by a text as a whole, or else by words in it."""
     whole = [owner for key in _keys_of_any(typed) for owner in known.get(key, ())]
     if whole or is_whole:
         return tuple(dict.fromkeys(whole))
-    words, found = typed.split()[:_MOST_WORDS], dict[H, None]()
+    words, found = typed.split()[:_MOST_WORDS], dict[str, None]()
     while words:
         # The longest name counts: Northern Ireland is not Ireland.
         for end in range(min(len(words), _LONGEST), 0, -1):

@@ -16,13 +16,6 @@ class Kind(StrEnum):
     RECOMMENDATION = "R"
 
 
-_WORDS = {
-    Kind.PRACTICE: "practice",
-    Kind.MEETING: "meeting",
-    Kind.ACTION: "action",
-    Kind.DECISION: "decision",
-    Kind.RECOMMENDATION: "recommendation",
-}
 _PATTERN = re.compile(
     r"(?:(?P<kind>[A-Za-z])\s*-?\s*)?0*(?P<number>[1-9]\d{0,8})", re.ASCII
 )
@@ -42,7 +35,7 @@ def parse(text: str, kind: Kind) -> int:
     match = _PATTERN.fullmatch(text.strip())
     if match and (match["kind"] or kind).upper() == kind:
         return int(match["number"])
-    message = f"I do not recognise that {_WORDS[kind]}. Write it like {kind}-7."
+    message = f"I do not recognise that {kind.name.lower()}. Write it like {kind}-7."
     raise InvalidInputError({"reference": message})
 
 

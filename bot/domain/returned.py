@@ -4,7 +4,6 @@ Only what somebody typed counts: a cell that says what it said, though a program
 its date or its letters in another way, is no news. So nothing is lost on the way.
 """
 
-import hashlib
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
@@ -16,7 +15,7 @@ from bot.domain.encodings import PAGES, decode
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices.outside.answers import Given, Place, Problem
 from bot.domain.tables import cell, unguarded
-from bot.domain.text import normalise
+from bot.domain.text import digest, normalise
 
 # Which text of a record a row was written from.
 VERSION = "Version"
@@ -62,7 +61,7 @@ class Change:
     @property
     def digest(self) -> str:
         """What stands for a new record, so that the same row is the same one."""
-        return hashlib.sha256(repr(self.values).encode()).hexdigest()
+        return digest(repr(self.values))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

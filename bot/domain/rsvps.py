@@ -1,16 +1,14 @@
 """Answers to invitations: until when one can answer, and what somebody is told."""
 
-import re
 from dataclasses import dataclass, field
 from datetime import datetime
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus, Rsvp
 from bot.domain.quorum import Forecast
-from bot.domain.text import normalise_line
+from bot.domain.text import MENTION, normalise_line, too_long
 
 REPRESENTED_LIMIT = 120
-_MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^<>]*)?>")
 _WHO = "Write who goes instead, or choose the person above."
 _ONE = "Choose a person or write a name, not both."
 _YOU = "That is you. Press Yes instead if you come yourself."
@@ -93,15 +91,12 @@ def stand_in(text: str, *, person: str | None, own: str | None) -> str:
         raise InvalidInputError({"person" if person else "represented_by": _YOU})
     if account is not None:
         return f"<@{account}>"
-    if not words:
-        raise InvalidInputError({"represented_by": _WHO})
-    if len(words) > REPRESENTED_LIMIT:
-        message = f"That is {len(words)} characters; {REPRESENTED_LIMIT} fit here."
-        raise InvalidInputError({"represented_by": message})
+    if problem := too_long(words, REPRESENTED_LIMIT) if words else _WHO:
+        raise InvalidInputError({"represented_by": problem})
     return words
 
 
 def account_of(represented_by: str) -> str | None:
     """Return the account that goes instead, where one was chosen."""
-    named = _MENTION.fullmatch(represented_by)
+    named = MENTION.fullmatch(represented_by)
     return named[1] if named else None

@@ -1,11 +1,10 @@
 """Setting a group up: the steps of the form, and what each answer must be like."""
 
 import re
-from collections.abc import Callable, Collection, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from datetime import time
-from functools import cache, partial
+from functools import cache
 from typing import Any
 from zoneinfo import available_timezones
 
@@ -14,9 +13,10 @@ from anyascii import anyascii
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
 from bot.domain.languages import LANGUAGES
-from bot.domain.records import Declared, Line, declared
+from bot.domain.records import Clock, Count, Line, Lines, Words, declared
+from bot.domain.registers.typed import Typed as Form
 from bot.domain.sigs import USUAL_CLUSTERS, Sig
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import normalise_line
 
 # What was typed, by the name of the field of Sig; countries are several.
 Typed = Mapping[str, str | tuple[str, ...]]
@@ -34,15 +34,10 @@ LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has wo
 MAX_HOLIDAY_COUNTRIES = 30
 _SHOWN = 40
 _NUMBER = re.compile(r"\d{1,6}", re.ASCII)
-_CLOCK = re.compile(r"\d\d:\d\d", re.ASCII)
 _PRIVATE_CHANNEL = re.compile(r"[CG][A-Z0-9]{1,30}", re.ASCII)
 # Names of no place: what a computer uses that was not told where it is.
 _NO_PLACES = {"Factory", "localtime"}
 _REGIONS = ("Europe", "Atlantic", "Africa", "Asia", "America", "Australia", "Pacific")
-
-
-class _WrongError(Exception):
-    """An answer that does not fit; the message stands beside its field."""
 
 
 def typed_of(sig: Sig) -> dict[str, str | tuple[str, ...]]:
@@ -64,18 +59,10 @@ def applied(typed: Typed, names: Collection[str], *, to: Sig) -> Sig:
     Raises:
         InvalidInputError: a sentence for each field that does not fit.
     """
-    known, values, problems = typed_of(to), {}, {}
-    for name in names:
-        given = typed.get(name, "")
-        if given == known[name]:
-            values[name] = getattr(to, name)
-            continue
-        try:
-            values[name] = _READ[name](given)
-        except _WrongError as error:
-            problems[name] = str(error)
-    if problems:
-        raise InvalidInputError(problems)
+    form, known = Form(typed), typed_of(to)
+    new = [name for name in names if typed.get(name, "") != known[name]]
+    values = {name: _read(form, name) for name in new}
+    form.require()
     changed = replace(to, **values)
     if changed.min_clusters > changed.max_clusters and "max_clusters" in names:
         message = "This is below the smallest number you expect."
@@ -113,45 +100,56 @@ def _precedence(zone: str) -> tuple[int, str]:
     return (_REGIONS.index(region) if known else len(_REGIONS)), zone
 
 
-def _text(field: Declared, given: Any) -> str:
-    is_line, limit = isinstance(field.kind, Line), field.kind.limit
-    text = normalise_line(str(given)) if is_line else normalise(str(given))
-    if is_line and not text:
-        raise _WrongError("Please give the group a name.")
-    if len(text) > limit:
-        raise _WrongError(f"That is {len(text)} characters; {limit} fit here.")
-    return text
+def _read(form: Form, name: str) -> Any:
+    """Return the answer to one field; what is wrong with it is noted in the form."""
+    match DECLARED[name].kind if name in DECLARED else None:
+        case Line(limit=limit) if name == "name":
+            return form.line(name, limit, missing="Please give the group a name.")
+        case Words(limit=limit):
+            return form.text(name, limit) or ""
+        case Count(high=high):
+            return _number(form, name, high)
+        case Clock(says=says):
+            return form.clock(name, says)
+        case Lines():
+            return _countries(form, name)
+    if problem := _not_offered(name, form.raw(name)):
+        form.complain(name, problem)
+    return form.raw(name) or None
 
 
-def _one_of(offered: Collection[str], says: str, given: Any) -> str:
-    if given not in offered:
-        raise _WrongError(says)
-    return str(given)
+def _not_offered(name: str, given: str) -> str:
+    """Say what is wrong with something that is chosen in a menu, or nothing."""
+    if name == "licence" and given not in LICENCES:
+        return f"Please choose one of {', '.join(LICENCES)}."
+    if name == "language" and given not in LANGUAGES:
+        return "I do not know this language. Please choose it in the list."
+    if name == "zone" and given not in zones():
+        return (
+            f"I do not know the time zone {_cut(given)}. Type the name of a large city "
+            "in your country and choose it in the list, for example Europe/Brussels."
+        )
+    if name == "chairs_channel_id" and given and not _PRIVATE_CHANNEL.fullmatch(given):
+        return "Please choose a private channel in the list."
+    return ""
 
 
-def _number(field: Declared, given: Any, *, unit: str = "") -> int:
-    text, high = str(given).strip().removesuffix(unit).strip(), field.kind.high
-    if not _NUMBER.fullmatch(text) or not 1 <= int(text) <= high:
-        raise _WrongError(f"Please write a whole number from 1 to {high}.")
-    return int(text)
+def _number(form: Form, name: str, high: int) -> int:
+    unit = "%" if name == "quorum_percent" else ""
+    text = form.raw(name).strip().removesuffix(unit).strip()
+    number = int(text) if _NUMBER.fullmatch(text) else 0
+    if not 1 <= number <= high:
+        form.complain(name, f"Please write a whole number from 1 to {high}.")
+    return number
 
 
-def _zone(given: Any) -> str:
-    says = (
-        f"I do not know the time zone {_cut(given)}. Type the name of a large city "
-        "in your country and choose it in the list, for example Europe/Brussels."
-    )
-    return _one_of(zones(), says, given)
-
-
-def _countries(given: Any) -> tuple[str, ...]:
-    codes = tuple(dict.fromkeys(given or ()))
+def _countries(form: Form, name: str) -> tuple[str, ...]:
+    codes = tuple(dict.fromkeys(form.values.get(name) or ()))
     for code in codes:
         if code not in COUNTRIES:
-            raise _WrongError(_unknown_country(str(code)))
+            form.complain(name, _unknown_country(code))
     if len(codes) > MAX_HOLIDAY_COUNTRIES:
-        message = f"Please choose up to {MAX_HOLIDAY_COUNTRIES} countries."
-        raise _WrongError(message)
+        form.complain(name, f"Please choose up to {MAX_HOLIDAY_COUNTRIES} countries.")
     return codes
 
 
@@ -163,38 +161,6 @@ def _unknown_country(code: str) -> str:
     return f"I do not know the country {_cut(code)}. Please choose it in the list."
 
 
-def _clock(given: Any) -> time:
-    if match := _CLOCK.fullmatch(str(given).strip()):
-        with suppress(ValueError):
-            return time.fromisoformat(match[0])
-    raise _WrongError("Please choose a time such as 20:00.")
-
-
-def _private_channel(given: Any) -> str | None:
-    if given and not _PRIVATE_CHANNEL.fullmatch(str(given)):
-        raise _WrongError("Please choose a private channel in the list.")
-    return str(given) if given else None
-
-
-def _cut(given: Any) -> str:
-    text = normalise_line(str(given))
+def _cut(given: str) -> str:
+    text = normalise_line(given)
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"
-
-
-_NO_LANGUAGE = "I do not know this language. Please choose it in the list."
-_READ: Mapping[str, Callable[[Any], Any]] = {
-    "name": partial(_text, DECLARED["name"]),
-    "objectives": partial(_text, DECLARED["objectives"]),
-    "licence": partial(
-        _one_of, LICENCES, f"Please choose one of {', '.join(LICENCES)}."
-    ),
-    "language": partial(_one_of, LANGUAGES, _NO_LANGUAGE),
-    "min_clusters": partial(_number, DECLARED["min_clusters"]),
-    "max_clusters": partial(_number, DECLARED["max_clusters"]),
-    "quorum_percent": partial(_number, DECLARED["quorum_percent"], unit="%"),
-    "zone": _zone,
-    "holiday_countries": _countries,
-    "quiet_from": _clock,
-    "quiet_until": _clock,
-    "chairs_channel_id": _private_channel,
-}

@@ -32,7 +32,7 @@ QUIET_FROM = time(20)
 QUIET_UNTIL = time(7)
 QUORUM_PERCENT = 50
 _QUIET = Clock("Please choose a time such as 20:00.")
-_SLACK_ID = Code(r"[A-Z0-9]{2,20}")
+SLACK_ID = Code(r"[A-Z0-9]{2,20}")
 # What the guidance for special interest groups recommends; others only get a remark.
 USUAL_CLUSTERS = _LOW, _HIGH = 5, 10
 _NAME = "As the white paper should print it, for example: Digitalisation SIG."
@@ -125,8 +125,8 @@ class Sig:
     max_clusters: Annotated[
         int, Count(1, 1000), Label("Clusters you expect: at most", _USUAL)
     ] = 10
-    team_id: Annotated[str | None, _SLACK_ID, Named("slack_team_id")] = None
-    channel_id: Annotated[str | None, _SLACK_ID, Named("slack_channel_id")] = None
+    team_id: Annotated[str | None, SLACK_ID, Named("slack_team_id")] = None
+    channel_id: Annotated[str | None, SLACK_ID, Named("slack_channel_id")] = None
     chairs_channel_id: str | None = None
     state: SigState = SigState.ACTIVE
     is_shared: bool = False
@@ -155,9 +155,18 @@ class Sig:
             return ZoneInfo(self.zone)
 
     def when_awake(self, moment: datetime, zone: str | None) -> datetime:
-        """Return the moment or, where it is night in somebody's zone, the morning."""
-        hours = {"quiet_from": self.quiet_from, "quiet_until": self.quiet_until}
-        return when_awake(moment, self.clock_of(zone).key, **hours)
+        """Return the moment or, in the quiet hours of a zone, when they end (UTC).
+
+        The hours may span midnight; where both are the same there are none. Compared in
+        wall time, because that is what a person's evening is.
+        """
+        local = moment.astimezone(self.clock_of(zone))
+        hour, begin, end = local.time(), self.quiet_from, self.quiet_until
+        is_quiet = begin <= hour < end if begin <= end else not end <= hour < begin
+        if not is_quiet:
+            return moment.astimezone(UTC)
+        day = local.date() + timedelta(days=1 if hour >= end else 0)
+        return datetime.combine(day, end, local.tzinfo).astimezone(UTC)
 
 
 class ProposalState(StrEnum):
@@ -221,25 +230,3 @@ class Membership:
     def home_cluster_id(self) -> int | None:
         """The cluster the person speaks for, or that invited them."""
         return self.cluster_id or self.sponsor_cluster_id
-
-
-def when_awake(
-    moment: datetime, zone: str, *, quiet_from: time, quiet_until: time
-) -> datetime:
-    """Return ``moment`` or, in the quiet hours of that zone, when they end (UTC).
-
-    The hours may span midnight; where both are the same there are none. Compared in
-    wall time, because that is what a person's evening is.
-    """
-    local = moment.astimezone(ZoneInfo(zone))
-    if not _is_quiet(local.time(), quiet_from, quiet_until):
-        return moment.astimezone(UTC)
-    is_evening = local.time() >= quiet_until
-    day = local.date() + timedelta(days=1 if is_evening else 0)
-    return datetime.combine(day, quiet_until, ZoneInfo(zone)).astimezone(UTC)
-
-
-def _is_quiet(hour: time, quiet_from: time, quiet_until: time) -> bool:
-    if quiet_from <= quiet_until:
-        return quiet_from <= hour < quiet_until
-    return hour >= quiet_from or hour < quiet_until

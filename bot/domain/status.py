@@ -7,23 +7,20 @@ from datetime import date, datetime, timedelta
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.clusters import Cluster, Network, OrganisationStatus
-from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings import COMING, Meeting, MeetingStatus
 from bot.domain.outbox import LogLine
-from bot.domain.practices import PracticeStatus
+from bot.domain.practices.practice import GONE, IN_REVIEW, PracticeStatus
 from bot.domain.references import Kind, label
+from bot.domain.registers.networks import is_ended
 from bot.domain.sigs import Sig, SigState
+from bot.domain.successions import reached
 from bot.domain.whitepaper import Gap
 
 QUIET_AFTER = timedelta(days=90)
 DELIVERY_WINDOW = timedelta(days=30)
 _ENDS_SOON = relativedelta(months=1)
-_NO_CONTRIBUTION = {
-    PracticeStatus.DRAFT,
-    PracticeStatus.WITHDRAWN,
-    PracticeStatus.REJECTED,
-}
-_COMING = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS}
-_WAITING = {PracticeStatus.SUBMITTED, PracticeStatus.UNDER_REVIEW}
+_NO_CONTRIBUTION = {PracticeStatus.DRAFT, *GONE}
+_COMING = {*COMING, MeetingStatus.IN_PROGRESS}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -139,7 +136,7 @@ class Status:
         return tuple(
             label(Kind.PRACTICE, each.number)
             for each in self.practices
-            if each.status in _WAITING
+            if each.status in IN_REVIEW
         )
 
 
@@ -181,22 +178,15 @@ def silent(
     What a cluster gave counts for those it went up in too: ``heirs`` maps the id of
     a cluster to those of its successors.
     """
-    heard = {
-        each.cluster_id for each in practices if each.status not in _NO_CONTRIBUTION
-    }
-    known = {each for each in heard if each is not None}
-    new = set(known)
-    while new:
-        new = {heir for each in new for heir in heirs.get(each, ())} - known
-        known |= new
+    given = (each for each in practices if each.status not in _NO_CONTRIBUTION)
+    heard = {each.cluster_id for each in given if each.cluster_id is not None}
+    known = reached(heard, lambda each: heirs.get(each, ()))
     return tuple(each for each in active(clusters) if each.id not in known)
 
 
 def running(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
     """Return the networks that have not ended: the others need no contact."""
-    return tuple(
-        each for each in networks if each.ended_on is None or each.ended_on > today
-    )
+    return tuple(each for each in networks if not is_ended(each, today))
 
 
 def quiet(networks: Iterable[Network], today: date) -> tuple[Network, ...]:

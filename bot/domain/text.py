@@ -4,6 +4,7 @@ Escaping belongs to the output (``templates/text.py``); here text is only normal
 so that what was typed can be shown again exactly.
 """
 
+import hashlib
 import re
 import unicodedata
 
@@ -43,6 +44,9 @@ _PLAIN = re.compile(
 )
 _SLACK_TOKEN = re.compile(r"<([^<>\n]+)>")
 _PIPE = "|"
+# An account as Slack writes it with escaping switched on: <@U123|name>
+# (https://docs.slack.dev/interactivity/implementing-slash-commands).
+MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|([^<>]*))?>")
 
 
 def normalise(text: str) -> str:
@@ -85,6 +89,17 @@ def shortened(text: str, limit: int) -> str:
         return text
     start = text[:limit].rpartition(" ")[0] or text
     return start[: limit - 1] + "…"
+
+
+def too_long(text: str, limit: int) -> str:
+    """Say that a text does not fit; nothing where it does."""
+    said = f"That is {len(text)} characters; {limit} fit here."
+    return said if len(text) > limit else ""
+
+
+def digest(text: str) -> str:
+    """Return the SHA-256 of the text's UTF-8 bytes, in hexadecimal."""
+    return hashlib.sha256(text.encode()).hexdigest()
 
 
 def decode_slack(text: str) -> str:

@@ -6,9 +6,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.sigs import when_awake
+from bot.domain.sigs import Sig
 
 EVENING, MORNING = time(20), time(7)
+
+
+def when_awake(moment, zone, **hours):
+    return Sig(**hours).when_awake(moment, zone)
 
 
 def at(day, hour, minute=0):

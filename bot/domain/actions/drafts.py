@@ -20,15 +20,13 @@ from bot.domain.dates import Ambiguous, Impossible, Now, Past, Reading, Understo
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Meeting
 from bot.domain.members import same_cluster
-from bot.domain.text import clean, decode_slack, normalise, normalise_line
+from bot.domain.text import MENTION, clean, decode_slack, normalise, normalise_line
 
 MAX_TITLE = 200
 MAX_DETAIL = 3000
 MAX_CO_OWNERS = 20
-_ACCOUNT = r"<@([UW][A-Z0-9]+)(?:\|([^>]*))?>"
-_ANY_ACCOUNT = re.compile(_ACCOUNT)
 _AND = r"(?:[\s,;+]|&amp;|and\b)*"
-_NEXT_ACCOUNT = re.compile(rf"{_AND}{_ACCOUNT}", re.IGNORECASE)
+_NEXT_ACCOUNT = re.compile(rf"{_AND}{MENTION.pattern}", re.IGNORECASE)
 _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
 # What may stand between whoever does it and what is to be done.
@@ -44,7 +42,6 @@ NO_DAY = frozenset({"none", "no date", "no", "-", "open", "never"})
 _EXAMPLES = "Write it like 3 December, next Friday, in two weeks or 2027-02-19."
 _UNKNOWN = "I do not know the day “{}”."
 _LONGEST = 60
-_MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|([^<>]*))?>")
 _LEADING = re.compile(r"\s*(?:<@[UW][A-Z0-9]+(?:\|[^<>]*)?>[\s,:;-]*)+")
 _NOT_IN_TOKEN = re.compile(r"[<>|\s]+")
 _NO_TEXT = "There is no text in this message that I could make an action item of."
@@ -161,7 +158,7 @@ def is_name(line: str) -> bool:
 
 def accounts(typed: str) -> tuple[str, ...]:
     """Return every account that a line names, each once."""
-    return tuple(dict.fromkeys(match[1] for match in _ANY_ACCOUNT.finditer(typed)))
+    return tuple(dict.fromkeys(match[1] for match in MENTION.finditer(typed)))
 
 
 def read(
@@ -207,7 +204,7 @@ def _text(typed: str, names: Mapping[str, str]) -> str:
         name = match[2] or names.get(match[1])
         return f"<@{match[1]}|{name}>" if name else match[0]
 
-    return normalise_line(decode_slack(_ANY_ACCOUNT.sub(named, typed)))
+    return normalise_line(decode_slack(MENTION.sub(named, typed)))
 
 
 def _of_cluster(text: str, clusters: Collection[Cluster]) -> Line:
@@ -297,8 +294,7 @@ class Collected:
 
 def mentioned(message: Mapping[str, Any]) -> tuple[str, ...]:
     """Return the accounts whom a message names, in order."""
-    found = (match[1] for match in _MENTION.finditer(str(message.get("text") or "")))
-    return tuple(dict.fromkeys(found))
+    return accounts(str(message.get("text") or ""))
 
 
 def said_in(
@@ -313,7 +309,7 @@ def said_in(
         InvalidInputError: it says nothing at all, such as a picture alone.
     """
     text = str(message.get("text") or "")
-    raw = clean(_MENTION.sub(lambda match: _token(match, names), text))
+    raw = clean(MENTION.sub(lambda match: _token(match, names), text))
     if not raw.strip():
         raise InvalidInputError({"message": _NO_TEXT})
     leading = _LEADING.match(raw)

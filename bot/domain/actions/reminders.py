@@ -13,10 +13,10 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.actions import ActionStatus, Shown
 from bot.domain.calls import Standing
+from bot.domain.externals import is_over
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import Due
 from bot.domain.members import Member, speaks_for_a_cluster
-from bot.domain.permissions import Role
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
@@ -96,11 +96,8 @@ def is_reachable(member: Member, sig: Sig, day: date) -> bool:
     Not when the account is deactivated, an external's last day is over, or the group
     has no channel any more.
     """
-    if not member.is_active or not member.person.user_id:
-        return False
-    last = member.place.expires_on
-    is_over = member.place.role is Role.EXTERNAL and last is not None and last < day
-    return sig.state is SigState.ACTIVE and not is_over
+    is_there = member.is_in_slack and not is_over(member.place, day)
+    return is_there and sig.state is SigState.ACTIVE
 
 
 def reminders(task: Task, member: Member, sig: Sig) -> Iterator[Due]:

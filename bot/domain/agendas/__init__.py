@@ -15,6 +15,7 @@ from enum import IntEnum, StrEnum
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import (
+    COMING,
     AgendaItem,
     AgendaState,
     Meeting,
@@ -65,8 +66,7 @@ MOST_ITEMS = 60
 TAKES_SPACE = {AgendaState.PROPOSED, AgendaState.ACCEPTED, AgendaState.DONE}
 WAITING = {AgendaState.PROPOSED, AgendaState.ACCEPTED}
 _SET_ASIDE = {AgendaState.DEFERRED, AgendaState.WITHDRAWN}
-_PLANNED = {MeetingStatus.PLANNED, MeetingStatus.SCHEDULED}
-OPEN = {*_PLANNED, MeetingStatus.IN_PROGRESS}
+OPEN = {*COMING, MeetingStatus.IN_PROGRESS}
 _WRONG_MINUTES = f"Write how many minutes it takes, from 1 to {LONGEST}."
 _FULL = (
     f"This agenda has {MOST_ITEMS} points already. Propose it for the next meeting, "
@@ -79,13 +79,7 @@ _STEPS: Mapping[AgendaState, set[AgendaState]] = {
     AgendaState.DEFERRED: {AgendaState.DONE, AgendaState.WITHDRAWN},
     AgendaState.WITHDRAWN: {AgendaState.ACCEPTED},
 }
-STATE_WORDS: Mapping[AgendaState, str] = {
-    AgendaState.PROPOSED: "only proposed so far",
-    AgendaState.ACCEPTED: "on the agenda",
-    AgendaState.DONE: "done",
-    AgendaState.DEFERRED: "put off to the next meeting",
-    AgendaState.WITHDRAWN: "withdrawn",
-}
+STATE_WORDS = {each: each.word for each in AgendaState}
 
 
 def split(text: str) -> tuple[str, str]:
@@ -146,8 +140,8 @@ def after(item: AgendaItem, state: AgendaState) -> AgendaItem:
         return item
     if state not in _STEPS[item.state]:
         raise InvalidTransitionError(
-            f"“{item.title}” is {STATE_WORDS[item.state]}, so it cannot be "
-            f"{STATE_WORDS[state]}. Look at the agenda again: /meeting agenda."
+            f"“{item.title}” is {item.state.word}, so it cannot be "
+            f"{state.word}. Look at the agenda again: /meeting agenda."
         )
     return replace(item, state=state)
 
@@ -160,7 +154,7 @@ def possible(item: AgendaItem) -> tuple[AgendaState, ...]:
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:
     """Whether an agenda can still change: until the meeting is over."""
-    is_over = meeting.status in _PLANNED and meeting.ends_at <= now
+    is_over = meeting.status in COMING and meeting.ends_at <= now
     return meeting.status in OPEN and not is_over
 
 
@@ -217,7 +211,7 @@ def following(
     found = [
         each
         for each in meetings
-        if each.status in _PLANNED
+        if each.status in COMING
         and each.number != meeting.number
         and each.ends_at > now
         and (each.starts_at, each.number) > (meeting.starts_at, meeting.number)

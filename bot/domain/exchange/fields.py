@@ -37,7 +37,7 @@ from bot.domain.records import (
 )
 from bot.domain.references import Kind
 from bot.domain.registers.typed import ENDS_FIRST, Typed
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import normalise, normalise_line, too_long
 
 K = TypeVar("K", str, int)
 _NUMBER = re.compile(r"(?:.*[^0-9])?0*([1-9][0-9]{0,8})", re.ASCII | re.DOTALL)
@@ -180,8 +180,8 @@ def _text(given: Fields, name: str, kind: Line | Words) -> str | None:
 
 
 def _fitting(given: Fields, name: str, text: str, limit: int | None) -> str:
-    if limit is not None and len(text) > limit:
-        given.complain(name, f"That is {len(text)} characters; {limit} fit here.")
+    if limit is not None and (said := too_long(text, limit)):
+        given.complain(name, said)
     return text
 
 

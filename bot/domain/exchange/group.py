@@ -10,6 +10,7 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.exchange.fields import Fields, short
 from bot.domain.exchange.rules import (
     Voice,
+    another,
     completed,
     filled,
     followed,
@@ -29,7 +30,6 @@ from bot.domain.records import (
     SLUG,
     Choice,
     Choices,
-    Code,
     Column,
     Country,
     Counts,
@@ -41,10 +41,8 @@ from bot.domain.records import (
     Words,
     Zone,
 )
-from bot.domain.sigs import PersonState, Sig
+from bot.domain.sigs import SLACK_ID, PersonState, Sig
 from bot.domain.whitepaper.credit import CreditRole
-
-_SLACK_ID = Code(r"[A-Z0-9]{2,20}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -102,10 +100,7 @@ def _kept_sig(new: SigRecord, old: SigRecord, _name: str) -> Iterator[str]:
     held = {each.revision: each.text for each in old.history}
     for each in new.history:
         if held.get(each.revision, each.text) != each.text:
-            yield (
-                f"Text {each.revision} of the objectives' history is another one here; "
-                "the file's was not taken."
-            )
+            yield another(f"Text {each.revision} of the objectives' history")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -124,8 +119,8 @@ class Member:
     cluster: Annotated[str | None, CLUSTER] = None
     sponsor: Annotated[str | None, CLUSTER, Column("sponsor_cluster_id")] = None
     zone: Annotated[str | None, Zone(), Named("tz")] = None
-    user_id: Annotated[str | None, _SLACK_ID, Named("slack_user_id")] = None
-    team_id: Annotated[str | None, _SLACK_ID, Named("slack_team_id")] = None
+    user_id: Annotated[str | None, SLACK_ID, Named("slack_user_id")] = None
+    team_id: Annotated[str | None, SLACK_ID, Named("slack_team_id")] = None
     purpose: Annotated[str, Line(PURPOSE_LIMIT)] = ""
     expires_on: Annotated[date | None, Day()] = None
     meetings: Annotated[tuple[int, ...] | None, Counts(1, 999_999_999)] = None

@@ -17,7 +17,14 @@ from bot.domain.exchange.rules import (
     named,
     not_taken,
 )
-from bot.domain.exchange.shapes import Json, checked, doubt_unknown, lay_out, shown
+from bot.domain.exchange.shapes import (
+    Json,
+    checked,
+    doubt_unknown,
+    lay_out,
+    runs,
+    shown,
+)
 from bot.domain.records import (
     CLUSTER,
     KEY,
@@ -46,12 +53,16 @@ from bot.domain.whitepaper.comments import (
 )
 from bot.domain.whitepaper.conflicts import ConflictState
 from bot.domain.whitepaper.roundtrip import Fate
-from bot.domain.whitepaper.sections import REASON_LIMIT, TITLE_LIMIT, first_state
+from bot.domain.whitepaper.sections import (
+    MARKED,
+    REASON_LIMIT,
+    TITLE_LIMIT,
+    first_state,
+)
 
 # What the program proposes of an edited draft has this before its name. No other
 # colon: positions of clusters are called by ids that mean something else elsewhere.
 _COMMENT = Code(rf"(edit:)?{KEY.form}", KEY.says)
-_MARKED = "A line looks like the marks that protect a section; change it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,19 +179,14 @@ lay_out(
     position=0,
 )
 lay_out(Edition, "version as_of sha256 fingerprint summary markdown")
+runs(WindowRecord, "opened_at", "closes_at")
 
 
 @checked.register
 def _text(text: Text, given: Fields) -> Text:
     if text.body and holds_marker(text.body):
-        given.complain_of({"body_md": _MARKED})
+        given.complain_of({"body_md": MARKED})
     return text
-
-
-@checked.register
-def _window(window: WindowRecord, given: Fields) -> WindowRecord:
-    given.note_order(window, "opened_at", "closes_at")
-    return window
 
 
 @checked.register
@@ -197,7 +203,7 @@ def _section(section: SectionRecord, given: Fields) -> SectionRecord:
     if section.key and not is_section_key(section.key):
         given.complain_of({"key": "Use letters, digits, dots, dashes and underscores."})
     if section.body and holds_marker(section.body):
-        given.complain_of({"body_md": _MARKED})
+        given.complain_of({"body_md": MARKED})
     newest = section.revision
     for place, text in enumerate(section.texts):
         is_newest, at = text.revision == newest, f"revisions[{place}]"

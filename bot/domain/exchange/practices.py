@@ -18,7 +18,6 @@ from bot.domain.exchange.shapes import (
 )
 from bot.domain.practices import (
     BEING_REVISED,
-    STATUS_WORDS,
     Attribution,
     Funding,
     Practice,
@@ -156,7 +155,7 @@ def _kept_practice(
     new: PracticeRecord, old: PracticeRecord, name: str
 ) -> Iterator[str]:
     if _keeps_status(new, old):
-        yield stays(name, STATUS_WORDS[old.status], STATUS_WORDS[new.status])
+        yield stays(name, old.status.word, new.status.word)
 
 
 @completed.register

@@ -12,7 +12,7 @@ from typing import Annotated, Any
 from bot.domain.clusters import Cluster, Network, OrganisationStatus, Theme
 from bot.domain.exchange.fields import Fields, short
 from bot.domain.exchange.rules import Voice, completed, followed, kept, taken
-from bot.domain.exchange.shapes import UNSAID, checked, lay_out
+from bot.domain.exchange.shapes import UNSAID, checked, lay_out, runs
 from bot.domain.matching import Offer, OfferState, Statement, check_statement
 from bot.domain.records import PERSON, Column, Refers
 from bot.domain.registers import clusters, networks
@@ -69,6 +69,7 @@ lay_out(
     cluster_id=0,
     text="",
 )
+runs(Scheme, "starts_on", "ends_on")
 
 
 def _typed(record: Any, names: Iterable[str]) -> dict[str, str]:
@@ -119,12 +120,6 @@ def _completed_network(new: NetworkRecord, old: NetworkRecord) -> NetworkRecord:
     # No older file hides the last contact.
     days = [each.last_contact_on for each in (new, old) if each.last_contact_on]
     return replace(new, last_contact_on=max(days)) if new.last_contact_on else new
-
-
-@checked.register
-def _scheme(scheme: Scheme, given: Fields) -> Scheme:
-    given.note_order(scheme, "starts_on", "ends_on")
-    return scheme
 
 
 @checked.register

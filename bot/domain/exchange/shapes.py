@@ -125,6 +125,15 @@ def checked(record: Any, _given: Fields) -> Any:
     return record
 
 
+def runs(record: type[Any], begin: str, *ends: str) -> None:
+    """Say that a record is in order where it does not end before it begins."""
+
+    @checked.register(record)
+    def _in_order(found: Any, given: Fields) -> Any:
+        given.note_order(found, begin, *ends)
+        return found
+
+
 @singledispatch
 def shown(_record: Any, said: Json) -> Json:
     """Return what a file says of a record, by the names of the fields."""

@@ -22,17 +22,16 @@ from bot.domain.exchange.rules import (
     stays,
     taken,
 )
-from bot.domain.exchange.shapes import checked, lay_out, refuse_unknown
+from bot.domain.exchange.shapes import checked, lay_out, refuse_unknown, runs
 from bot.domain.meetings.recurrence import Cadence, Series
 from bot.domain.recommendations import Recommendation
-from bot.domain.recommendations.rounds import REASON_LIMIT, Stance
+from bot.domain.recommendations.rounds import REASON_LIMIT, Round, Stance
 from bot.domain.records import (
     CLUSTER,
     KEY,
     PERSON,
     Choice,
     Column,
-    Count,
     Flag,
     Moment,
     Named,
@@ -157,22 +156,15 @@ class PositionRecord:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RoundRecord:
+class RoundRecord(Round):
     """A round in which the clusters were asked, with what was said in it."""
 
-    number: Annotated[int, Count(1, 10_000)]
-    opened_at: Annotated[datetime, Moment()]
-    closes_at: Annotated[datetime, Moment()]
-    ended_at: Annotated[datetime | None, Moment()] = None
     positions: Annotated[
         tuple[PositionRecord, ...], Records(PositionRecord, by="cluster")
     ] = ()
 
 
-@checked.register
-def _round(value: RoundRecord, given: Fields) -> RoundRecord:
-    given.note_order(value, "opened_at", "closes_at", "ended_at")
-    return value
+runs(RoundRecord, "opened_at", "closes_at", "ended_at")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -280,10 +272,7 @@ def _series(series: SeriesRecord, given: Fields) -> SeriesRecord:
     return replace(series, reminder_minutes=reminders)
 
 
-@checked.register
-def _call(call: CallRecord, given: Fields) -> CallRecord:
-    given.note_order(call, "opened_at", "closes_at")
-    return call
+runs(CallRecord, "opened_at", "closes_at")
 
 
 @completed.register

@@ -1,7 +1,7 @@
 """Which needs and offers fit, and what people are shown of them."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
@@ -10,6 +10,7 @@ from anyascii import anyascii
 
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import Introduction, Offer, OfferKind, Standing
+from bot.domain.successions import reached
 
 # Cluster -> the clusters that stand for it today; itself where it is not named.
 Holders = Mapping[int, frozenset[int]]
@@ -56,25 +57,11 @@ def holders(
     for predecessor, successor in parts:
         if statuses.get(predecessor) is not OrganisationStatus.ACTIVE:
             successors.setdefault(predecessor, set()).add(successor)
+    gone = {e for e in statuses if statuses[e] is OrganisationStatus.DISSOLVED}
+    gone |= successors.keys()
     return {
-        cluster_id: frozenset(_last(cluster_id, successors, statuses))
-        for cluster_id in statuses
+        e: reached({e}, lambda one: successors.get(one, ())) - gone for e in statuses
     }
-
-
-def _last(
-    start: int,
-    successors: Mapping[int, set[int]],
-    statuses: Mapping[int, OrganisationStatus],
-) -> Iterator[int]:
-    seen, waiting = {start}, [start]
-    while waiting:
-        current = waiting.pop()
-        later = successors.get(current, set())
-        waiting += later - seen
-        seen |= later
-        if not later and statuses.get(current) is not OrganisationStatus.DISSOLVED:
-            yield current
 
 
 def held_by(cluster_id: int, known: Holders) -> frozenset[int]:

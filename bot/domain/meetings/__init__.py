@@ -26,6 +26,7 @@ from bot.domain.records import (
     Refers,
     RefersAll,
     WallTime,
+    Worded,
     Words,
     Zone,
 )
@@ -59,14 +60,14 @@ class MinutesStatus(StrEnum):
     APPROVED = "approved"
 
 
-class AgendaState(StrEnum):
-    """What became of a point of an agenda; ``deferred`` moves to the next meeting."""
+class AgendaState(Worded):
+    """What became of a point of an agenda; its word completes "it is ..."."""
 
-    PROPOSED = "proposed"
-    ACCEPTED = "accepted"
-    DONE = "done"
-    DEFERRED = "deferred"
-    WITHDRAWN = "withdrawn"
+    PROPOSED = "proposed", "only proposed so far"
+    ACCEPTED = "accepted", "on the agenda"
+    DONE = "done", "done"
+    DEFERRED = "deferred", "put off to the next meeting"
+    WITHDRAWN = "withdrawn", "withdrawn"
 
 
 class Rsvp(StrEnum):

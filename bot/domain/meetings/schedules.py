@@ -1,8 +1,6 @@
 """What somebody types to schedule or change meetings, read field by field."""
 
-import re
 from collections.abc import Mapping, Sequence
-from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from typing import Any, TypeVar
@@ -40,7 +38,7 @@ REMINDERS = (
     *(3 * _HOUR, _HOUR, 30, 15, 5),
 )
 _FARTHEST = timedelta(days=365 * 10)
-_CLOCK = re.compile(r"\d\d:\d\d", re.ASCII)
+_NO_TIME = "Please choose a time such as 14:00."
 
 
 class Mode(Worded):
@@ -133,7 +131,8 @@ def read_meeting(
         form.complain("zone", "Choose a time zone: type the name of a large city.")
         zone = "UTC"
     zone = zones.zone_of(zone).key  # the name that holds now
-    day, clock = _day(form), _clock(form)
+    day = form.day("day", missing="Please choose a day.")
+    clock = form.clock("time", _NO_TIME)
     wall = datetime.combine(day or date(2000, 1, 1), clock or time())
     moment = zones.resolve(wall, zone)
     title = form.line("title", TITLE_LIMIT, missing="Please give it a title.")
@@ -161,7 +160,7 @@ def read_schedule(form: Typed, *, now: datetime) -> Schedule:
     if repeats is Repeats.ONCE:
         noted = replace(read.meeting, note=read_reason(form) or None)
         return replace(read, meeting=noted)
-    day = _day(form) or now.date()
+    day = form.day("day") or now.date()
     is_last = repeats is Repeats.LAST_WEEKDAY
     if is_last and (day + timedelta(days=7)).month == day.month:
         form.complain("day", f"{day:%-d %B} is not the last {day:%A} of its month.")
@@ -174,7 +173,7 @@ def read_schedule(form: Typed, *, now: datetime) -> Schedule:
         ),
         starts_on=day,
         ends_on=_last_day(form, day),
-        local_time=_clock(form) or time(),
+        local_time=form.clock("time", _NO_TIME) or time(),
         skip_months=_numbers(form, "skip_months", range(1, 13)),
         holiday_countries=_countries(form),
         on_holiday=_chosen(form, "on_holiday", OnHoliday.SKIP),
@@ -240,21 +239,6 @@ def _numbers(form: Typed, name: str, offered: Sequence[int]) -> tuple[int, ...]:
     """Read some numbers of a list, in the order of the list."""
     chosen = form.choices(name, [str(each) for each in offered])
     return tuple(each for each in offered if str(each) in chosen)
-
-
-def _day(form: Typed) -> date | None:
-    if not form.raw("day"):
-        form.complain("day", "Please choose a day.")
-    return form.day("day")
-
-
-def _clock(form: Typed) -> time | None:
-    typed = form.raw("time").strip()
-    if _CLOCK.fullmatch(typed):
-        with suppress(ValueError):
-            return time.fromisoformat(typed)
-    form.complain("time", "Please choose a time such as 14:00.")
-    return None
 
 
 def _check_future(form: Typed, moment: Moment, *, now: datetime) -> None:

@@ -3,10 +3,9 @@
 Each problem is said beside its field.
 """
 
-import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
-from datetime import datetime, time, timedelta
+from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.errors import InvalidInputError
@@ -23,7 +22,7 @@ DURATIONS = (15, 30, 45, 60, 75, 90, 120, 150, 180, 240, 300, 360, 420, 480)
 FEWEST_SLOTS = 2
 MOST_SLOTS = 10
 _FURTHEST = timedelta(days=366)
-_CLOCK = re.compile(r"([01]\d|2[0-3]):[0-5]\d", re.ASCII)
+_CHOOSE = "Please choose one."
 _PAST = "This is over already. Choose a later time."
 _HALF = "Choose the day and the time, or leave both empty."
 _FEW = "A poll needs at least two times. Give another one here, or press Suggest times."
@@ -145,16 +144,15 @@ def read_poll(values: Values, *, now: datetime) -> Poll:
     """
     typed = Typed(values)
     title = typed.line("title", TITLE_LIMIT, missing="What is the meeting called?")
-    minutes = typed.choice("minutes", [str(each) for each in DURATIONS])
-    mode = typed.choice("mode", [*Mode])
+    minutes = typed.choice(
+        "minutes", [str(each) for each in DURATIONS], missing=_CHOOSE
+    )
+    mode = typed.choice("mode", [*Mode], missing=_CHOOSE)
     link = typed.address("join_url", None)
     place = typed.line("place", ADDRESS_LIMIT)
     zone = _zone(typed)
     slots = _slots(typed, zone, now) if zone else ()
     deadline = _deadline(typed, zone, now, slots=slots) if zone else None
-    for name, value in (("minutes", minutes), ("mode", mode)):
-        if value is None:
-            typed.complain(name, "Please choose one.")
     typed.require()
     return Poll(
         number=0,
@@ -286,10 +284,10 @@ def _wall_time(
         if day is not None or hour:
             typed.complain(time_field if day else day_field, _HALF)
         return None
-    if not _CLOCK.fullmatch(hour):
-        typed.complain(time_field, "Write a time like 14:00.")
+    clock = typed.clock(time_field, "Write a time like 14:00.")
+    if clock is None:
         return None
-    local = datetime.combine(day, time.fromisoformat(hour))
+    local = datetime.combine(day, clock)
     moment = instant(local, zone)
     if moment is None:
         typed.complain(time_field, _gap(local, zone))

@@ -1,7 +1,5 @@
 """How a practice begins: as an idea with questions, as a message, or from a file."""
 
-import hashlib
-import re
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, fields, replace
 from datetime import datetime, time, timedelta
@@ -39,7 +37,14 @@ from bot.domain.rich_text import (
     tidy,
 )
 from bot.domain.rich_text.blocks import Names
-from bot.domain.text import decode_slack, normalise, normalise_line, shortened
+from bot.domain.text import (
+    MENTION,
+    decode_slack,
+    digest,
+    normalise,
+    normalise_line,
+    shortened,
+)
 
 _NOTHING = "Please say in a few words what you do."
 
@@ -172,7 +177,6 @@ Json = Mapping[str, Any]
 # What people write; the others only tell that something happened in the channel
 # (https://docs.slack.dev/reference/events/message).
 _WRITTEN = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
-_MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|[^<>]*)?>")
 _MOST_NAMES = 20
 _MORE = "…"
 _NO_TEXT = "There is no text in this message that I could make a practice of."
@@ -191,14 +195,14 @@ def nonce_of(*, team_id: str, channel_id: str, ts: str, user_id: str) -> str:
     return _hashed("message", team_id, channel_id, ts, user_id)
 
 
-def nonce_of_file(digest: str, *, person_id: int, place: int) -> str:
+def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
     """Return what makes the same file, taken in by the same person, the same draft."""
-    return _hashed("file", digest, str(person_id), str(place))
+    return _hashed("file", content, str(person_id), str(place))
 
 
 def mentioned(message: Json) -> tuple[str, ...]:
     """Return the ids of the people whom a message names."""
-    found = [*_MENTION.findall(str(message.get("text") or ""))]
+    found = [each[1] for each in MENTION.finditer(str(message.get("text") or ""))]
     found += _users(message.get("blocks") or ())
     return tuple(dict.fromkeys(found))[:_MOST_NAMES]
 
@@ -222,7 +226,7 @@ def practice_of(
 
 
 def _hashed(*parts: str) -> str:
-    return hashlib.sha256("\n".join(parts).encode()).hexdigest()[:40]
+    return digest("\n".join(parts))[:40]
 
 
 def _users(value: Any) -> Iterator[str]:
@@ -245,7 +249,7 @@ def _document(message: Json, names: Names) -> Document:
     found = tidy(part for block in rich for part in from_slack(block, names))
     if found:
         return found
-    text = _MENTION.sub(
+    text = MENTION.sub(
         lambda mention: f"@{names(mention[1]) or 'member'}",
         str(message.get("text") or ""),
     )

@@ -24,7 +24,7 @@ from bot.domain.practices.values import (
 )
 from bot.domain.records import Line, Words, declared
 from bot.domain.registers.clusters import check_nuts
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import normalise, normalise_line, too_long
 
 # These have no input of their own in which they are typed.
 _PLACE = ("country", "nuts_name", "nuts_version")
@@ -81,8 +81,7 @@ def tidy(content: PracticeContent) -> PracticeContent:
 
 def check_length(name: str, text: str, limit: int) -> dict[str, str]:
     """Return the problem of a field whose text is too long, if it is."""
-    said = f"That is {len(text)} characters; {limit} fit here."
-    return {name: said} if len(text) > limit else {}
+    return {name: said} if (said := too_long(text, limit)) else {}
 
 
 def check_lengths(content: PracticeContent) -> dict[str, str]:

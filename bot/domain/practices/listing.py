@@ -15,6 +15,7 @@ from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices.practice import DECIDED, Practice, PracticeStatus
+from bot.domain.registers.themes import successors
 from bot.domain.text import normalise_line
 
 MINE = "mine"
@@ -136,11 +137,7 @@ def _theme(value: str, themes: Sequence[Theme]) -> Theme:
     called = {theme.slug: (theme.slug, theme.label) for theme in themes}
     there = [each.slug for each in themes if each.merged_into is None]
     found = by_slug[_find("theme", value, called=called, there=there)]
-    seen = set[str]()
-    while found.merged_into in by_slug and found.slug not in seen:
-        seen.add(found.slug)
-        found = by_slug[found.merged_into or ""]
-    return found
+    return by_slug.get(successors(themes)[found.slug], found)
 
 
 def _cluster(value: str, clusters: Sequence[Cluster]) -> Cluster:

@@ -11,7 +11,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from bot.domain.errors import InvalidInputError, NotAllowedError
-from bot.domain.permissions import Role
+from bot.domain.permissions import LEADERS, Role
 from bot.domain.practices.checks import check_length
 from bot.domain.practices.practice import Label, Practice
 from bot.domain.practices.values import STEP_1_FIELDS, STEP_2_FIELDS
@@ -142,9 +142,6 @@ class Candidate:
     last_asked_at: datetime | None = None
 
 
-_LEADERS = {Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT}
-
-
 def choose(
     candidates: Iterable[Candidate],
     practice: Practice,
@@ -160,7 +157,7 @@ def choose(
     """
     used = {practice.cluster_id, *taken}
     chosen: list[Candidate] = []
-    able = [each for each in candidates if with_leaders or each.role not in _LEADERS]
+    able = [each for each in candidates if with_leaders or each.role not in LEADERS]
     for each in sorted(able, key=_turn):
         if len(chosen) == count:
             break
@@ -174,7 +171,7 @@ def choose(
 
 def _turn(each: Candidate) -> tuple[bool, int, int, float, int]:
     last = each.last_asked_at.timestamp() if each.last_asked_at else 0.0
-    is_leader = each.role in _LEADERS
+    is_leader = each.role in LEADERS
     return is_leader, each.open_reviews, each.all_reviews, last, each.person_id
 
 

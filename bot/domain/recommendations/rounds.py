@@ -13,11 +13,12 @@ from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from hashlib import sha256
+from typing import Annotated
 
 from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.records import Worded
+from bot.domain.records import Count, Moment, Worded
 from bot.domain.successions import Lineage
+from bot.domain.text import digest
 
 REASON_LIMIT = 1000
 REMINDER = timedelta(days=2)
@@ -50,10 +51,10 @@ class Position:
 class Round:
     """A time in which clusters are asked; ``ended_at`` is when it was counted."""
 
-    number: int
-    opened_at: datetime
-    closes_at: datetime
-    ended_at: datetime | None = None
+    number: Annotated[int, Count(1, 10_000)]
+    opened_at: Annotated[datetime, Moment()]
+    closes_at: Annotated[datetime, Moment()]
+    ended_at: Annotated[datetime | None, Moment()] = None
 
     @property
     def is_open(self) -> bool:
@@ -285,4 +286,4 @@ def _signs(proposed: Proposed) -> dict[Facet, str]:
     parts: dict[Facet, object] = {each: getattr(value, each) for each in WORDS}
     parts[Facet.STATUS] = value.status.value
     parts[Facet.ROUND] = (asked.number, asked.is_open) if asked else None
-    return {e: sha256(repr(parts[e]).encode()).hexdigest()[:_LENGTH] for e in Facet}
+    return {e: digest(repr(parts[e]))[:_LENGTH] for e in Facet}

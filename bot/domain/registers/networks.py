@@ -35,9 +35,8 @@ class NetworkCard(Card[Network]):
 
 def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
     """Return the network after a contact; an older day never hides a later one."""
-    day = typed.day("day")
+    day = typed.day("day", missing="Please give the day.")
     if day is None:
-        typed.complain("day", "Please give the day.")
         return network
     if day > today:
         typed.complain("day", _FUTURE)

@@ -2,8 +2,9 @@
 
 import re
 from collections.abc import Collection, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
-from datetime import date
+from datetime import date, time
 from typing import Any, TypeVar
 from urllib.parse import urlsplit
 
@@ -24,7 +25,7 @@ from bot.domain.records import (
     Words,
     asked,
 )
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import normalise, normalise_line, too_long
 
 R = TypeVar("R")
 Values = Mapping[str, str | Sequence[str] | None]
@@ -69,9 +70,11 @@ class Typed:
                 self.complain(name, said)
         return entries
 
-    def choice(self, name: str, allowed: Collection[str]) -> str | None:
+    def choice(
+        self, name: str, allowed: Collection[str], *, missing: str = ""
+    ) -> str | None:
         """Read what was chosen in a menu."""
-        value = self.raw(name) or None
+        value = self._given(name, self.raw(name), missing)
         if value is not None and value not in allowed:
             self.complain(name, "Choose one of the list.")
         return value
@@ -131,9 +134,9 @@ class Typed:
             self.complain(name, "That day is still to come.")
         return typed
 
-    def day(self, name: str) -> date | None:
+    def day(self, name: str, *, missing: str = "") -> date | None:
         """Read a calendar day."""
-        typed = self.raw(name)
+        typed = self._given(name, self.raw(name), missing)
         if not typed:
             return None
         found = first_day(typed)
@@ -141,6 +144,14 @@ class Typed:
             self.complain(name, "Write a day like 2021-03-15.")
             return None
         return found
+
+    def clock(self, name: str, says: str) -> time | None:
+        """Read a time of the day; ``says`` what is wrong with anything else."""
+        if found := re.fullmatch(r"\d\d:\d\d", self.raw(name).strip(), re.ASCII):
+            with suppress(ValueError):
+                return time.fromisoformat(found[0])
+        self.complain(name, says)
+        return None
 
     def address(self, name: str, known: str | None) -> str | None:
         """Read a web address; https:// may be left out. What is known already stays."""
@@ -172,10 +183,13 @@ class Typed:
         return value if isinstance(value, str) else ""
 
     def _text(self, name: str, value: str, limit: int, missing: str) -> str | None:
+        if said := too_long(value, limit):
+            self.complain(name, said)
+        return self._given(name, value, missing)
+
+    def _given(self, name: str, value: str, missing: str) -> str | None:
         if not value and missing:
             self.complain(name, missing)
-        if len(value) > limit:
-            self.complain(name, f"That is {len(value)} characters; {limit} fit here.")
         return value or None
 
 

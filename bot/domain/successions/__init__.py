@@ -1,10 +1,10 @@
 """What becomes of clusters: which ended, who follows them, what cannot be undone."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import Enum, StrEnum
-from typing import Annotated
+from typing import Annotated, TypeVar
 
 from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.names import same_as
@@ -20,6 +20,8 @@ from bot.domain.records import (
     Records,
     Words,
 )
+
+T = TypeVar("T")
 
 IMPORTED = (
     "It came with an imported file, so I do not know what it moved and cannot undo it."
@@ -188,19 +190,7 @@ class Lineage:
 
     def ancestors(self, key: str) -> frozenset[str]:
         """Return every cluster that went up in this one, over any number of steps."""
-        found: set[str] = set()
-        waiting = [key]
-        while waiting:
-            current = waiting.pop()
-            before = {
-                each
-                for step in self.successions
-                if current in step.successors
-                for each in step.predecessors
-            }
-            waiting += before - found
-            found |= before
-        return frozenset(found)
+        return reached(self._before(key), self._before)
 
     def beginning_of(self, key: str) -> Succession | None:
         """Return the newest succession by which others went up in a cluster."""
@@ -216,6 +206,10 @@ class Lineage:
             if each.id > succession.id
             and touched & {*each.predecessors, *each.successors}
         )
+
+    def _before(self, key: str) -> list[str]:
+        steps = (each for each in self.successions if key in each.successors)
+        return [each for step in steps for each in step.predecessors]
 
     def _last(self, key: str, day: date) -> tuple[str, bool]:
         """Return the last cluster of a line on a day, and whether it was split then."""
@@ -237,6 +231,14 @@ class Lineage:
             if len(step.successors) > 1:
                 return
             (key,) = step.successors
+
+
+def reached(first: Iterable[T], onward: Callable[[T], Iterable[T]]) -> frozenset[T]:
+    """Return some clusters with all that they lead to, over any number of steps."""
+    found = new = frozenset(first)
+    while new := frozenset(each for one in new for each in onward(one)) - found:
+        found |= new
+    return found
 
 
 def _series(names: list[str]) -> str:

@@ -1,6 +1,5 @@
 """What a plan for clusters means, and every rule, with a sentence for its field."""
 
-import hashlib
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
@@ -12,7 +11,7 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.names import are_same, keys, same_as
 from bot.domain.references import Kind, label
 from bot.domain.successions import Lineage, Plan, SuccessionKind
-from bot.domain.text import normalise, normalise_line
+from bot.domain.text import digest, normalise, normalise_line, too_long
 
 T = TypeVar("T")
 MAX_NAME = 150
@@ -78,7 +77,7 @@ class Preview:
     @property
     def digest(self) -> str:
         """What tells one preview from another: somebody may change the group."""
-        return hashlib.sha256(repr(self).encode()).hexdigest()[:16]
+        return digest(repr(self))[:16]
 
 
 def heir(kind: SuccessionKind, names: Sequence[T], chosen: int | None) -> T | None:
@@ -179,7 +178,7 @@ def check(
         "new": _new(plan, parties, known.values()),
         "country": _country(plan, parties),
         "effective_on": _day(plan, parties, lineage, today=today),
-        "note": _too_long(plan.note, MAX_NOTE),
+        "note": too_long(plan.note, MAX_NOTE),
     }
     if found := {name: said for name, said in problems.items() if said}:
         raise InvalidInputError(found)
@@ -248,8 +247,8 @@ def _new(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
         return "Only one cluster can follow: write one line. For several take Split."
     if len(plan.new) > MAX_NEW:
         return f"Write at most {MAX_NEW} names."
-    too_long = (_too_long(name, MAX_NAME) for name in plan.new)
-    return next(filter(None, too_long), "") or _name_taken(plan, parties, known)
+    problems = (too_long(name, MAX_NAME) for name in plan.new)
+    return next(filter(None, problems), "") or _name_taken(plan, parties, known)
 
 
 def _name_taken(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
@@ -311,9 +310,3 @@ def _all_active(clusters: Iterable[Cluster], lineage: Lineage) -> str:
         if cluster.status is not OrganisationStatus.ACTIVE:
             return f"{cluster.name} is not active any more. Choose another one."
     return ""
-
-
-def _too_long(text: str, limit: int) -> str:
-    if len(text) <= limit:
-        return ""
-    return f"That is {len(text)} characters; {limit} fit here."

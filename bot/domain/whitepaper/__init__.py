@@ -1,9 +1,10 @@
 """The white paper: what a snapshot holds and how a document is assembled from it."""
 
 from bot.domain.pictures import Picture
+from bot.domain.text import digest
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import Counts, Document, Gap, GapKind, Withheld
-from bot.domain.whitepaper.editions import BLANK, Stamp, digest, next_version, stamp
+from bot.domain.whitepaper.editions import BLANK, Stamp, next_version, stamp
 from bot.domain.whitepaper.markers import holds_marker, is_section_key
 from bot.domain.whitepaper.values import (
     DRAFTING,

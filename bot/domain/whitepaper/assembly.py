@@ -11,7 +11,8 @@ from bot.domain.clusters import OrganisationStatus, Source
 from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import MeetingStatus
 from bot.domain.practices import Practice, Provenance, is_slack_message
-from bot.domain.recommendations import ADDRESSEES, Recommendation, RecommendationStatus
+from bot.domain.recommendations import ADDRESSEES, Recommendation
+from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import group
 from bot.domain.whitepaper.coverage import missing
 from bot.domain.whitepaper.document import (
@@ -41,7 +42,6 @@ from bot.domain.whitepaper.selection import (
 from bot.domain.whitepaper.values import Section, SectionMode, Snapshot
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
-_OPEN = {RecommendationStatus.PROPOSED, RecommendationStatus.DISCUSSED}
 _LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
 _NOBODY = ""
 
@@ -139,7 +139,7 @@ def _counts(
         practices_accepted=sum(map(is_accepted, submitted)),
         withheld=withheld(submitted, printed),
         recommendations=len(snapshot.adopted),
-        recommendations_open=sum(e.status in _OPEN for e in snapshot.recommendations),
+        recommendations_open=sum(e.status in OPEN for e in snapshot.recommendations),
         decisions=decisions,
         decisions_unprinted=in_meetings + len(snapshot.decisions) - decisions,
         themes=len(snapshot.themes),

@@ -7,9 +7,8 @@ from typing import Annotated
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Column, Records
-from bot.domain.text import normalise
+from bot.domain.text import digest, normalise
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
-from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import Kept
 

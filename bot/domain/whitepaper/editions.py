@@ -1,6 +1,5 @@
 """Editions: their number and date, their formats, and what else is made of them."""
 
-import hashlib
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -9,6 +8,7 @@ from datetime import date
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Worded
+from bot.domain.text import digest as text_digest
 from bot.domain.text import normalise_line
 from bot.domain.whitepaper.document import Advice, CaseBox, Document
 from bot.domain.whitepaper.values import Edition, EditionState, Section
@@ -40,9 +40,7 @@ class Stamp:
 BLANK = Stamp(version="", as_of=date.min)
 
 
-def digest(text: str) -> str:
-    """Return the SHA-256 of the text's UTF-8 bytes, in hexadecimal."""
-    return hashlib.sha256(text.encode()).hexdigest()
+digest = text_digest
 
 
 def stamp(

@@ -6,7 +6,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from operator import attrgetter
 
-from bot.domain.meetings import Decision, DecisionStatus
+from bot.domain.decisions import IN_FORCE
+from bot.domain.meetings import Decision
 from bot.domain.permissions import Role
 from bot.domain.practices import Practice
 from bot.domain.whitepaper.credit import OF_A_PRACTICE, CreditRole, in_order
@@ -24,7 +25,6 @@ from bot.domain.whitepaper.values import Snapshot
 
 # The numbers of what is printed, by the letter of its kind.
 Shown = Mapping[str, Collection[int]]
-_IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
 _EXTERNAL = "external stakeholders"  # with spaces, so never a cluster's key
 # However people write it: P-7, p 07, practice 7, and with hyphens that do not break.
 _NAMED = re.compile(
@@ -135,7 +135,7 @@ def decision_log(snapshot: Snapshot, shown: Shown) -> tuple[DecisionEntry, ...]:
         for decision in meeting.decisions
     ]
     recorded += [(None, decision) for decision in snapshot.decisions]
-    adopted = [pair for pair in recorded if pair[1].status in _IN_FORCE]
+    adopted = [pair for pair in recorded if pair[1].status in IN_FORCE]
     later = {decision.supersedes: decision.number for _, decision in adopted}
     return tuple(
         DecisionEntry(

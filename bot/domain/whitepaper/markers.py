@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from bot.domain.encodings import text_of
 from bot.domain.errors import ImportRejectedError, InvalidInputError
-from bot.domain.whitepaper.editions import digest
+from bot.domain.text import digest
 from bot.domain.whitepaper.values import Section
 
 _SHOWN_DIGITS = 8

@@ -25,7 +25,7 @@ from bot.domain.errors import (
     NotFoundError,
     StaleVersionError,
 )
-from bot.domain.permissions import Actor, Role
+from bot.domain.permissions import EDITORS, Actor
 from bot.domain.records import Column
 from bot.domain.whitepaper.aligning import Piece
 from bot.domain.whitepaper.document import Gap
@@ -36,7 +36,7 @@ from bot.domain.whitepaper.values import Section, SectionMode, SectionState
 FORM_LIMIT = 3000
 REASON_LIMIT = 200
 TITLE_LIMIT = 150
-_MARKER = "A line looks like the marks that protect a section; change it."
+MARKED = "A line looks like the marks that protect a section; change it."
 _UNSTORABLE = "This holds a character that cannot be stored. Type it again without it."
 _OUT = "was taken out of the paper. {} /whitepaper outline"
 _LOCKED = "is locked, and nothing was changed. {} /whitepaper outline"
@@ -44,7 +44,6 @@ _GENERATED = (
     "is made from the group's records, there is nothing to write. Change the records, "
     "or {} the section mixed: /whitepaper outline"
 )
-_EDITORS = {Role.CHAIR, Role.VICE_CHAIR, Role.SECRETARIAT, Role.EDITOR}
 _NEXT = {
     SectionState.EMPTY: (),
     SectionState.DRAFT: (SectionState.IN_REVIEW, SectionState.AGREED),
@@ -124,7 +123,7 @@ class Unsaved:
 
 def may_write(actor: Actor, kept: Kept) -> bool:
     """Whether the person may write this section: an editor, or its owner."""
-    return actor.role in _EDITORS or kept.is_owned_by(actor)
+    return actor.role in EDITORS or kept.is_owned_by(actor)
 
 
 def state_after(state: SectionState, body: str) -> SectionState:
@@ -202,7 +201,7 @@ def require_storable(body: str) -> None:
     if not is_storable(body):
         raise InvalidInputError({"body": _UNSTORABLE})
     if holds_marker(body):
-        raise InvalidInputError({"body": _MARKER})
+        raise InvalidInputError({"body": MARKED})
 
 
 def named(typed: str, sections: Sequence[Kept]) -> Kept:

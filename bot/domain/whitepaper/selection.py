@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from bot.domain.clusters import Cluster
 from bot.domain.practices import Attribution, Practice, PracticeStatus, Visibility
+from bot.domain.practices.practice import DECIDED
 from bot.domain.whitepaper.document import Contributors, Organisation, Withheld
 from bot.domain.whitepaper.values import Snapshot
 
@@ -14,12 +15,11 @@ _REASONS = {
     PracticeStatus.WITHDRAWN: Withheld.WITHDRAWN,
     PracticeStatus.SUPERSEDED: Withheld.SUPERSEDED,
 }
-_ACCEPTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 
 
 def is_accepted(practice: Practice) -> bool:
     """Whether the group took it up, printable or not."""
-    return practice.status in _ACCEPTED
+    return practice.status in DECIDED
 
 
 def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ...]:
