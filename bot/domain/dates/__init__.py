@@ -10,6 +10,7 @@ March and "next Friday" as the day after tomorrow without saying so, and find da
 where none is meant.
 """
 
+from bot.domain.dates.cells import first_day, partial
 from bot.domain.dates.days import (
     Ambiguous,
     Impossible,
@@ -20,5 +21,4 @@ from bot.domain.dates.days import (
     in_words,
     today_in,
 )
-from bot.domain.dates.partial import first_day, partial
 from bot.domain.dates.phrases import Found, find, read
