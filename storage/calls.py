@@ -99,10 +99,9 @@ def bring(session: Session, sig_id: int, call_id: int | None, practice_id: int) 
         insert_new(session, CallPracticeRow, call_id=call_id, practice_id=practice_id)
 
 
-def of_practice(session: Session, sig_id: int, practice_id: int) -> tuple[Call, ...]:
-    """Return the calls for which a practice was written."""
-    asked = column(session, CallPracticeRow.call_id, practice_id=practice_id)
-    return calls(session, sig_id, id=asked)
+def of_practice(session: Session, practice_id: int) -> list[int]:
+    """Return the ids of the calls for which a practice was written."""
+    return column(session, CallPracticeRow.call_id, practice_id=practice_id)
 
 
 def _practices(

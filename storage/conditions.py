@@ -4,7 +4,7 @@ A value is what the column has to be, None that it is empty, several values that
 one of them. ``Not``, ``After`` and ``Before`` say the rest.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -60,3 +60,8 @@ def conditions(columns: Any, shape: Shape) -> Iterator[sa.ColumnElement[bool]]:
         else:
             is_it = column.in_(value) if count == _MANY else column == value
             yield ~is_it if how is Not else is_it
+
+
+def one_of(column: Any, values: Iterable[Any]) -> sa.ColumnElement[bool]:
+    """Return the same as IN, which is written anew each time its statement runs."""
+    return sa.or_(sa.false(), *(column == value for value in values))

@@ -128,7 +128,7 @@ def _prepare_postgresql(patience: int | None) -> Callable[..., None]:
 def _begin_sqlite(patience: int | None) -> Callable[[sa.Connection], None]:
     def begin(connection: sa.Connection) -> None:
         if not connection.get_execution_options().get(WRITING, False):
-            connection.exec_driver_sql("BEGIN")
+            _raw(connection).execute("BEGIN")
             return
         _wait_for_lock(connection, milliseconds=patience or BUSY_MILLISECONDS)
         if not _raw(connection).in_transaction:

@@ -19,37 +19,37 @@ from bot.domain.sigs import SigState
 from storage.conditions import After, Not
 from storage.mapping import record_of
 from storage.queries import ONE, Query, column
-from storage.statements import insert_new, update_rows
+from storage.statements import insert_all_new, update_rows
 from storage.tables import OutboxRow, SigRow
 
 _IS_MAIL = col(OutboxRow.kind).in_(
     [MessageKind.MEETING_MAIL.value, MessageKind.LETTER.value]
 )
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
+_SAID = (
+    "key",
+    "object_id",
+    "recipient",
+    "due_at",
+    "not_after",
+    "thread_ts",
+    "thread_key",
+)
 
 
-def enqueue(session: Session, message: Message) -> bool:
-    """Store a message with the change it tells about.
+def enqueue(session: Session, *messages: Message) -> bool:
+    """Store messages with the change they tell about, in one statement.
 
     Returns:
-        False when one with this key exists, whatever became of it.
+        False when there is one with each of these keys, whatever became of it.
     """
-    return insert_new(
-        session,
-        OutboxRow,
-        key=message.key,
-        kind=message.kind.value,
-        sig_id=message.sig_id or None,
-        object_id=message.object_id,
-        recipient=message.recipient,
-        due_at=message.due_at,
-        not_after=message.not_after,
-        thread_ts=message.thread_ts,
-        thread_key=message.thread_key,
-        state=MessageState.PENDING,
-        attempts=0,
-        uncertain=False,
-    )
+    return insert_all_new(session, OutboxRow, [*map(_values, messages)])
+
+
+def _values(message: Message) -> dict[str, Any]:
+    said = {name: getattr(message, name) for name in _SAID}
+    new = {"state": MessageState.PENDING, "attempts": 0, "uncertain": False}
+    return said | new | {"kind": message.kind.value, "sig_id": message.sig_id or None}
 
 
 def claim(
@@ -196,10 +196,10 @@ def finish(
     return _settle(session, message, worker=worker, state=state, reason=reason, **ends)
 
 
-def cancel(session: Session, key: str, *, reason: str) -> bool:
-    """Cancel a message nobody has begun to send; say whether there was one."""
+def cancel(session: Session, *keys: str, reason: str) -> bool:
+    """Cancel messages that nobody has begun to send; say whether there was one."""
     ended = {"state": MessageState.CANCELLED, "reason": reason}
-    return update_rows(session, OutboxRow, ended, key=key, state=MessageState.PENDING)
+    return update_rows(session, OutboxRow, ended, key=keys, state=MessageState.PENDING)
 
 
 def miss_what_waits_too_long(session: Session, now: datetime) -> int:

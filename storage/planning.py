@@ -99,8 +99,7 @@ def carry_out(session: Session, found: Plan) -> None:
         )
     for row_id, values in sorted(found.changes.items()):
         update_rows(session, OutboxRow, values, id=row_id, state=_UNSENT)
-    for message in found.new:
-        outbox.enqueue(session, message)
+    outbox.enqueue(session, *found.new)
 
 
 def let_wait(

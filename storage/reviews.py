@@ -12,6 +12,7 @@ from bot.domain.permissions import Role
 from bot.domain.practices import IN_REVIEW, Practice, Review, ReviewState
 from bot.domain.practices.reviews import Answer, Candidate, Criterion, Opinion
 from bot.domain.sigs import PersonState
+from storage.conditions import one_of
 from storage.mapping import record_of, values_of
 from storage.practices.loading import load
 from storage.queries import Query
@@ -76,12 +77,12 @@ def candidates(
     session: Session, sig_id: int, roles: Collection[Role]
 ) -> tuple[Candidate, ...]:
     """Return the active people with these roles, and how much each was asked."""
-    rows = session.connection().execute(_candidates(), {"sig_id": sig_id})
-    return tuple(Candidate(**row._asdict()) for row in rows if row.role in roles)
+    rows = session.connection().execute(_candidates(*roles), {"sig_id": sig_id})
+    return tuple(Candidate(**row._asdict()) for row in rows)
 
 
 @cache
-def _candidates() -> Any:
+def _candidates(*roles: Role) -> Any:
     sig_id: Any = sa.bindparam("sig_id")
     is_open = sa.case((col(ReviewRow.state) == ReviewState.OPEN, 1), else_=0)
     asked = (
@@ -111,6 +112,7 @@ def _candidates() -> Any:
         .where(
             col(MembershipRow.sig_id) == sig_id,
             col(PersonRow.state) == PersonState.ACTIVE,
+            one_of(MembershipRow.role, roles),
         )
         .order_by(col(PersonRow.id))
     )

@@ -9,11 +9,12 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import InvalidInputError, StaleVersionError
+from bot.domain.permissions import Actor
 from bot.domain.references import Kind
-from bot.domain.sigs import Objectives, Sig, SigState
+from bot.domain.sigs import Objectives, Person, PersonState, Sig, SigState
 from storage.conditions import Before, Not
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column, only
+from storage.queries import Query, column, only, through
 from storage.statements import (
     insert,
     insert_new,
@@ -36,8 +37,8 @@ _GROUPS = Query(Sig, SigRow)
 _OF_PEOPLE = Query(
     lambda row: record_of(Sig, row.sig),
     MembershipRow,
-    team_id=(MembershipRow.person_id, PersonRow.team_id),
-    user_id=(MembershipRow.person_id, PersonRow.user_id),
+    **through(MembershipRow.person_id, PersonRow.team_id, PersonRow.user_id),
+    person=(MembershipRow.person_id, PersonRow),
     sig=(MembershipRow.sig_id, SigRow),
 )
 _OBJECTIVES = Query(Objectives, SigObjectivesRow, "revision")
@@ -80,6 +81,17 @@ def by_channel(session: Session, team_id: str, channel_id: str) -> Sig | None:
 def of_person(session: Session, team_id: str, user_id: str) -> tuple[Sig, ...]:
     """Return the groups that the Slack user belongs to, oldest first."""
     return _OF_PEOPLE.all(session, team_id=team_id, user_id=user_id)
+
+
+def acting(
+    session: Session, team_id: str, user_id: str
+) -> list[tuple[Sig, Person, Actor]]:
+    """Return the same, each with the person as it sees them while they are active."""
+    return [
+        (record_of(Sig, row.sig), record_of(Person, row.person), record_of(Actor, row))
+        for row in _OF_PEOPLE.rows(session, team_id=team_id, user_id=user_id)
+        if row.person.state is PersonState.ACTIVE
+    ]
 
 
 def of_team(session: Session, team_id: str) -> tuple[Sig, ...]:

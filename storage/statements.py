@@ -1,6 +1,6 @@
 """Statements that read the same on both databases."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
@@ -33,15 +33,22 @@ def _insert(table: type[Table], dialect: str) -> postgresql.Insert:
 
 def insert_new(session: Session, table: type[Table], **values: Any) -> bool:
     """Insert a row and say so; an existing row with a same unique key stays."""
+    return insert_all_new(session, table, [values])
+
+
+def insert_all_new(
+    session: Session, table: type[Table], rows: Sequence[Mapping[str, Any]]
+) -> bool:
+    """Do the same with several rows; say whether any of them was new."""
     statement = _insert_new(table, session.get_bind().dialect.name)
-    return session.connection().execute(statement, values).first() is not None
+    return bool(rows and session.connection().execute(statement, rows).all())
 
 
 @cache
 def _insert_new(table: type[Table], dialect: str) -> sa.Executable:
     new = _insert(table, dialect).on_conflict_do_nothing()
     # Not every driver counts the rows of an INSERT; each returns them.
-    return new.returning(sa.literal_column("1"))
+    return new.returning(*new.table.primary_key)
 
 
 def insert_row(session: Session, table: type[Table], /, **values: Any) -> int:

@@ -13,7 +13,6 @@ from bot.domain.errors import NotAllowedError, NotFoundError, SetupNeededError
 from bot.domain.members import Member
 from bot.domain.permissions import Actor, Permission, Role, may, require
 from bot.domain.sigs import Person, Sig
-from storage import members as rows
 from storage import sigs as sig_rows
 from storage.database import Database
 from storage.mapping import record_of
@@ -43,6 +42,14 @@ class Origin:
     def is_outside(self) -> bool:
         """Whether the account is one of another workspace."""
         return self.home_team_id != self.team_id
+
+    def names(self, sig: Sig) -> bool:
+        """Whether it names this group, or else comes from its channel."""
+        if sig.team_id != self.team_id:
+            return False
+        if self.sig_id is not None:
+            return sig.id == self.sig_id
+        return bool(self.channel_id) and sig.channel_id == self.channel_id
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -122,12 +129,13 @@ def find(db: Database, origin: Origin) -> Caller | None:
         SetupNeededError: no group belongs to this channel or person.
     """
     with db.read() as session:
-        person = rows.find_person(session, origin.home_team_id, origin.user_id)
-        sig = sig_of(session, origin)
-        if person is None:
-            return None
-        actor = rows.actor(session, sig.id, person.id)
-    return Caller(sig=sig, person=person, actor=actor) if actor else None
+        known = sig_rows.acting(session, origin.home_team_id, origin.user_id)
+        theirs = (sig for sig, *_ in known if origin.names(sig))
+        meant = next(theirs, None) or sig_of(session, origin)
+    for sig, person, actor in known:
+        if sig.id == meant.id:
+            return Caller(sig=sig, person=person, actor=actor)
+    return None
 
 
 def sig_of(session: Session, origin: Origin) -> Sig:

@@ -1,18 +1,27 @@
 """What a use case works with: an open transaction, who asked, and when."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from functools import update_wrapper
-from typing import Concatenate, ParamSpec, Protocol, Self, TypeVar
+from typing import (
+    Concatenate,
+    ParamSpec,
+    Protocol,
+    Required,
+    Self,
+    TypedDict,
+    TypeVar,
+    Unpack,
+)
 
 from sqlmodel import Session
 
 from bot.domain.clock import Clock
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, may, require
-from bot.domain.sigs import Sig
+from bot.domain.sigs import Person, Sig
 from bot.services.callers import Caller, require_access, require_permission, today
 from storage import audit, outbox
 from storage.database import Database
@@ -20,6 +29,22 @@ from storage.database import Database
 P = ParamSpec("P")
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
+
+
+class _How(TypedDict, total=False):
+    """A message is said once for its ``key``: now, or when it is ``due``.
+
+    It is of use ``until`` a moment, or for so long after it is due.
+    """
+
+    key: Required[str]
+    due: datetime | None
+    until: datetime | timedelta | None
+    thread_key: str | None
+
+
+class _Addressed(_How):
+    to: str | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -55,34 +80,42 @@ class Work:
             now=self.now,
         )
 
-    def send(
-        self,
-        kind: MessageKind,
-        about: int,
-        *,
-        to: str | None,
-        key: str,
-        due: datetime | None = None,
-        until: datetime | None = None,
-        thread_key: str | None = None,
+    def message(
+        self, kind: MessageKind, about: int, **how: Unpack[_Addressed]
     ) -> Message:
-        """Let a channel or a person hear of a record, now or when it is ``due``.
-
-        The same key is said once. Where there is nobody to tell, nothing is sent.
-        """
-        message = Message(
-            key=key,
+        """Return what a channel or a person hears of a record."""
+        due, until = how.get("due") or self.now, how.get("until")
+        return Message(
+            key=how["key"],
             kind=kind,
             sig_id=self.sig.id,
             object_id=about,
-            recipient=to or "",
-            due_at=due or self.now,
-            not_after=until,
-            thread_key=thread_key,
+            recipient=how["to"] or "",
+            due_at=due,
+            not_after=due + until if isinstance(until, timedelta) else until,
+            thread_key=how.get("thread_key"),
         )
-        if to:
-            outbox.enqueue(self.session, message)
+
+    def post(self, messages: Iterable[Message]) -> None:
+        """Send messages in one statement, but for those that nobody gets."""
+        outbox.enqueue(self.session, *(each for each in messages if each.recipient))
+
+    def send(self, kind: MessageKind, about: int, **how: Unpack[_Addressed]) -> Message:
+        """Send one message, and return it."""
+        message = self.message(kind, about, **how)
+        self.post([message])
         return message
+
+    def announce(self, kind: MessageKind, about: int, **how: Unpack[_How]) -> Message:
+        """Send one to the group's channel."""
+        return self.send(kind, about, to=self.sig.channel_id, **how)
+
+    def tell(
+        self, person: Person, kind: MessageKind, about: int, **how: Unpack[_How]
+    ) -> None:
+        """Send one to a person; in their quiet hours it waits for the morning."""
+        how["due"] = self.sig.when_awake(how.get("due") or self.now, person.zone)
+        self.send(kind, about, to=person.user_id, **how)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

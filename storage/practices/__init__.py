@@ -5,10 +5,10 @@ from dataclasses import asdict, dataclass, replace
 from functools import cache
 from typing import Any
 
-import sqlalchemy as sa
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
-from bot.domain.errors import NotFoundError, StaleVersionError
+from bot.domain.errors import NotFoundError as NotFoundError
+from bot.domain.errors import StaleVersionError
 from bot.domain.practices.practice import Practice, PracticeStatus, PublicationConsent
 from bot.domain.practices.values import FIELDS, PracticeContent
 from bot.domain.records import Choice
@@ -25,11 +25,13 @@ from storage.statements import (
     delete_rows,
     insert,
     insert_record,
-    insert_row,
     lock_rows,
     put,
     revise_rows,
     update_rows,
+)
+from storage.statements import (
+    insert_row as insert_row,
 )
 from storage.tables import (
     ConsentRow,
@@ -98,7 +100,7 @@ def submit(session: Session, practice: Practice, nonce: str) -> Practice:
     """
     sig_id, number = practice.sig_id, practice.number
     if not practice.id:
-        known = by_nonce(session, sig_id, nonce) or add_draft(session, practice, nonce)
+        known = add_draft(session, practice, nonce)
         if known.number == number:
             return known
         practice = replace(practice, id=known.id, version=known.version)

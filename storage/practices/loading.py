@@ -19,7 +19,7 @@ from bot.domain.practices.practice import (
 from bot.domain.practices.values import FIELDS, PracticeContent
 from bot.domain.records import Record
 from storage import tables
-from storage.conditions import Shape, bound, conditions
+from storage.conditions import Shape, bound, conditions, one_of
 from storage.mapping import read
 from storage.queries import only
 from storage.tables import ConsentRow, PersonRow, PracticeRevisionRow, PracticeRow
@@ -87,7 +87,7 @@ def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:
     newest = col(PracticeRow.revision)
     if not printable:
         return sa.cast(newest, sa.Integer)
-    revised = col(PracticeRow.status).in_(list(BEING_REVISED))
+    revised = one_of(PracticeRow.status, sorted(BEING_REVISED))
     accepted = sa.func.coalesce(col(PracticeRow.accepted_revision), newest)
     return sa.case((revised, accepted), else_=newest)
 

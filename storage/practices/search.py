@@ -31,6 +31,7 @@ from bot.domain.practices import PracticeStatus, Visibility
 from bot.domain.practices.duplicates import Gist, folded
 from bot.domain.practices.practice import GONE
 from bot.domain.practices.search import COUNTED, Query, Reach, State
+from storage.conditions import one_of
 from storage.practices.loading import shown_revision
 from storage.queries import columns
 from storage.tables import PracticeRevisionRow, PracticeRow, PracticeSearchRow
@@ -197,7 +198,7 @@ def _is_shown(text: Any, states: frozenset[State]) -> sa.ColumnElement[bool]:
         sa.and_(
             ~is_newest,
             text.revision == shown_revision(printable=True),
-            _one_of(text.visibility, sorted(printed)),
+            one_of(text.visibility, sorted(printed)),
             ~newest_is_shown,
         ),
     )
@@ -219,12 +220,7 @@ def _in_states(text: Any, states: frozenset[State]) -> sa.ColumnElement[bool]:
 
 
 def _status_in(statuses: Iterable[PracticeStatus]) -> sa.ColumnElement[bool]:
-    return _one_of(col(PracticeRow.status), statuses)
-
-
-def _one_of(column: Any, values: Iterable[Any]) -> sa.ColumnElement[bool]:
-    # The same as IN, whose values are written into the statement each time it runs.
-    return sa.or_(sa.false(), *(column == value for value in values))
+    return one_of(col(PracticeRow.status), statuses)
 
 
 # --- SQLite -------------------------------------------------------------------------

@@ -5,6 +5,7 @@ raises, and a notice that a later change overtook is not sent.
 """
 
 from datetime import date, datetime, timedelta
+from itertools import product
 
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.recurrence import Series
@@ -158,14 +159,9 @@ def _drop(work: Work, meeting: Meeting) -> bool:
             key=f"{key}{_OVERTAKEN}{meeting.sequence}",
             until=work.now + _USEFUL,
         )
-    dropped = [
-        outbox.cancel(
-            work.session, _key(meeting, kind, sequence), reason="changed again"
-        )
-        for sequence in range(meeting.sequence)
-        for kind in _NOTICES
-    ]
-    return any(dropped)
+    before = product(_NOTICES, range(meeting.sequence))
+    keys = [_key(meeting, kind, sequence) for kind, sequence in before]
+    return bool(keys) and outbox.cancel(work.session, *keys, reason="changed again")
 
 
 def _post(work: Work, meeting: Meeting, *, kind: MessageKind, due: datetime) -> None:

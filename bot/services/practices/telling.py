@@ -108,9 +108,9 @@ def note(
     elif practice.number:
         kind = MessageKind.PRACTICE_REFRESH
         tell(work, kind, practice.id, to=channel, key=f"{place}:refresh")
-    for call in calls.of_practice(work.session, work.sig.id, practice.id):
-        key = f"call:{call.id}:{place}"
-        tell(work, MessageKind.CALL_REFRESH, call.id, to=channel, key=key)
+    for call_id in calls.of_practice(work.session, practice.id):
+        key = f"call:{call_id}:{place}"
+        tell(work, MessageKind.CALL_REFRESH, call_id, to=channel, key=key)
 
 
 def step(
@@ -147,16 +147,23 @@ def plan_nudges(
     is_review = isinstance(about, Review)
     kind = MessageKind.REVIEW_NUDGE if is_review else MessageKind.PRACTICE_NUDGE
     since = about.asked_at if isinstance(about, Review) else work.now
-    for days in NUDGE_DAYS:
-        key = _nudge_key(about, days)
-        due = work.sig.when_awake(since + timedelta(days=days), zone)
-        work.send(kind, about.id, to=to, key=key, due=due, until=due + _NUDGE_USEFUL)
+    work.post(
+        work.message(
+            kind,
+            about.id,
+            to=to,
+            key=_nudge_key(about, days),
+            due=work.sig.when_awake(since + timedelta(days=days), zone),
+            until=_NUDGE_USEFUL,
+        )
+        for days in NUDGE_DAYS
+    )
 
 
 def cancel_nudges(work: Work, about: Practice | Review) -> None:
     """Send no reminder about a text or a review that is there, or not needed now."""
-    for days in NUDGE_DAYS:
-        outbox.cancel(work.session, _nudge_key(about, days), reason="it moved on")
+    keys = (_nudge_key(about, days) for days in NUDGE_DAYS)
+    outbox.cancel(work.session, *keys, reason="it moved on")
 
 
 def _nudge_key(about: Practice | Review, days: int) -> str:
