@@ -14,8 +14,8 @@ from bot.domain.practices import PracticeStatus
 from storage.conditions import After
 from storage.directory import KEY
 from storage.mapping import values_of
-from storage.queries import Query, column, only
-from storage.statements import advance, insert_new, insert_record, lock_rows, put
+from storage.queries import Query, Records, column
+from storage.statements import advance, insert_new, insert_record, put
 from storage.tables import (
     CallAnswerRow,
     CallPracticeRow,
@@ -58,23 +58,8 @@ def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Call, ...]
     return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
 
 
-def get(session: Session, sig_id: int, call_id: int) -> Call:
-    """Return a call of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return only(calls(session, sig_id, id=call_id), _NONE)
-
-
-def lock(session: Session, sig_id: int, call_id: int) -> Call:
-    """Return a call that nobody else changes or answers before the commit.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    lock_rows(session, CallRow, sig_id=sig_id, id=call_id)
-    return get(session, sig_id, call_id)
+_KEPT = Records(CallRow, calls, _NONE)
+get, lock, first = _KEPT.get, _KEPT.lock, _KEPT.first
 
 
 def save(session: Session, call: Call) -> Call:

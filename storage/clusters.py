@@ -1,12 +1,13 @@
-"""Clusters of a group with their profiles, and its external stakeholders."""
+"""Clusters of a group with their profiles, its external stakeholders, its sources."""
 
 from collections import Counter
 from collections.abc import Iterable
 from dataclasses import replace
+from typing import Any
 
 from sqlmodel import Session, col, select
 
-from bot.domain.clusters import Cluster, ExternalStakeholder, OrganisationStatus
+from bot.domain.clusters import Cluster, ExternalStakeholder, OrganisationStatus, Source
 from bot.domain.permissions import Role
 from bot.domain.practices import PracticeStatus
 from bot.domain.sigs import PersonState
@@ -15,8 +16,9 @@ from storage.directory import KEY, directory, person_key
 from storage.mapping import record_of, values_of
 from storage.members import MEMBERS
 from storage.networks import network_ids
-from storage.queries import Query, column, linked, only
-from storage.statements import add_links, delete_rows, insert_record, lock_rows
+from storage.queries import Query, Records, column, linked
+from storage.registers import require_new
+from storage.statements import add_links, delete_rows, insert_record
 from storage.tables import (
     ClusterNetworkRow,
     ClusterRow,
@@ -25,14 +27,15 @@ from storage.tables import (
     OrganisationRow,
     PersonRow,
     PracticeRow,
+    SourceRow,
 )
-from storage.vocabulary import require_new
 
 _OUT = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _CLUSTERS = Query(
     Cluster, ClusterRow, organisation=(ClusterRow.organisation_id, OrganisationRow)
 )
 _NETWORKS = linked(ClusterNetworkRow.network_id, NetworkRow.slug)
+_SOURCES = Query(Source, SourceRow, "position")
 _EXTERNALS = Query(
     ExternalStakeholder,
     MembershipRow,
@@ -45,13 +48,17 @@ _EXTERNALS = Query(
 )
 
 
-def clusters(session: Session, sig_id: int) -> tuple[Cluster, ...]:
-    """Return the group's clusters, first come first."""
-    rows = _CLUSTERS.rows(session, sig_id=sig_id)
+def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]:
+    """Return the group's clusters, or some, first come first."""
+    rows = _CLUSTERS.rows(session, sig_id=sig_id, **where)
     slugs = _NETWORKS.by(session, "cluster_id", sig_id=sig_id) if rows else {}
     return tuple(
         record_of(Cluster, e, e.organisation, networks=slugs[e.id]) for e in rows
     )
+
+
+_KEPT = Records(ClusterRow, clusters, "There is no such cluster in this group.")
+cluster, lock = _KEPT.get, _KEPT.lock
 
 
 def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
@@ -65,26 +72,6 @@ def regions(session: Session, sig_id: int) -> tuple[str, ...]:
     found = (row.organisation for row in _CLUSTERS.rows(session, sig_id=sig_id))
     codes = {each.nuts for each in found if each.status == OrganisationStatus.ACTIVE}
     return tuple(sorted(filter(None, codes)))
-
-
-def lock(session: Session, sig_id: int, cluster_id: int) -> Cluster:
-    """Return a cluster, and let nobody else change it until the commit.
-
-    Raises:
-        NotFoundError: there is none with this id in the group.
-    """
-    lock_rows(session, ClusterRow, sig_id=sig_id, id=cluster_id)
-    return cluster(session, sig_id, cluster_id)
-
-
-def cluster(session: Session, sig_id: int, cluster_id: int) -> Cluster:
-    """Return a cluster.
-
-    Raises:
-        NotFoundError: there is none with this id in the group.
-    """
-    found = [each for each in clusters(session, sig_id) if each.id == cluster_id]
-    return only(found, "There is no such cluster in this group.")
 
 
 def taken_keys(session: Session, sig_id: int) -> set[str]:
@@ -160,3 +147,8 @@ def _set_networks(
     ids, owner = network_ids(session, sig_id, slugs), {"cluster_id": cluster_id}
     delete_rows(session, ClusterNetworkRow, **owner)
     add_links(session, ClusterNetworkRow, owner, "network_id", ids)
+
+
+def sources(session: Session, sig_id: int) -> tuple[Source, ...]:
+    """Return where the group's facts come from, in their order."""
+    return _SOURCES.all(session, sig_id=sig_id)

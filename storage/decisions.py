@@ -12,9 +12,9 @@ from storage.directory import KEY
 from storage.mapping import record_of
 from storage.meetings import DECISIONS, to_decision
 from storage.meetings.parts import decision_values
-from storage.queries import Query, column, only
+from storage.queries import Query, Records, column, only
 from storage.sigs import next_number
-from storage.statements import advance, insert_row, lock_rows, put, revise_rows
+from storage.statements import advance, insert_row, put, revise_rows
 from storage.tables import BallotRow, DecisionRow
 
 _NONE = "There is no decision D-{}. See /decision list."
@@ -27,9 +27,26 @@ _BALLOTS = Query(
 )
 
 
-def all_decisions(session: Session, sig_id: int) -> tuple[Recorded, ...]:
-    """Return the group's decisions by number."""
-    return _load(session, sig_id=sig_id)
+def _load(session: Session, **where: Any) -> tuple[Recorded, ...]:
+    """Return decisions by number."""
+    rows = sorted(DECISIONS.rows(session, **where), key=lambda row: row.number)
+    ids = [row.id for row in rows]
+    later = DECISIONS.by(session, "supersedes_id", supersedes_id=ids, status=IN_FORCE)
+    ballots = _BALLOTS.by(session, "decision_id", decision_id=ids)
+    return tuple(
+        record_of(
+            Recorded,
+            row,
+            decision=to_decision(row),
+            superseded_by=min((e.number for e in later[row.id]), default=None),
+            ballots=ballots[row.id],
+        )
+        for row in rows
+    )
+
+
+_KEPT = Records(DecisionRow, _load, _NONE, key="number")
+all_decisions, first, find, lock = _KEPT.all, _KEPT.first, _KEPT.get, _KEPT.lock
 
 
 def of_meeting(session: Session, meeting_id: int) -> tuple[Recorded, ...]:
@@ -37,33 +54,9 @@ def of_meeting(session: Session, meeting_id: int) -> tuple[Recorded, ...]:
     return _load(session, meeting_id=meeting_id)
 
 
-def find(session: Session, sig_id: int, number: int) -> Recorded:
-    """Return a decision.
-
-    Raises:
-        NotFoundError: the group has none with this number.
-    """
-    return only(_load(session, sig_id=sig_id, number=number), _NONE.format(number))
-
-
-def lock(session: Session, sig_id: int, number: int) -> Recorded:
-    """Return a decision that nobody else changes until the commit.
-
-    Raises:
-        NotFoundError: the group has none with this number.
-    """
-    lock_rows(session, DecisionRow, sig_id=sig_id, number=number)
-    return find(session, sig_id, number)
-
-
 def by_id(session: Session, sig_id: int, decision_id: int) -> Recorded:
     """Return a decision for messages that know only its id, or raise as ``find``."""
     return only(_load(session, sig_id=sig_id, id=decision_id), "The decision is gone.")
-
-
-def by_source(session: Session, sig_id: int, source: str) -> Recorded | None:
-    """Return the decision that came from a form sent before."""
-    return next(iter(_load(session, sig_id=sig_id, source=source)), None)
 
 
 def add(
@@ -119,23 +112,6 @@ def cast(
         return False
     put(session, BallotRow, key, {"choice": choice.value, "person_id": person_id})
     return True
-
-
-def _load(session: Session, **where: Any) -> tuple[Recorded, ...]:
-    rows = sorted(DECISIONS.rows(session, **where), key=lambda row: row.number)
-    ids = [row.id for row in rows]
-    later = DECISIONS.by(session, "supersedes_id", supersedes_id=ids, status=IN_FORCE)
-    ballots = _BALLOTS.by(session, "decision_id", decision_id=ids)
-    return tuple(
-        record_of(
-            Recorded,
-            row,
-            decision=to_decision(row),
-            superseded_by=min((e.number for e in later[row.id]), default=None),
-            ballots=ballots[row.id],
-        )
-        for row in rows
-    )
 
 
 def _id_of(session: Session, sig_id: int, number: int | None) -> int | None:

@@ -13,15 +13,10 @@ from bot.domain.registers.themes import successors
 from storage import themes as theme_rows
 from storage.directory import CLUSTERS, NAME
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column, columns, only
-from storage.statements import advance, insert_new, lock_rows
-from storage.tables import (
-    IntroductionRow,
-    OfferRow,
-    PracticeRow,
-    SuccessionPartRow,
-    SuccessionRow,
-)
+from storage.queries import Query, Records, column, only
+from storage.statements import advance, insert_new
+from storage.successions.loading import PARTS
+from storage.tables import IntroductionRow, OfferRow, PracticeRow
 
 _NO_OFFER = "This need or offer does not exist any more."
 _NO_INTRODUCTION = "This introduction does not exist any more."
@@ -32,13 +27,32 @@ _OFFERS = Query(
     cluster_name=(OfferRow.cluster_id, *NAME),
     practice_number=(OfferRow.practice_id, PracticeRow.number),
 )
-_INTRODUCTIONS = Query(Introduction, IntroductionRow)
+_INTRODUCTIONS = Records(
+    IntroductionRow, Query(Introduction, IntroductionRow).all, _NO_INTRODUCTION
+)
+introduction, lock_introduction = _INTRODUCTIONS.get, _INTRODUCTIONS.lock
+
+
+def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
+    """Return the needs and offers of the group, or some, newest first."""
+    rows = _OFFERS.rows(session, sig_id=sig_id, **where)
+    themes = _themes_by_id(session, sig_id) if rows else {}
+    return tuple(
+        record_of(Offer, row, theme=theme.slug, theme_label=theme.label)
+        if (theme := themes.get(row.theme_id))
+        else record_of(Offer, row, theme=None)
+        for row in rows
+    )
+
+
+_KEPT = Records(OfferRow, offers, _NO_OFFER)
+offer, lock_offer, first = _KEPT.get, _KEPT.lock, _KEPT.first
 
 
 def add_offer(session: Session, offer: Offer) -> Offer:
     """Store a need or offer; the same nonce again returns the one stored first."""
     insert_new(session, OfferRow, **_values(session, offer))
-    return only(_find(session, offer.sig_id, nonce=offer.nonce), _NO_OFFER)
+    return only(offers(session, offer.sig_id, nonce=offer.nonce), _NO_OFFER)
 
 
 def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
@@ -52,34 +66,12 @@ def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
     return offer(session, before.sig_id, before.id)
 
 
-def offer(session: Session, sig_id: int, offer_id: int, *, lock: bool = False) -> Offer:
-    """Return a need or offer; with ``lock`` nobody else changes it until the commit.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    if lock:
-        lock_rows(session, OfferRow, id=offer_id)
-    return only(_find(session, sig_id, id=offer_id), _NO_OFFER)
-
-
-def offers(session: Session, sig_id: int) -> tuple[Offer, ...]:
-    """Return all needs and offers of the group, newest first."""
-    return _find(session, sig_id)
-
-
-def by_nonce(session: Session, sig_id: int, nonce: str) -> Offer | None:
-    """Return what a form with this nonce has stated before."""
-    return next(iter(_find(session, sig_id, nonce=nonce)), None)
-
-
 def cluster_holders(session: Session, sig_id: int) -> Holders:
     """Return who stands for each of the group's clusters today."""
     found = CLUSTERS.rows(session, sig_id=sig_id)
     statuses = {row.id: OrganisationStatus(row.status) for row in found}
-    done = column(session, SuccessionRow.id, sig_id=sig_id, undone_at=None)
-    sides = SuccessionPartRow.predecessor_id, SuccessionPartRow.successor_id
-    parts = columns(session, *sides, succession_id=done)
+    done = PARTS.rows(session, sig_id=sig_id, undone_at=None)
+    parts = [(row.predecessor_id, row.successor_id) for row in done]
     return holders(statuses, [(old, new) for old, new in parts if old and new])
 
 
@@ -92,23 +84,7 @@ def propose(session: Session, new: Introduction) -> tuple[Introduction, bool]:
     is_new = insert_new(session, IntroductionRow, **values)
     both = {"need_id": new.need_id, "offer_id": new.offer_id}
     (known,) = column(session, IntroductionRow.id, **both)
-    return introduction(session, new.sig_id, known, lock=True), is_new
-
-
-def introduction(
-    session: Session, sig_id: int, known: int, *, lock: bool = False
-) -> Introduction:
-    """Return an introduction; with ``lock`` nobody else changes it until the commit.
-
-    Two people who answer at the same moment then come one after the other, and the
-    second sees what the first has said.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    if lock:
-        lock_rows(session, IntroductionRow, id=known)
-    return _INTRODUCTIONS.one(session, _NO_INTRODUCTION, sig_id=sig_id, id=known)
+    return lock_introduction(session, new.sig_id, known), is_new
 
 
 def save_introduction(session: Session, changed: Introduction) -> Introduction:
@@ -124,19 +100,8 @@ def introductions(
     session: Session, sig_id: int
 ) -> Mapping[tuple[int, int], Introduction]:
     """Return the group's introductions by the ids of need and offer."""
-    found = _INTRODUCTIONS.all(session, sig_id=sig_id)
+    found = _INTRODUCTIONS.all(session, sig_id)
     return {(each.need_id, each.offer_id): each for each in found}
-
-
-def _find(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
-    rows = _OFFERS.rows(session, sig_id=sig_id, **where)
-    themes = _themes_by_id(session, sig_id) if rows else {}
-    return tuple(
-        record_of(Offer, row, theme=theme.slug, theme_label=theme.label)
-        if (theme := themes.get(row.theme_id))
-        else record_of(Offer, row, theme=None)
-        for row in rows
-    )
 
 
 def _themes_by_id(session: Session, sig_id: int) -> Mapping[int, Theme]:

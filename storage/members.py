@@ -6,7 +6,7 @@ from datetime import date, datetime
 from operator import attrgetter
 from typing import Any
 
-from sqlmodel import Session, col
+from sqlmodel import Session
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.members import Member
@@ -17,7 +17,6 @@ from storage.mapping import record_of, values_of
 from storage.queries import Query, column
 from storage.statements import (
     delete_rows,
-    insert,
     insert_new,
     insert_record,
     put,
@@ -145,25 +144,9 @@ def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
 
 def set_membership(session: Session, place: Membership) -> None:
     """Give a person a place in a group, or change it."""
-    values = values_of(place, MembershipRow, leave={"sig_id", "person_id"})
-    statement = insert(session, MembershipRow).values(
-        sig_id=place.sig_id,
-        person_id=place.person_id,
-        listed_as="members",
-        position=0,
-        version=1,
-        **values,
-    )
-    version = col(MembershipRow.version)
-    changes = values | {
-        "version": version + 1,
-        "updated_at": statement.excluded.updated_at,
-    }
-    session.connection().execute(
-        statement.on_conflict_do_update(
-            index_elements=["sig_id", "person_id"], set_=changes
-        )
-    )
+    key = {"sig_id": place.sig_id, "person_id": place.person_id}
+    values = values_of(place, MembershipRow, leave=key)
+    put(session, MembershipRow, key, values, is_revised=True)
 
 
 def admit(session: Session, place: Membership) -> None:

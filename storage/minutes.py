@@ -8,10 +8,11 @@ from bot.domain.errors import StaleVersionError
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import Answer, Approval, Note, TakesIn, Version
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column
+from storage.queries import Query, Records, column
 from storage.statements import (
     advance,
     insert_new,
+    insert_once,
     insert_record,
     lock_rows,
     revise_rows,
@@ -27,6 +28,7 @@ from storage.tables import (
 
 _STALE = "Somebody else changed this note. Open it again."
 _NO_NOTE = "There is no such note in this group."
+_NO_ANSWER = "There is no such correction in this group."
 _NOTES = Query(
     Note,
     MeetingNoteRow,
@@ -52,6 +54,8 @@ _VERSIONS = Query(
     MinutesRow,
     "revision",
 )
+get = Records(MeetingNoteRow, _NOTES.all, _NO_NOTE).get
+answer = Records(MinutesAnswerRow, _ANSWERS.all, _NO_ANSWER).get
 
 
 def add(session: Session, note: Note, *, source: str) -> Note:
@@ -72,15 +76,6 @@ def by_source(session: Session, source: str) -> Note | None:
 def of_meeting(session: Session, meeting_id: int) -> tuple[Note, ...]:
     """Return the notes of a meeting, in their order."""
     return _NOTES.all(session, meeting_id=meeting_id)
-
-
-def get(session: Session, sig_id: int, note_id: int) -> Note:
-    """Return a note of a group.
-
-    Raises:
-        NotFoundError: the group has no such note.
-    """
-    return _NOTES.one(session, _NO_NOTE, sig_id=sig_id, id=note_id)
 
 
 def save(session: Session, note: Note) -> Note:
@@ -126,19 +121,7 @@ def answers(session: Session, meeting_id: int) -> tuple[Answer, ...]:
 def add_answer(session: Session, answer: Answer, *, source: str) -> int | None:
     """Store what somebody says and return its id; None: the same was stored before."""
     values = values_of(answer, MinutesAnswerRow)
-    if not insert_new(session, MinutesAnswerRow, source=source, **values):
-        return None
-    return column(session, MinutesAnswerRow.id, source=source)[0]
-
-
-def answer(session: Session, sig_id: int, answer_id: int) -> Answer:
-    """Return what somebody said.
-
-    Raises:
-        NotFoundError: there is no such in the group.
-    """
-    missing = "There is no such correction in this group."
-    return _ANSWERS.one(session, missing, sig_id=sig_id, id=answer_id)
+    return insert_once(session, MinutesAnswerRow, source=source, **values)
 
 
 def settle(session: Session, answer_id: int) -> bool:

@@ -7,9 +7,8 @@ from sqlmodel import Session
 from bot.domain.clusters import Network
 from storage.conditions import Not
 from storage.queries import Query, pairs
-from storage.registers import Rows
+from storage.registers import Rows, ids_of
 from storage.tables import NetworkRow, PersonRow
-from storage.vocabulary import ids_of
 
 ROWS = Rows(Network, NetworkRow, "network")
 networks, lock = ROWS.all, ROWS.lock

@@ -5,8 +5,7 @@ may or may not have been posted: it comes back with ``is_uncertain`` set, and is
 up in Slack before it is posted again.
 """
 
-from collections import Counter
-from collections.abc import Collection, Mapping
+from collections.abc import Collection
 from datetime import datetime, timedelta
 from functools import cache
 from typing import Any
@@ -43,7 +42,7 @@ def enqueue(session: Session, *messages: Message) -> bool:
     Returns:
         False when there is one with each of these keys, whatever became of it.
     """
-    return insert_all_new(session, OutboxRow, [*map(_values, messages)])
+    return bool(insert_all_new(session, OutboxRow, [*map(_values, messages)]))
 
 
 def _values(message: Message) -> dict[str, Any]:
@@ -292,12 +291,6 @@ def overdue_since(session: Session, *, untried: bool = False) -> datetime | None
     if untried:
         query = query.where(col(OutboxRow.first_tried_at).is_(None))
     return session.exec(query.order_by(col(OutboxRow.due_at)).limit(1)).first()
-
-
-def counts(session: Session, sig_id: int) -> Mapping[MessageState, int]:
-    """Return how many messages of a group are in each state."""
-    found = Counter(column(session, OutboxRow.state, sig_id=sig_id))
-    return {state: found[state] for state in MessageState}
 
 
 def _is_unsent() -> sa.TextClause:

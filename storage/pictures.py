@@ -2,13 +2,12 @@
 
 from collections.abc import Collection
 
-import sqlalchemy as sa
 from sqlmodel import Session
 
 from bot.domain.pictures import Picture
 from storage.mapping import values_of
 from storage.queries import Query
-from storage.statements import put
+from storage.statements import delete_rows, put
 from storage.tables import PictureRow
 
 _PICTURES = Query(Picture, PictureRow, "name")
@@ -27,4 +26,4 @@ def keep(session: Session, sig_id: int, picture: Picture) -> None:
 
 def remove(session: Session, sig_id: int, name: str) -> None:
     """Forget a picture."""
-    session.exec(sa.delete(PictureRow).filter_by(sig_id=sig_id, name=name))
+    delete_rows(session, PictureRow, sig_id=sig_id, name=name)

@@ -11,13 +11,12 @@ from bot.domain.sigs import PersonState
 from storage.directory import CLUSTERS, KEY
 from storage.mapping import record_of, values_of
 from storage.members import MEMBERS
-from storage.queries import Query, column, only
+from storage.queries import Query, Records, column
 from storage.statements import (
     advance,
     delete_rows,
     insert_new,
     insert_record,
-    lock_rows,
     update_rows,
 )
 from storage.tables import MeetingRow, PollAnswerRow, PollRow, PollSlotRow
@@ -46,7 +45,7 @@ def add(session: Session, sig_id: int, poll: Poll, *, source: str) -> Poll:
     poll_id = insert_record(session, PollRow, poll, **names)
     for slot in poll.slots:
         insert_record(session, PollSlotRow, slot, poll_id=poll_id)
-    return get(session, sig_id, id=poll_id)
+    return get(session, sig_id, poll_id)
 
 
 def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
@@ -56,25 +55,9 @@ def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
     return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)
 
 
-def get(session: Session, sig_id: int, **where: int) -> Poll:
-    """Return a poll of the group: by its ``id``, or the ``number`` that people say.
-
-    Raises:
-        NotFoundError: the group has no such.
-    """
-    return only(polls(session, sig_id, **where), _NONE)
-
-
-def lock(session: Session, sig_id: int, poll_id: int) -> Poll:
-    """Return a poll that nobody else changes or answers before the commit.
-
-    Whoever answers while it is closed comes before that, or hears that it is closed.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    lock_rows(session, PollRow, sig_id=sig_id, id=poll_id)
-    return get(session, sig_id, id=poll_id)
+_KEPT = Records(PollRow, polls, _NONE)
+get, lock, first = _KEPT.get, _KEPT.lock, _KEPT.first
+numbered = Records(PollRow, polls, _NONE, key="number").get
 
 
 def save(session: Session, poll: Poll, **links: int) -> Poll:

@@ -5,8 +5,8 @@ from sqlmodel import Session
 from bot.domain.members import Proposal, ProposedCluster
 from bot.domain.sigs import ProposalState
 from storage.mapping import record_of, values_of
-from storage.queries import Query
-from storage.statements import insert_row, revise_rows
+from storage.queries import Query, Records
+from storage.statements import put, revise_rows
 from storage.tables import ClusterProposalRow
 
 _NONE = "There is no such proposal in this group."
@@ -14,20 +14,8 @@ _PROPOSALS = Query(
     lambda row: record_of(Proposal, row, cluster=record_of(ProposedCluster, row)),
     ClusterProposalRow,
 )
-
-
-def get(session: Session, sig_id: int, proposal_id: int) -> Proposal:
-    """Return a proposal of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return _PROPOSALS.one(session, _NONE, sig_id=sig_id, id=proposal_id)
-
-
-def of_person(session: Session, sig_id: int, person_id: int) -> Proposal | None:
-    """Return what a person proposed in the group, whatever became of it."""
-    return _PROPOSALS.first(session, sig_id=sig_id, person_id=person_id)
+_KEPT = Records(ClusterProposalRow, _PROPOSALS.all, _NONE)
+get, first = _KEPT.get, _KEPT.first
 
 
 def store(
@@ -37,8 +25,7 @@ def store(
     theirs = {"sig_id": sig_id, "person_id": person_id}
     undecided = {"state": ProposalState.OPEN, "cluster_id": None, "decided_by": None}
     values = values_of(proposed, ClusterProposalRow) | undecided
-    if not revise_rows(session, ClusterProposalRow, values, **theirs):
-        insert_row(session, ClusterProposalRow, **theirs, **values)
+    put(session, ClusterProposalRow, theirs, values, is_revised=True)
     return _PROPOSALS.one(session, _NONE, **theirs)
 
 

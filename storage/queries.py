@@ -19,6 +19,7 @@ from sqlmodel import Session
 from bot.domain.errors import NotFoundError
 from storage.conditions import Shape, bound, conditions
 from storage.mapping import record_of
+from storage.statements import lock_rows
 
 R = TypeVar("R")
 K = TypeVar("K")
@@ -129,6 +130,46 @@ class Query(Generic[R]):
         return query.order_by(*order, *self._table.primary_key).limit(
             ONE if is_first else None
         )
+
+
+class Records(Generic[R]):
+    """What groups keep in a table, each record known there by the column ``key``.
+
+    ``load`` returns the records that meet conditions. ``missing`` is said where there
+    is none; the key takes the place of its braces.
+    """
+
+    def __init__(
+        self,
+        table: Any,
+        load: Callable[..., Sequence[R]],
+        missing: str,
+        key: str = "id",
+    ) -> None:
+        self.table, self.missing = table, missing
+        self._load, self._key = load, key
+
+    def all(self, session: Session, sig_id: int, **where: Any) -> tuple[R, ...]:
+        """Return those of a group, or those of them that meet the conditions."""
+        return tuple(self._load(session, sig_id=sig_id, **where))
+
+    def first(self, session: Session, sig_id: int, **where: Any) -> R | None:
+        """Return the first of them, such as the one that a form has made before."""
+        return next(iter(self.all(session, sig_id, **where)), None)
+
+    def get(self, session: Session, sig_id: int, key: int) -> R:
+        """Return a record of the group, or raise ``NotFoundError``."""
+        found = self.all(session, sig_id, **{self._key: key})
+        return only(found, self.missing.format(key))
+
+    def lock(self, session: Session, sig_id: int, key: int) -> R:
+        """Return the same, and let nobody else change it until the commit.
+
+        Two who act at the same moment then come one after the other, and the second
+        sees what the first has done.
+        """
+        lock_rows(session, self.table, shared=False, sig_id=sig_id, **{self._key: key})
+        return self.get(session, sig_id, key)
 
 
 def linked(link: Any, name: R) -> Query[R]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from bot.domain.errors import InvalidInputError, StaleVersionError
 from bot.domain.recommendations import Recommendation
@@ -14,9 +14,11 @@ from bot.domain.references import Kind
 from storage.directory import KEY
 from storage.mapping import record_of, values_of
 from storage.meetings import decision_ids, practice_ids
-from storage.queries import Query, Row, column, linked, only
+from storage.meetings.parts import write_numbered
+from storage.queries import Query, Records, Row, column, linked, only
+from storage.registers import ids_of
 from storage.sigs import next_number
-from storage.statements import add_links, delete_rows, lock_rows, put, update_rows
+from storage.statements import add_links, delete_rows, put, update_rows
 from storage.tables import (
     DecisionRow,
     PracticeRow,
@@ -28,7 +30,6 @@ from storage.tables import (
     ThemeRow,
 )
 from storage.themes import ids_by_slug
-from storage.vocabulary import ids_of
 
 _ROWS = Query(
     Recommendation,
@@ -65,30 +66,16 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
     Raises:
         InvalidInputError: a practice, theme or decision is not known in the group.
     """
-    values = list(changed)
-    query = select(RecommendationRow).where(
-        RecommendationRow.sig_id == sig_id,
-        col(RecommendationRow.number).in_([each.number for each in values]),
-    )
-    known = {row.number: row for row in session.exec(query)}
-    decisions = decision_ids(session, sig_id)
-    rows = []
-    for recommendation in values:
-        number = recommendation.decision
-        if number is not None and number not in decisions:
+    changed, decisions, said = list(changed), decision_ids(session, sig_id), []
+    for each in changed:
+        if (number := each.decision) is not None and number not in decisions:
             raise InvalidInputError({"decision": f"There is no decision D-{number}."})
-        stored = values_of(recommendation, RecommendationRow)
-        stored["decision_id"] = decisions[number] if number is not None else None
-        if row := known.get(recommendation.number):
-            row.sqlmodel_update(stored | {"version": row.version + 1})
-        else:
-            row = RecommendationRow(sig_id=sig_id, **stored)
-            session.add(row)
-        rows.append((row, recommendation))
-    session.flush()
+        link = {"decision_id": decisions.get(number or 0)}
+        said.append(values_of(each, RecommendationRow) | link)
+    rows = write_numbered(session, RecommendationRow, sig_id, said)
     practices, themes = practice_ids(session, sig_id), ids_by_slug(session, sig_id)
-    for row, recommendation in rows:
-        owner = {"recommendation_id": row.id}
+    for recommendation in changed:
+        owner = {"recommendation_id": rows[recommendation.number].id}
         for table in (RecommendationPracticeRow, RecommendationThemeRow):
             delete_rows(session, table, **owner)
         evidence = ids_of("practice", recommendation.evidence, known=practices)
@@ -112,40 +99,33 @@ _POSITIONS = Query(
 )
 
 
-def listed(session: Session, sig_id: int) -> tuple[Proposed, ...]:
-    """Return the group's recommendations by number, each with its last round."""
-    return _proposed(session, sig_id)
+def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ...]:
+    """Return recommendations by number, each with its last round."""
+    found = with_rows(session, sig_id=sig_id, **where)
+    ids = [row.id for row, _ in found]
+    rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
+    said = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
+    last = {each: known[-1] for each, known in rounds.items()}
+    return tuple(
+        record_of(
+            Proposed,
+            row,
+            recommendation=recommendation,
+            round=(now := last.get(row.id)),
+            positions=tuple(e for at, e in said[row.id] if now and at == now.number),
+        )
+        for row, recommendation in found
+    )
 
 
-def find(session: Session, sig_id: int, number: int) -> Proposed:
-    """Return a recommendation of the group.
-
-    Raises:
-        NotFoundError: there is none with this number.
-    """
-    hint = "All of them: /whitepaper recommendations"
-    found = _proposed(session, sig_id, number=number)
-    return only(found, f"There is no recommendation R-{number}. {hint}")
-
-
-def lock(session: Session, sig_id: int, number: int) -> Proposed:
-    """Return a recommendation that nobody else changes until the commit.
-
-    Raises:
-        NotFoundError: there is none with this number.
-    """
-    lock_rows(session, RecommendationRow, sig_id=sig_id, number=number)
-    return find(session, sig_id, number)
-
-
-def by_id(session: Session, sig_id: int, recommendation_id: int) -> Proposed | None:
-    """Return a recommendation of the group, for messages that know only its id."""
-    return next(iter(_proposed(session, sig_id, id=recommendation_id)), None)
+_NONE = "There is no recommendation R-{}. All of them: /whitepaper recommendations"
+_KEPT = Records(RecommendationRow, _proposed, _NONE, key="number")
+listed, first, find, lock = _KEPT.all, _KEPT.first, _KEPT.get, _KEPT.lock
 
 
 def by_source(session: Session, sig_id: int, source: str) -> Proposed | None:
     """Return what was made of a form."""
-    return next(iter(_proposed(session, sig_id, source=f"{sig_id}:{source}")), None)
+    return first(session, sig_id, source=f"{sig_id}:{source}")
 
 
 def add(
@@ -222,21 +202,3 @@ def open_rounds(session: Session, sig_id: int) -> tuple[Proposed, ...]:
     """Return what the clusters are being asked about, or were and nobody counted."""
     asked = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
     return _proposed(session, sig_id, id=[row.recommendation_id for row in asked])
-
-
-def _proposed(session: Session, sig_id: int, **where: Any) -> tuple[Proposed, ...]:
-    found = with_rows(session, sig_id=sig_id, **where)
-    ids = [row.id for row, _ in found]
-    rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
-    said = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
-    last = {each: known[-1] for each, known in rounds.items()}
-    return tuple(
-        record_of(
-            Proposed,
-            row,
-            recommendation=recommendation,
-            round=(now := last.get(row.id)),
-            positions=tuple(e for at, e in said[row.id] if now and at == now.number),
-        )
-        for row, recommendation in found
-    )

@@ -10,6 +10,7 @@ from bot.domain.reports import ClosedAction, Records, SharedPractice
 from bot.domain.sigs import Sig
 from storage import clusters, recommendations, status
 from storage.conditions import Not
+from storage.meetings import MEETINGS
 from storage.practices.outlines import outlines
 from storage.queries import Query, columns
 from storage.tables import (
@@ -34,7 +35,7 @@ def records(session: Session, sig: Sig) -> Records:
         group=sig.name,
         zone=sig.zone,
         clusters=clusters.clusters(session, sig.id),
-        meetings=status.meetings(session, sig.id),
+        meetings=MEETINGS.all(session, sig_id=sig.id),
         present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **came),
         practices=tuple(
             SharedPractice(

@@ -15,7 +15,7 @@ from bot.domain.sigs import PersonState
 from storage.conditions import one_of
 from storage.mapping import record_of, values_of
 from storage.practices.loading import load
-from storage.queries import Query
+from storage.queries import Query, Records
 from storage.statements import advance, insert_new, revise_rows
 from storage.tables import MembershipRow, PersonRow, ReviewRow
 
@@ -25,16 +25,6 @@ def add(session: Session, review: Review) -> Review:
     insert_new(session, ReviewRow, **_values(review))
     known = of_text(session, review.practice_id, review.revision)
     return next(e for e in reversed(known) if e.reviewer_id == review.reviewer_id)
-
-
-def get(session: Session, sig_id: int, review_id: int) -> Review:
-    """Return a review of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    missing = "There is no such review in this group."
-    return _REVIEWS.one(session, missing, sig_id=sig_id, id=review_id)
 
 
 def of_text(session: Session, practice_id: int, revision: int) -> tuple[Review, ...]:
@@ -129,3 +119,4 @@ def _review(row: ReviewRow) -> Review:
 
 
 _REVIEWS = Query(_review, ReviewRow)
+get = Records(ReviewRow, _REVIEWS.all, "There is no such review in this group.").get

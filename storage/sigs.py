@@ -1,20 +1,21 @@
 """Groups: who they are, where they live in Slack, and the numbers they give out."""
 
 from collections.abc import Collection, Sequence
-from datetime import date, datetime
+from datetime import date
 from functools import cache
 from typing import Any
+from zoneinfo import ZoneInfo
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.errors import InvalidInputError, StaleVersionError
+from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.permissions import Actor
 from bot.domain.references import Kind
 from bot.domain.sigs import Objectives, Person, PersonState, Sig, SigState
 from storage.conditions import Before, Not
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column, only, through
+from storage.queries import Query, column, through
 from storage.statements import (
     insert,
     insert_new,
@@ -71,6 +72,21 @@ def ids(session: Session) -> Sequence[int]:
 def all_sigs(session: Session, these: Collection[int] | None = None) -> tuple[Sig, ...]:
     """Return all groups, or those with these ids, oldest first."""
     return _GROUPS.all(session) if these is None else _GROUPS.all(session, id=these)
+
+
+def chosen(session: Session, sig_id: int | None) -> Sig | None:
+    """Return the group that the operator names, else the only one, if there is any.
+
+    Raises:
+        NotFoundError: there is no such group, or several and none was named.
+    """
+    if sig_id is not None:
+        return get(session, sig_id)
+    known = all_sigs(session)
+    if len(known) > 1:
+        names = ", ".join(f"{sig.id} ({sig.name})" for sig in known)
+        raise NotFoundError(f"There are several groups; choose one with --sig: {names}")
+    return known[0] if known else None
 
 
 def by_channel(session: Session, team_id: str, channel_id: str) -> Sig | None:
@@ -190,6 +206,16 @@ def lock(session: Session, sig_id: int) -> Sig:
     return get(session, sig_id)
 
 
+def lock_gently(session: Session, sig_id: int) -> None:
+    """Let nobody else reshape a group's clusters or its paper before the commit.
+
+    The weaker of PostgreSQL's two locks: whoever only adds to the group meanwhile, if
+    only to its audit trail, would otherwise wait for us while we wait for them.
+    """
+    query = select(SigRow.id).where(SigRow.id == sig_id)
+    session.exec(query.with_for_update(key_share=True)).one()
+
+
 def save(session: Session, changed: Sig) -> Sig:
     """Store what was decided about a group; its channel is the matter of ``bind``.
 
@@ -217,15 +243,6 @@ def follow(session: Session, team_id: str, *, old: str, new: str) -> bool:
     return any(moved)
 
 
-def last_saved(session: Session, sig_id: int) -> datetime:
-    """Return when the group's row was changed last.
-
-    Raises:
-        NotFoundError: there is no such group.
-    """
-    return only(column(session, SigRow.updated_at, id=sig_id), _NO_GROUP)
-
-
 def objectives(session: Session, sig_id: int) -> tuple[Objectives, ...]:
     """Return the texts of what a group was for, the newest last."""
     return _OBJECTIVES.all(session, sig_id=sig_id)
@@ -244,6 +261,20 @@ def add_objectives(
     )
     insert_record(session, SigObjectivesRow, new, sig_id=sig_id)
     return new
+
+
+def keep_objectives(session: Session, sig: Sig, since: date | None = None) -> None:
+    """Keep a text that came without an author, unless it is the newest one kept.
+
+    Where no day is known, it holds since the group was saved last.
+    """
+    known = objectives(session, sig.id)
+    if known and known[-1].text == sig.objectives:
+        return
+    if since is None:
+        (saved,) = column(session, SigRow.updated_at, id=sig.id)
+        since = saved.astimezone(ZoneInfo(sig.zone)).date()
+    add_objectives(session, sig.id, sig.objectives, set_on=since, author_id=None)
 
 
 def next_number(session: Session, sig_id: int, kind: Kind) -> int:

@@ -33,15 +33,20 @@ def _insert(table: type[Table], dialect: str) -> postgresql.Insert:
 
 def insert_new(session: Session, table: type[Table], **values: Any) -> bool:
     """Insert a row and say so; an existing row with a same unique key stays."""
-    return insert_all_new(session, table, [values])
+    return bool(insert_all_new(session, table, [values]))
+
+
+def insert_once(session: Session, table: type[Table], **values: Any) -> int | None:
+    """Do the same, and return the id of a new row."""
+    return next(iter(insert_all_new(session, table, [values])), None)
 
 
 def insert_all_new(
     session: Session, table: type[Table], rows: Sequence[Mapping[str, Any]]
-) -> bool:
-    """Do the same with several rows; say whether any of them was new."""
+) -> list[Any]:
+    """Do the same with several rows; return the keys of the new ones."""
     statement = _insert_new(table, session.get_bind().dialect.name)
-    return bool(rows and session.connection().execute(statement, rows).all())
+    return [*session.connection().scalars(statement, rows)] if rows else []
 
 
 @cache
@@ -140,17 +145,28 @@ def put(
     values: Mapping[str, Any],
     *,
     first: Mapping[str, Any] | None = None,
+    is_revised: bool = False,
 ) -> None:
-    """Store a row in place of the one with its key; a new one has ``first`` as well."""
-    statement = _put(insert(session, table), (*key,), (*values, "updated_at"))
+    """Store a row in place of the one with its key; a new one has ``first`` as well.
+
+    One that ``is_revised`` is a new version then.
+    """
+    names = *values, "updated_at"
+    statement = _put(insert(session, table), (*key,), names, is_revised=is_revised)
     session.connection().execute(statement, {**(first or {}), **values, **key})
 
 
 @cache
 def _put(
-    new: postgresql.Insert, key: tuple[str, ...], names: tuple[str, ...]
+    new: postgresql.Insert,
+    key: tuple[str, ...],
+    names: tuple[str, ...],
+    *,
+    is_revised: bool,
 ) -> sa.Executable:
-    changes = {name: new.excluded[name] for name in names}
+    changes: dict[str, Any] = {name: new.excluded[name] for name in names}
+    if is_revised:
+        changes["version"] = new.table.c.version + 1
     return new.on_conflict_do_update(index_elements=key, set_=changes)
 
 

@@ -9,7 +9,6 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.actions import FINISHED, ActionStatus
-from bot.domain.meetings import Meeting
 from bot.domain.outbox import (
     LATE,
     LogLine,
@@ -30,7 +29,8 @@ from bot.domain.status import (
     Someone,
     is_leaving,
 )
-from bot.domain.whitepaper import Paper, Snapshot
+from bot.domain.whitepaper import Snapshot
+from bot.domain.whitepaper.outline import first_paper
 from storage import clusters, recommendations, whitepaper
 from storage import networks as network_rows
 from storage import themes as theme_rows
@@ -98,28 +98,17 @@ def paper_material(session: Session, sig: Sig, known: Iterable[Outline]) -> Snap
 
     The whole snapshot says the same and takes several times as long.
     """
-    title = f"White paper of the {sig.name}"
     return Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=whitepaper.paper(session, sig.id)
-        or Paper(title=title, licence=sig.licence, language=sig.language),
+        paper=whitepaper.paper(session, sig.id) or first_paper(sig),
         themes=theme_rows.themes(session, sig.id),
         clusters=clusters.clusters(session, sig.id),
-        externals=(),
         networks=network_rows.networks(session, sig.id),
         practices=tuple(each.practice for each in known),
         recommendations=recommendations.all_recommendations(session, sig.id),
-        meetings=meetings(session, sig.id),
-        actions=(),
-        sources=(),
-        editions=(),
+        meetings=MEETINGS.all(session, sig_id=sig.id),
     )
-
-
-def meetings(session: Session, sig_id: int) -> tuple[Meeting, ...]:
-    """Return the meetings by number, without their parts."""
-    return MEETINGS.all(session, sig_id=sig_id)
 
 
 def delivery(session: Session, sig_id: int, now: datetime) -> Delivery:

@@ -15,7 +15,7 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.registers.themes import ThemeUse, successors
 from storage.conditions import Not
 from storage.queries import column, columns
-from storage.registers import Rows
+from storage.registers import Rows, ids_of
 from storage.statements import insert_new, lock_rows, revise_rows
 from storage.tables import (
     PracticeRevisionRow,
@@ -25,7 +25,6 @@ from storage.tables import (
     metadata,
 )
 from storage.tables.columns import Json
-from storage.vocabulary import ids_of
 
 ROWS = Rows(
     Theme, ThemeRow, "theme", merged_into=(ThemeRow.merged_into_id, ThemeRow.slug)
@@ -82,11 +81,8 @@ def reorder(session: Session, sig_id: int, slugs: Sequence[str]) -> None:
 
 def merge(session: Session, theme: Theme, into: Theme) -> None:
     """Let one theme take another's place, with everything that hangs on it."""
-    row = session.get_one(ThemeRow, theme.id)
-    row.moved = _move(session, theme.id, into.id)
-    row.merged_into_id = into.id
-    row.version += 1
-    session.flush()
+    values = {"moved": _move(session, theme.id, into.id), "merged_into_id": into.id}
+    revise_rows(session, ThemeRow, values, id=theme.id)
 
 
 def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:

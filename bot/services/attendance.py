@@ -2,29 +2,21 @@
 
 from dataclasses import replace
 
-from sqlmodel import Session
-
 from bot.domain import attendance as rules
 from bot.domain.attendance import Marked, Sheet
 from bot.domain.errors import InvalidTransitionError, NotFoundError
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.permissions import Permission, Role
-from bot.domain.quorum import Count
 from bot.domain.registers import Edited
 from bot.domain.registers.clusters import ordered
 from bot.domain.registers.typed import Typed, Values
-from bot.domain.sigs import Sig
-from bot.services import meetings as common
-from bot.services.meetings import asked, invited, numbered
+from bot.services.meetings import asked, count_of, invited, numbered
 from bot.services.rsvps import forecast_of
 from bot.services.work import Asked, reads, saves
 from storage import attendance as rows
-from storage import clusters as cluster_rows
 from storage import externals, meetings, successions
-from storage import members as member_rows
 from storage import rsvps as rsvp_rows
 from storage.database import alone
-from storage.directory import directory
 
 _NONE = "No meeting has begun yet, so there is nothing to note."
 
@@ -63,11 +55,6 @@ def mark(work: Asked, *, number: int, digest: str, typed: Values) -> Edited[Mark
     return Edited(stored=marked)
 
 
-def count_of(session: Session, sig: Sig, meeting: Meeting) -> Count:
-    """Return how many clusters were at a meeting, one voice each."""
-    return common.count_of(session, sig, meeting.attendance.present)
-
-
 def _asked(work: Asked, text: str) -> Meeting:
     """Return the meeting that is meant: with no name the one that began last."""
     if text.strip():
@@ -85,22 +72,21 @@ def _markable(work: Asked, meeting: Meeting) -> Meeting:
 
 
 def _sheet(work: Asked, meeting: Meeting) -> Sheet:
-    session, sig = work.session, work.sig
     clusters, guests = _clusters(work, meeting), _externals(work, meeting)
     stored = marked = rules.of_meeting(meeting)
     if stored == Marked():
-        people = directory(session, sig.id).people
-        answers = rsvp_rows.of_meeting(session, meeting.id)
+        people = work.directory().people
+        answers = rsvp_rows.of_meeting(work.session, meeting.id)
         keys = (people.get(e.person_id, "") for e in answers if e.answer is Rsvp.YES)
         coming = tuple(key for key in keys if key in guests)
-        expected = forecast_of(session, sig, meeting)
+        expected = forecast_of(work, meeting)
         marked = rules.suggested(expected, clusters=clusters, externals=coming)
     may_mark = work.may(Permission.MARK_ATTENDANCE)
     return Sheet(
         meeting=meeting,
         stored=stored,
         marked=marked,
-        count=count_of(session, sig, meeting),
+        count=count_of(work, meeting.attendance.present),
         clusters=clusters,
         externals=guests,
         may_mark=may_mark and not rules.refusal(meeting, now=work.now),
@@ -112,18 +98,17 @@ def _clusters(work: Asked, meeting: Meeting) -> dict[str, str]:
     lineage = successions.lineage(work.session, work.sig.id)
     known = meeting.attendance
     noted = {*known.present, *known.apologies, *known.absent}
-    active = [e.key for e in ordered(cluster_rows.active(work.session, work.sig.id))]
+    active = [e.key for e in ordered(work.active_clusters())]
     ended = sorted(noted - set(active))
     return {key: lineage.name(key) for key in (*active, *ended)}
 
 
 def _externals(work: Asked, meeting: Meeting) -> dict[str, str]:
     """Return the externals who may have been there, by key, with a name to show."""
-    session, sig_id = work.session, work.sig.id
-    who = directory(session, sig_id)
-    organisations = externals.organisations(session, sig_id)
+    who = work.directory()
+    organisations = externals.organisations(work.session, work.sig.id)
     found = {}
-    for member in member_rows.roster(session, sig_id):
+    for member in work.roster():
         place, key = member.place, who.people.get(member.person.id)
         is_external = place.role is Role.EXTERNAL
         is_invited = place.meetings is None or meeting.number in place.meetings

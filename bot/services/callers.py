@@ -9,7 +9,7 @@ from sqlmodel import Session
 
 from bot.domain import privacy
 from bot.domain.clock import Clock
-from bot.domain.errors import NotAllowedError, NotFoundError, SetupNeededError
+from bot.domain.errors import NotAllowedError, SetupNeededError
 from bot.domain.members import Member
 from bot.domain.permissions import Actor, Permission, Role, may, require
 from bot.domain.sigs import Person, Sig
@@ -145,11 +145,11 @@ def sig_of(session: Session, origin: Origin) -> Sig:
         SetupNeededError: no group belongs to this channel or person.
     """
     if origin.sig_id is not None:
-        return _named(session, origin.sig_id, origin.team_id)
-    if origin.channel_id:
-        sig = sig_rows.by_channel(session, origin.team_id, origin.channel_id)
-        if sig:
+        for sig in filter(origin.names, sig_rows.all_sigs(session, [origin.sig_id])):
             return sig
+        raise SetupNeededError("This group is not here any more.")
+    if home := _home(session, origin):
+        return home
     known = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
     # An imported group is of no workspace yet.
     mine = tuple(sig for sig in known if sig.team_id in {origin.team_id, None})
@@ -164,14 +164,15 @@ def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
     return tuple(sig for sig in mine if sig.team_id == origin.team_id)
 
 
-def _named(session: Session, sig_id: int, team_id: str) -> Sig:
-    try:
-        sig = sig_rows.get(session, sig_id)
-    except NotFoundError:
-        sig = None
-    if sig is None or sig.team_id != team_id:
-        raise SetupNeededError("This group is not here any more.")
-    return sig
+def groups_at(session: Session, origin: Origin) -> tuple[Sig, ...]:
+    """Return the group of the channel, else those that somebody belongs to."""
+    home = _home(session, origin)
+    return (home,) if home else groups_of(session, origin)
+
+
+def _home(session: Session, origin: Origin) -> Sig | None:
+    channel = origin.channel_id
+    return sig_rows.by_channel(session, origin.team_id, channel) if channel else None
 
 
 def _which_channel(sigs: tuple[Sig, ...]) -> str:

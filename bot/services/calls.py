@@ -12,7 +12,6 @@ from dataclasses import replace
 from bot.domain import calls as rules
 from bot.domain.calls import Answer, Beginning, Call, Draft, Standing, count
 from bot.domain.clock import Clock
-from bot.domain.meetings.reminders import Due
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import FILE, Message, MessageKind
 from bot.domain.permissions import Actor, Permission, may
@@ -23,9 +22,7 @@ from bot.services.meetings import seats_of
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import calls as rows
-from storage import clusters as cluster_rows
 from storage import mailboxes, sigs
-from storage import members as member_rows
 from storage.database import Database
 from storage.planning import Plan, carry_out, changes, compared, still_waiting
 
@@ -47,7 +44,7 @@ def changed(work: Work, call: Call, verb: str) -> None:
     work.log(verb, "call", call.id)
     replan(work, call)
     key = f"call:{call.id}:refresh:{uuid.uuid4().hex}"
-    work.send(MessageKind.CALL_REFRESH, call.id, to=work.sig.channel_id, key=key)
+    work.announce(MessageKind.CALL_REFRESH, call.id, key=key)
 
 
 def replan(work: Work, call: Call) -> None:
@@ -77,24 +74,24 @@ def standing(
     """Return calls with their voices counted, as ``actor`` sees them; None: anybody."""
     if not calls:
         return ()
-    session, sig, seats = work.session, work.sig, seats_of(work.session, work.sig)
+    seats = seats_of(work)
     line = seats.lineage
-    mine = line.voice(seats.key_of(actor.cluster_id)) if actor else ""
+    mine = seats.voice_of(actor.cluster_id) if actor else ""
     speaks = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
-    people = {m.person.id: m.person for m in member_rows.roster(session, sig.id)}
+    people = {m.person.id: m.person for m in work.roster()}
 
     def one(call: Call) -> Standing:
         said, silent = count(call.words, seats.active, line)
         own = (e for e in said if (line.voice(e.cluster) or e.cluster) == mine)
         named = (people.get(e.person_id or 0) for e in said if e.is_named)
         return Standing(
-            sig_id=sig.id,
+            sig_id=work.sig.id,
             call=call,
-            last_day=call.last_day(sig.zone),
+            last_day=call.last_day(work.sig.zone),
             is_open=call.is_open(work.now),
             said=said,
             silent=silent,
-            names={each.key: line.name(each.key) for each in seats.clusters},
+            names=seats.names,
             named={each.id: each.user_id for each in named if each and each.user_id},
             own=next(own, None),
             may_answer=speaks and call.is_open(work.now),
@@ -123,7 +120,7 @@ def waiting_for(
 
 def _to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Person]:
     """Return who speaks for the clusters that have not answered, as far as one can."""
-    seats = seats_of(work.session, work.sig)
+    seats = seats_of(work)
     _, silent = count(call.words, seats.active, seats.lineage)
     return [each.person for each in seats.to_ask(silent, members)]
 
@@ -143,8 +140,7 @@ announcement_of = earlier(lambda message: _channel_key(message.object_id))
 def _is_true(work: Work, message: Message, call: Call) -> bool:
     """Whether a message is still true when it is sent."""
     if message.kind in _IN_PRIVATE:
-        members = member_rows.roster(work.session, work.sig.id)
-        readers = {each.user_id for each in _to_ask(work, call, members)}
+        readers = {each.user_id for each in _to_ask(work, call, work.roster())}
         return call.is_open(work.now) and message.recipient in readers
     if message.kind is MessageKind.CALL_OPENED:
         return call.is_open(work.now)
@@ -164,16 +160,13 @@ def _plan(work: Work, call: Call) -> Plan:
 
 def _asked(work: Work, call: Call) -> Iterator[Message]:
     """Yield the question and one reminder to each who speaks for a silent cluster."""
-    members = member_rows.roster(work.session, work.sig.id)
     (asked, reminded), stamp = _IN_PRIVATE, int(call.closes_at.timestamp())
     when = (asked, work.now, "asked"), (reminded, call.reminded_at, f"reminder:{stamp}")
-    for each in _to_ask(work, call, members):
+    for each in _to_ask(work, call, work.roster()):
         for kind, at, word in when:
-            yield Due(
-                key=f"call:{call.id}:{word}:{each.id}",
-                due_at=work.sig.when_awake(at, each.zone),
-                not_after=call.closes_at,
-            ).message(kind, work.sig, call.id, each.user_id)
+            key, to = f"call:{call.id}:{word}:{each.id}", each.user_id
+            due, end = work.sig.when_awake(at, each.zone), call.closes_at
+            yield work.message(kind, call.id, to=to, key=key, due=due, until=end)
 
 
 def _told(work: Work, call: Call) -> Iterator[Message]:
@@ -195,14 +188,13 @@ def _told(work: Work, call: Call) -> Iterator[Message]:
     if not call.is_open(work.now):
         del keys[opened]
     for kind, key in keys.items():
-        yield Message(
+        yield work.message(
+            kind,
+            call.id,
+            to=f"{FILE}:{channel}" if kind is files else channel,
             key=key,
-            kind=kind,
-            sig_id=work.sig.id,
-            object_id=call.id,
-            recipient=f"{FILE}:{channel}" if kind is files else channel,
-            due_at=due[kind],
-            not_after=call.closes_at if kind is opened else None,
+            due=due[kind],
+            until=call.closes_at if kind is opened else None,
             thread_key=keys[result] if kind is files else None,
         )
 
@@ -229,9 +221,7 @@ def begun(work: Asked, *, text: str) -> Beginning:
 def draft(work: Asked, *, values: Values) -> Draft:
     """Return what would be sent, and to whom; nothing is sent yet."""
     call = _read(work, "", values)
-    members = member_rows.roster(work.session, work.sig.id)
-    voices = asked_in_private(members)
-    active = cluster_rows.active(work.session, work.sig.id)
+    voices, active = asked_in_private(work.roster()), work.active_clusters()
     boxes = mailboxes.of_group(work.session, work.sig.id).values()
     mailed = {each.member.place.cluster_id for each in boxes if each.agreed_at}
     return Draft(
@@ -249,8 +239,8 @@ def draft(work: Asked, *, values: Values) -> Draft:
 def ask(work: Asked, *, nonce: str, values: Values) -> Standing:
     """Ask the voice of each cluster in private; the same form again is one call."""
     sigs.lock(work.session, work.sig.id)  # two forms with the same words are one too
-    if known := rows.calls(work.session, work.sig.id, nonce=nonce):
-        return _seen(work, known[0])
+    if known := rows.first(work.session, work.sig.id, nonce=nonce):
+        return _seen(work, known)
     call = rows.add(work.session, work.sig.id, _read(work, nonce, values))
     work.log("asked", "call", call.id)
     replan(work, call)
@@ -272,7 +262,7 @@ def shown(work: Asked, *, call_id: int) -> Standing:
 @reads(Permission.ANSWER_CALL)
 def sheet(work: Asked, *, call_id: int) -> Standing:
     """Return a call that the caller's cluster can answer, with its last word."""
-    cluster_of(work.session, work.caller)
+    cluster_of(work)
     call = rows.get(work.session, work.sig.id, call_id)
     rules.require_open(call, work.now)
     return _seen(work, call)
@@ -286,7 +276,7 @@ def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
     """
     call = rows.lock(work.session, work.sig.id, call_id)
     rules.require_open(call, work.now)
-    cluster = cluster_of(work.session, work.caller)
+    cluster = cluster_of(work)
     typed = Typed(values)
     said = Answer(
         cluster=cluster.key,

@@ -14,7 +14,6 @@ from bot.domain.registers.typed import Typed, Values
 from bot.services.registers import added_before
 from bot.services.work import Asked, reads, saves
 from storage import clusters as rows
-from storage import inbound
 from storage import networks as network_rows
 from storage.database import alone
 from storage.practices.indexing import reindex
@@ -25,7 +24,7 @@ _KEY = 40
 @reads(Permission.READ_GROUP)
 def listed(work: Asked) -> ClusterList:
     """Return all clusters of the group."""
-    found = rows.clusters(work.session, work.sig.id)
+    found = work.clusters()
     active = sum(not rules.is_former(each) for each in found)
     return ClusterList(
         clusters=rules.ordered(found),
@@ -40,7 +39,7 @@ def find(work: Asked, *, name: str) -> ClusterCard:
 
     Where a former cluster has the same name as one of now, that one is meant.
     """
-    known = rules.ordered(rows.clusters(work.session, work.sig.id))
+    known = rules.ordered(work.clusters())
     words = [(word, e.name, e) for e in known for word in (e.key, *e.called)]
     of_now = [
         (word, title, each)
@@ -85,8 +84,8 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Cluster:
     alone(work.session)
     form, sig_id = Typed(typed), work.sig.id
     new = rules.read_basics(form, rules.BLANK)
-    if not inbound.first_time(work.session, f"cluster:{sig_id}:{nonce}", work.now):
-        return added_before("cluster", new.name, rows.clusters(work.session, sig_id))
+    if not work.is_first("cluster", nonce):
+        return added_before("cluster", new.name, work.clusters())
     _check_names(work, form, new)
     word = names.slug(new.acronym or new.name, _KEY) or "cluster"
     key = names.unused(f"cl-{word}", rows.taken_keys(work.session, sig_id))
@@ -151,7 +150,7 @@ def _check_names(work: Asked, form: Typed, cluster: Cluster) -> None:
     """Let a form pass that says no name which another cluster has already."""
     others = [
         (name, each)
-        for each in rows.clusters(work.session, work.sig.id)
+        for each in work.clusters()
         if each.id != cluster.id
         for name in (each.name, each.name_original)
         if name

@@ -3,8 +3,6 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
-from sqlmodel import Session
-
 from bot.domain import decisions as rules
 from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.decisions import (
@@ -30,11 +28,9 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers import Edited
 from bot.domain.registers.typed import Values
 from bot.services import holding
-from bot.services.callers import Caller
-from bot.services.meetings import count_of
+from bot.services.meetings import count_of, seats_of
 from bot.services.told import earlier, settles, tells
 from bot.services.work import Asked, Work, reads, saves
-from storage import clusters as cluster_rows
 from storage import decisions as rows
 from storage import meetings as meeting_rows
 from storage import outbox
@@ -75,7 +71,7 @@ def standing(work: Work, recorded: Recorded) -> Standing:
         recorded=recorded,
         counted=counted,
         names={key: line.name(key) for key in counted.voices},
-        count=count_of(work.session, work.sig, (*there, *counted.voices)),
+        count=count_of(work, (*there, *counted.voices)),
     )
 
 
@@ -94,7 +90,7 @@ def tell(work: Work, found: Recorded, kind: MessageKind, what: str) -> None:
     """Say something of a decision in the thread of its meeting, else in the channel."""
     about = found.decision.id
     thread = holding.thread_of(work, found.meeting_id) if found.meeting_id else None
-    holding.say(work, kind, about, key=key_of(about, what), thread=thread)
+    work.say(kind, about, key=key_of(about, what), thread_key=thread)
 
 
 def refresh(work: Work, found: Recorded, verb: str = "") -> Recorded:
@@ -144,7 +140,7 @@ def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
     if proposal.kind is DecisionKind.RULING:
         work.require(Permission.RULE)
     session, sig = work.session, work.sig
-    known = rows.by_source(session, sig.id, nonce)
+    known = rows.first(session, sig.id, source=nonce)
     if known is not None:
         if known.decision.author_id != work.caller.person.id:
             raise NotAllowedError("This form belongs to somebody else.")
@@ -162,8 +158,8 @@ def record(work: Asked, *, nonce: str, proposal: Proposal) -> Recorded:
     tell(work, stored, MessageKind.DECISION_RECORDED, "recorded")
     about, due = stored.decision.id, stored.decision.due_at
     if due is not None:  # it ends the procedure, so it is never too late for that
-        kind, key = MessageKind.DECISION_DECIDED, key_of(about, "due")
-        work.send(kind, about, to=sig.channel_id, key=key, due=due)
+        key = key_of(about, "due")
+        work.announce(MessageKind.DECISION_DECIDED, about, key=key, due=due)
     work.log("recorded", "decision", about)
     return stored
 
@@ -235,7 +231,7 @@ def _decided(work: Asked, proposal: Proposal, meeting: Meeting | None) -> Decisi
     if proposal.kind is DecisionKind.RULING or not there:
         # No quorum is counted where nobody noted who was there.
         return rules.adopt(new, on=work.today, quorum=None)
-    count = count_of(work.session, work.sig, there)
+    count = count_of(work, there)
     if not count.is_met:
         raise InvalidInputError({"kind": _NO_QUORUM.format(rules.quorum_words(count))})
     return rules.adopt(new, on=work.today, quorum=True)
@@ -268,7 +264,7 @@ _NO_CLUSTER = (
 def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
     """Store what the caller's cluster says; its latest word counts, whoever says it."""
     found = _open(work, rows.lock(work.session, work.sig.id, number))
-    cluster = cluster_of(work.session, work.caller)
+    cluster = cluster_of(work)
     line = lineage(work.session, work.sig.id)
     mine = [each for each in found.ballots if line.voice(each.cluster) == cluster.key]
     before = max(mine, key=lambda each: each.cast_at).choice if mine else None
@@ -282,7 +278,7 @@ def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
 def to_enter(work: Asked, *, number: int) -> tuple[Recorded, tuple[Cluster, ...]]:
     """Return a vote whose result the caller can enter, and who has a voice."""
     found = _enterable(work, rows.find(work.session, work.sig.id, number))
-    return found, cluster_rows.active(work.session, work.sig.id)
+    return found, work.active_clusters()
 
 
 @saves(Permission.RECORD_DECISION)
@@ -295,7 +291,7 @@ def enter(
     """
     found = _enterable(work, rows.lock(work.session, work.sig.id, number))
     said = rules.read_choices(typed)
-    known = {e.key: e.id for e in cluster_rows.active(work.session, work.sig.id)}
+    known = {e.key: e.id for e in work.active_clusters()}
     if not said.keys() <= known.keys():
         unknown = "I do not know one of these clusters any more. Choose again."
         raise InvalidInputError({Choice.FOR.value: unknown})
@@ -371,12 +367,11 @@ def _cast(work: Asked, found: Recorded, cluster_id: int, choice: Choice) -> bool
     return rows.cast(work.session, found.decision.id, choice=choice, **who)
 
 
-def cluster_of(session: Session, caller: Caller) -> Cluster:
+def cluster_of(work: Asked) -> Cluster:
     """Return the cluster for which the caller speaks today."""
-    known = cluster_rows.clusters(session, caller.sig.id)
-    mine = next((each for each in known if each.id == caller.actor.cluster_id), None)
-    voice = lineage(session, caller.sig.id).voice(mine.key) if mine else None
-    for each in known:
+    seats = seats_of(work)
+    voice = seats.voice_of(work.caller.actor.cluster_id)
+    for each in seats.clusters:
         if each.key == voice and each.status is OrganisationStatus.ACTIVE:
             return each
     raise NotAllowedError(_NO_CLUSTER)

@@ -5,11 +5,8 @@ import shutil
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, timedelta
+from datetime import timedelta
 from pathlib import Path
-from zoneinfo import ZoneInfo
-
-from sqlmodel import Session
 
 from bot.domain.actions.states import changed
 from bot.domain.clock import Clock
@@ -186,7 +183,7 @@ def _import(
 ) -> ImportReport:
     with db.begin() as session:
         alone(session)  # two first imports at once would make two groups
-        sig = _choose(session, sig_id)
+        sig = sig_rows.chosen(session, sig_id)
         is_new = sig is None
         group = Document() if sig is None else rows.load(session, sig.id)
         day = (clock() + _FAR_EAST).date()
@@ -200,7 +197,7 @@ def _import(
         if not difference.is_empty:
             _store(Work(session=session, sig=sig, now=clock()), difference.to_store)
         sig = sig_rows.get(session, sig.id)
-        replan(session, sig, clock())
+        replan(Work(session=session, sig=sig, now=clock()))
     found = (*misspelt, *doubts(document, group))
     return record_of(
         ImportReport, difference, sig=sig, is_new_group=is_new, doubts=found
@@ -218,7 +215,7 @@ def export(db: Database, sig_id: int | None, directory: Path | str) -> tuple[Pat
         ConvenorError: the folder cannot be written.
     """
     with db.read() as session:
-        sig = _choose(session, sig_id)
+        sig = sig_rows.chosen(session, sig_id)
         if sig is None:
             raise NotFoundError("There is no group yet, so there is nothing to export.")
         value = write(rows.load(session, sig.id))
@@ -254,38 +251,20 @@ def _bytes_of(path: Path) -> bytes:
         raise NotFoundError(f"I cannot read {path}: {reason}.") from error
 
 
-def _choose(session: Session, sig_id: int | None) -> Sig | None:
-    """Return the group that is meant, or None while there is none."""
-    if sig_id is not None:
-        return sig_rows.get(session, sig_id)
-    known = sig_rows.all_sigs(session)
-    if len(known) > 1:
-        names = ", ".join(f"{sig.id} ({sig.name})" for sig in known)
-        raise NotFoundError(f"There are several groups; choose one with --sig: {names}")
-    return known[0] if known else None
-
-
 def _store(work: Work, document: Document) -> None:
     session, sig = work.session, work.sig
     others = (e for e in document.all(SigRecord) if e.objectives != sig.objectives)
     said = next(others, None)
     # What the group was for so far is kept, unless the file tells that history.
     if said and sig.objectives not in {"", *(each.text for each in said.history)}:
-        saved = sig_rows.last_saved(session, sig.id)
-        _add_objectives(session, sig, saved.astimezone(ZoneInfo(sig.zone)).date())
+        sig_rows.keep_objectives(session, sig)
     try:
         rows.save(session, sig.id, document=document)
     except InvalidInputError as error:
         raise _rejected(tuple(error.fields.values())) from error
     if said:
-        _add_objectives(session, said, today(work.clock, said))
+        sig_rows.keep_objectives(session, said, today(work.clock, said))
     work.log("imported", "sig", sig.id)
-
-
-def _add_objectives(session: Session, sig: Sig, since: date) -> None:
-    known, text = sig_rows.objectives(session, sig.id), sig.objectives
-    if not known or known[-1].text != text:
-        sig_rows.add_objectives(session, sig.id, text, set_on=since, author_id=None)
 
 
 def _rejected(problems: tuple[str, ...]) -> ImportRejectedError:

@@ -21,10 +21,8 @@ from storage import actions as action_rows
 from storage import decisions as decision_rows
 from storage import meetings, outbox
 from storage import minutes as minutes_rows
-from storage.directory import directory
 from storage.successions.loading import lineage
 
-_USEFUL = timedelta(days=3)
 # A meeting that nobody ended does not keep the next one from beginning, and one of
 # another day is not begun by mistake.
 _HALF_A_DAY = timedelta(hours=12)
@@ -38,7 +36,7 @@ def start(work: Asked, *, text: str = "") -> Meeting:
     begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     begun = meetings.change(work.session, work.sig.id, begun)
     work.log("started", "meeting", begun.id)
-    say(work, MessageKind.MEETING_STARTED, begun.id, key=head_key(begun.id))
+    work.say(MessageKind.MEETING_STARTED, begun.id, key=head_key(begun.id))
     reminding.replan(work, {begun.number})
     return begun
 
@@ -59,8 +57,8 @@ def end(work: Asked, *, text: str = "") -> Meeting:
     over = meetings.change(work.session, work.sig.id, over)
     work.log("ended", "meeting", over.id)
     key, thread = f"meeting:{over.id}", head.key if head else None
-    say(work, MessageKind.MEETING_ENDED, over.id, key=f"{key}:ended", thread=thread)
-    say(work, MessageKind.MEETING_CLOSED, over.id, key=f"{key}:closed")
+    work.say(MessageKind.MEETING_ENDED, over.id, key=f"{key}:ended", thread_key=thread)
+    work.say(MessageKind.MEETING_CLOSED, over.id, key=f"{key}:closed")
     carrying.carry_over(work, over)
     carrying.close(work, meeting)
     reminding.replan(work)
@@ -76,14 +74,6 @@ def thread_of(work: Work, meeting_id: int) -> str | None:
     """Return the same where there is such a message."""
     key = head_key(meeting_id)
     return key if outbox.by_key(work.session, key) else None
-
-
-def say(
-    work: Work, kind: MessageKind, about: int, *, key: str, thread: str | None = None
-) -> None:
-    """Tell the group's channel, or a thread in it, what is of use for some days."""
-    to, until = work.sig.channel_id, work.now + _USEFUL
-    work.send(kind, about, to=to, key=key, until=until, thread_key=thread)
 
 
 # The message under which the meeting of another message is held.
@@ -139,7 +129,7 @@ def note(
     stored = minutes_rows.add(work.session, new, source=source)
     work.log("noted", "note", stored.id)
     key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
-    say(work, MessageKind.MEETING_NOTE, stored.id, key=key, thread=thread)
+    work.say(MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread)
     return Noted(note=stored, meeting=meeting)
 
 
@@ -170,7 +160,7 @@ def change_note(
     stored = minutes_rows.save(work.session, after)
     work.log("changed note", "note", stored.id)
     key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, form.meeting.id)
-    say(work, MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread=thread)
+    work.say(MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread_key=thread)
     return Edited(stored=stored)
 
 
@@ -206,7 +196,7 @@ def open_meeting(work: Asked) -> Meeting | None:
 def record_of(work: Work, meeting: Meeting) -> Record:
     """Return all that is known of a meeting of this group."""
     session, sig = work.session, work.sig
-    who = directory(session, sig.id)
+    who = work.directory()
     known = action_rows.all_actions(session, sig.id, who=who)
 
     def named(actions: Iterable[ActionItem]) -> tuple[Done, ...]:
@@ -295,7 +285,7 @@ def _changeable(work: Asked, note_id: int) -> Noted:
 def _present(work: Work, meeting: Meeting) -> Present:
     line, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
     attendance = meeting.attendance
-    count = count_of(work.session, work.sig, attendance.present)
+    count = count_of(work, attendance.present)
     clusters, apologies = (
         tuple(sorted({line.name_on(key, day) for key in keys}))
         for keys in (attendance.present, attendance.apologies)

@@ -27,7 +27,7 @@ from bot.domain.permissions import Permission
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.sigs import Sig
 from bot.services import calls, rsvps
-from bot.services.callers import groups_of
+from bot.services.callers import groups_at, groups_of
 from bot.services.members import Caller, Origin, require_access
 from bot.services.recommendations import rounds
 from bot.services.work import Asked, reads
@@ -37,7 +37,6 @@ from storage import inbound
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import rsvps as rsvp_rows
-from storage import sigs as sig_rows
 from storage import status as status_rows
 from storage.database import Database
 from storage.home import Whose
@@ -163,11 +162,7 @@ def due(db: Database, clock: Clock) -> tuple[Origin, ...]:
 def where(db: Database, origin: Origin) -> tuple[Sig, ...]:
     """Return the group of the channel, else those that somebody belongs to."""
     with db.read() as session:
-        if origin.channel_id:
-            home = sig_rows.by_channel(session, origin.team_id, origin.channel_id)
-            if home is not None:
-                return (home,)
-        return groups_of(session, origin)
+        return groups_at(session, origin)
 
 
 def is_first(db: Database, clock: Clock, *, key: str) -> bool:
@@ -249,7 +244,7 @@ def _rounds(work: Asked, places: Places) -> Page[Proposed]:
     part, cluster_id = Part.ROUNDS, work.caller.actor.cluster_id
     if not work.may(Permission.VOTE) or cluster_id is None:
         return Page(part=part)
-    found = rounds.for_cluster(work.session, work.sig, cluster_id, now=work.now)
+    found = rounds.for_cluster(work, cluster_id)
     start = start_of(part, places.get(part, 0), len(found))
     items = found[start : start + SIZES[part]]
     return Page(part=part, total=len(found), offset=start, items=items)
@@ -265,7 +260,7 @@ def _next(work: Asked) -> Next | None:
     own = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
     return Next(
         meeting=meeting,
-        forecast=rsvps.forecast_of(session, work.sig, meeting),
+        forecast=rsvps.forecast_of(work, meeting),
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
     )

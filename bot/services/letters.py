@@ -157,12 +157,6 @@ def _mark(box: Mailbox) -> str:
 
 def _message(work: Work, box: Mailbox, matter: Matter, stamp: str) -> Message:
     person_id = box.member.person.id
-    return Message(
-        key=f"letter:{matter.purpose}:{matter.about}:{work.sig.id}:{person_id}:{stamp}",
-        kind=MessageKind.LETTER,
-        sig_id=work.sig.id,
-        object_id=matter.about,
-        recipient=calendars.mailbox(person_id),
-        due_at=work.now,
-        not_after=matter.until,
-    )
+    key = f"letter:{matter.purpose}:{matter.about}:{work.sig.id}:{person_id}:{stamp}"
+    to, until = calendars.mailbox(person_id), matter.until
+    return work.message(MessageKind.LETTER, matter.about, to=to, key=key, until=until)

@@ -11,7 +11,7 @@ from bot.services import letters
 from bot.services.callers import Caller
 from bot.services.members.changing import end_place
 from bot.services.work import Asked, Work, reads, saves
-from storage import calendars, clusters, members, sigs
+from storage import calendars, members, sigs
 from storage import mailboxes as rows
 from storage.database import Database
 
@@ -48,7 +48,7 @@ def invite(work: Asked, *, typed: Values) -> None:
     """Ask somebody without Slack to speak for a cluster; one address is one person."""
     session, sig_id, form = work.session, work.sig.id, Typed(typed)
     sigs.lock(session, sig_id)
-    offered = {each.key: each.id for each in clusters.active(session, sig_id)}
+    offered = {each.key: each.id for each in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please write a name or a role.") or ""
     if form.raw("cluster") not in offered:
         form.complain("cluster", "Please choose a cluster of the group.")

@@ -16,12 +16,11 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import TABLE, Permission
 from bot.domain.registers import Edited
 from bot.domain.text import normalise_line
-from bot.services.holding import record_of, say
+from bot.services.holding import record_of
 from bot.services.meetings import numbered, reminding, told
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage import minutes as rows
 from storage import outbox
 
@@ -109,7 +108,7 @@ def circulate(
         newest = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
     rows.set_status(work.session, meeting.id, status)
     key = _circulated_key(meeting.id, newest.revision)
-    say(work, MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    work.say(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
     _changed(work, meeting, "circulated")
     return _moved_on(work, number)
 
@@ -253,15 +252,10 @@ def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Ans
     if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # those who lead the group hear of it, each alone
-        leaders = TABLE[Permission.APPROVE_MINUTES]
-        for person in member_rows.members_with(work.session, work.sig.id, leaders):
-            work.send(
-                MessageKind.MINUTES_CORRECTION,
-                new_id,
-                to=person.user_id,
-                key=f"minutes:correction:{new_id}:{person.id}",
-                until=work.now + _CORRECTION_USEFUL,
-            )
+        for person in work.people_with(TABLE[Permission.APPROVE_MINUTES]):
+            kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
+            key = f"minutes:correction:{new_id}:{person.id}"
+            work.send(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)
     return Answered(answer=replace(answer, id=new_id or 0), is_new=bool(new_id))
 
 
@@ -300,4 +294,4 @@ def _changed(work: Work, meeting: Meeting, verb: str) -> None:
     for version in versions:
         key = _circulated_key(meeting.id, version.revision)
         if outbox.by_key(work.session, key) is not None:
-            say(work, MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}")
+            work.say(MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}")

@@ -10,10 +10,9 @@ from bot.domain.registers import clusters as cluster_rules
 from bot.domain.registers import networks as rules
 from bot.domain.registers.networks import NetworkCard
 from bot.domain.registers.typed import Typed, Values
+from bot.services.members.people import place_of
 from bot.services.registers import Register
 from bot.services.work import Asked, saves
-from storage import clusters as cluster_rows
-from storage import members as member_rows
 from storage import networks as rows
 
 _NOT_HERE = (
@@ -40,7 +39,7 @@ def note_contact(
 def _cards(work: Asked) -> Iterator[NetworkCard]:
     """Yield first those that nobody has talked to for long."""
     liaisons = rows.liaisons(work.session, work.sig.id)
-    clusters = cluster_rules.ordered(cluster_rows.active(work.session, work.sig.id))
+    clusters = cluster_rules.ordered(work.active_clusters())
     for each in rules.ordered(rows.networks(work.session, work.sig.id), work.today):
         yield NetworkCard(
             record=each,
@@ -60,8 +59,7 @@ def _with_liaison(work: Asked, form: Typed, network: Network) -> Network:
         # Somebody known by role only has no account that the form could show.
         is_shown = kept in rows.liaisons(work.session, work.sig.id)
         return replace(network, liaison_person_id=None if is_shown else kept)
-    person = member_rows.find_person(work.session, work.sig.team_id or "", user_id)
-    place = person and member_rows.membership(work.session, work.sig.id, person.id)
+    place = place_of(work, user_id)
     if not place:
         form.complain("liaison", _NOT_HERE)
         return network

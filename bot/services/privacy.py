@@ -165,7 +165,7 @@ def _erasable(work: Asked, person_id: int) -> Person:
     known = {each.id: each for each in finding.people(work.session, work.sig.id)}
     if person_id not in known:
         raise NotFoundError(_NOTHING.format("this person"))
-    require_chair_left(members.roster(work.session, work.sig.id), person_id)
+    require_chair_left(work.roster(), person_id)
     return known[person_id]
 
 
@@ -241,5 +241,4 @@ def _tell(work: Work, total: int) -> None:
     sig = work.sig
     if reader := members.first_with(work.session, sig.id, [Role.SECRETARIAT], LEADERS):
         key = f"retention:{sig.id}:{work.today:%Y-%m}"
-        due = sig.when_awake(work.now, reader.zone)
-        work.send(MessageKind.RETENTION, total, to=reader.user_id, key=key, due=due)
+        work.tell(reader, MessageKind.RETENTION, total, key=key)

@@ -26,14 +26,11 @@ def beat(db: Database, now: datetime, *, is_ready: bool) -> None:
 
 def _tell(work: Work, since: datetime) -> None:
     if chair := members.first_with(work.session, work.sig.id, [Role.CHAIR], LEADERS):
-        work.send(
-            MessageKind.ABSENCE,
-            int((work.now - since).total_seconds()),
-            to=chair.user_id,
-            key=f"absence:{work.sig.id}:{int(since.timestamp())}",
-            # By then it is known what became of the messages that waited.
-            due=work.sig.when_awake(work.now + timedelta(minutes=2), chair.zone),
-        )
+        away = int((work.now - since).total_seconds())
+        key = f"absence:{work.sig.id}:{int(since.timestamp())}"
+        # By then it is known what became of the messages that waited.
+        due = work.now + timedelta(minutes=2)
+        work.tell(chair, MessageKind.ABSENCE, away, key=key, due=due)
 
 
 @tells

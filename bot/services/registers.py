@@ -12,7 +12,6 @@ from bot.domain.registers import Card, Edited, Shelf
 from bot.domain.registers import find as find_in
 from bot.domain.registers.typed import Typed, Values, read_form
 from bot.services.work import Asked, reads, saves
-from storage import inbound
 from storage.database import alone
 from storage.practices.indexing import reindex
 from storage.queries import only
@@ -104,7 +103,7 @@ def add(work: Asked, *, register: Register[R], nonce: str, typed: Values) -> R:
     alone(work.session)
     sig_id, noun = work.sig.id, register.rows.noun
     known = register.rows.all(work.session, sig_id)
-    if not inbound.first_time(work.session, f"{noun}:{sig_id}:{nonce}", work.now):
+    if not work.is_first(noun, nonce):
         return added_before(noun, Typed(typed).raw("name"), known)
     new = register.read(work, typed, known=register.blank)
     slug = names.slug(getattr(new, "acronym", None) or new.name, _KEY) or noun

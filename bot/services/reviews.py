@@ -36,7 +36,7 @@ from bot.domain.practices.reviews import (
 from bot.services.practices import telling
 from bot.services.practices.reading import locked, of_group, require_editable
 from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import NEWS, Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import practices as practice_rows
@@ -269,7 +269,7 @@ def _follow(
         if review.verdict is Verdict.CHANGES:  # a second wish about the same text
             kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
             key = f"review:{review.id}:v{review.version}:changes:author"
-            telling.tell(work, kind, practice.id, to=author, key=key)
+            work.send(kind, practice.id, to=author, key=key, until=NEWS)
         return practice
     practice = _begin(work, practice)
     reviews = rows.of_text(work.session, practice.id, practice.revision)

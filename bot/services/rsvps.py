@@ -2,8 +2,6 @@
 
 from datetime import timedelta
 
-from sqlmodel import Session
-
 from bot.domain import rsvps as rules
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.members import Member, asked_in_private
@@ -15,8 +13,6 @@ from bot.domain.sigs import Person, Sig
 from bot.services.meetings import Seats, asked, seats_of, told, with_id
 from bot.services.told import earlier
 from bot.services.work import Asked, Work, reads, saves
-from storage import clusters as cluster_rows
-from storage import members as member_rows
 from storage import rsvps as rows
 from storage.rsvps import Reply
 
@@ -81,14 +77,9 @@ def remind(work: Asked, *, text: str) -> int:
     rules.require_open(meeting, now=work.now)
     silent = [each for each in _silent(work, meeting) if each.id != work.actor_id]
     for each in silent:
-        work.send(
-            MessageKind.MEETING_NUDGE,
-            meeting.id,
-            to=each.user_id,
-            key=f"meeting:{meeting.id}:nudge:{work.today}:{each.id}",
-            due=work.sig.when_awake(work.now, each.zone),
-            until=meeting.starts_at,
-        )
+        kind = MessageKind.MEETING_NUDGE
+        key = f"meeting:{meeting.id}:nudge:{work.today}:{each.id}"
+        work.tell(each, kind, meeting.id, key=key, until=meeting.starts_at)
     return len(silent)
 
 
@@ -100,15 +91,14 @@ def unanswered(work: Work, meeting: Meeting, message: Message) -> Meeting | None
 
 
 def _silent(work: Work, meeting: Meeting) -> list[Person]:
-    keys = forecast_of(work.session, work.sig, meeting).silent
-    voices = asked_in_private(member_rows.roster(work.session, work.sig.id))
-    active = cluster_rows.active(work.session, work.sig.id)
+    keys = forecast_of(work, meeting).silent
+    voices, active = asked_in_private(work.roster()), work.active_clusters()
     return [voices[e.id].person for e in active if e.key in keys and e.id in voices]
 
 
-def forecast_of(session: Session, sig: Sig, meeting: Meeting) -> Forecast:
+def forecast_of(work: Work, meeting: Meeting) -> Forecast:
     """Return how many clusters are to be expected, one voice each."""
-    return _forecast(sig, seats_of(session, sig), _given(session, sig, meeting))
+    return _forecast(work.sig, seats_of(work), _given(work, meeting))
 
 
 def _refresh(work: Work, meeting: Meeting) -> None:
@@ -118,24 +108,18 @@ def _refresh(work: Work, meeting: Meeting) -> None:
     due_at = now + timedelta(seconds=turn * step - now.timestamp())
     shown_in = rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
     for key, place in shown_in.items():
-        work.send(
-            MessageKind.MEETING_ANSWERS,
-            meeting.id,
-            to=place,
-            key=f"{key}{_REFRESH}{turn}",
-            due=due_at,
-            until=due_at + _USEFUL,
-        )
+        kind, new = MessageKind.MEETING_ANSWERS, f"{key}{_REFRESH}{turn}"
+        work.send(kind, meeting.id, to=place, key=new, due=due_at, until=_USEFUL)
 
 
 # The message that shows how many come, and is to say it anew.
 earlier_of = earlier(lambda message: message.key.partition(_REFRESH)[0])
 
 
-def _given(session: Session, sig: Sig, meeting: Meeting) -> list[tuple[Member, Reply]]:
+def _given(work: Work, meeting: Meeting) -> list[tuple[Member, Reply]]:
     """Return the answers of those who are in the group, the first given first."""
-    roster = {each.person.id: each for each in member_rows.roster(session, sig.id)}
-    given = rows.of_meeting(session, meeting.id)
+    roster = {each.person.id: each for each in work.roster()}
+    given = rows.of_meeting(work.session, meeting.id)
     return [(roster[e.person_id], e) for e in given if e.person_id in roster]
 
 
@@ -151,8 +135,8 @@ def _forecast(sig: Sig, seats: Seats, given: list[tuple[Member, Reply]]) -> Fore
 
 
 def _replies(work: Asked, meeting: Meeting) -> Replies:
-    session, sig, may_see = work.session, work.sig, work.may(Permission.READ_RSVP)
-    seats, given = seats_of(session, sig), _given(session, sig, meeting)
+    may_see = work.may(Permission.READ_RSVP)
+    seats, given = seats_of(work), _given(work, meeting)
     own = next((each for _, each in given if each.person_id == work.actor_id), None)
     known = seats.clusters if may_see else ()
     names: dict[int | None, str] = {each.id: each.name for each in known}
@@ -171,8 +155,8 @@ def _replies(work: Asked, meeting: Meeting) -> Replies:
     others = (e for member, e in given if member.place.role not in CLUSTER_VOICES)
     return Replies(
         meeting=meeting,
-        forecast=_forecast(sig, seats, given),
-        names={each.key: seats.lineage.name(each.key) for each in known},
+        forecast=_forecast(work.sig, seats, given),
+        names=seats.names if may_see else {},
         own=own.answer if own else None,
         own_represented_by=own.represented_by if own else "",
         guests=tuple(guests) if may_see else (),

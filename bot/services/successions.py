@@ -35,7 +35,7 @@ from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import networks as network_rows
-from storage import outbox
+from storage import outbox, sigs
 from storage import successions as rows
 from storage.database import alone
 from storage.practices.indexing import reindex
@@ -56,8 +56,7 @@ class Choices:
 @reads(Permission.MERGE_CLUSTERS)
 def choices(work: Asked) -> Choices:
     """Return what the form offers."""
-    clusters = cluster_rows.active(work.session, work.sig.id)
-    return Choices(clusters=clusters, today=work.today)
+    return Choices(clusters=work.active_clusters(), today=work.today)
 
 
 @reads(Permission.MERGE_CLUSTERS)
@@ -74,8 +73,8 @@ def commit(work: Asked, *, plan: Plan, nonce: str, digest: str) -> Succession | 
     since, nothing is done and the new preview is returned.
     """
     alone(work.session)  # two people may do this at once, and names must stay free
-    rows.lock(work.session, work.sig.id)
-    if known := rows.by_nonce(work.session, work.sig.id, nonce):
+    sigs.lock_gently(work.session, work.sig.id)
+    if known := rows.first(work.session, work.sig.id, nonce=nonce):
         return known
     plan = tidied(plan)
     parties, seen = _look(work, plan)
@@ -91,7 +90,7 @@ def commit(work: Asked, *, plan: Plan, nonce: str, digest: str) -> Succession | 
 def undo(work: Asked, *, succession_id: int) -> Succession:
     """Take a succession back as if it had never been; again changes nothing."""
     alone(work.session)  # a name that comes back must be free
-    rows.lock(work.session, work.sig.id)
+    sigs.lock_gently(work.session, work.sig.id)
     known = rows.get(work.session, work.sig.id, succession_id)
     if known.undone_at is not None:
         return known
@@ -138,10 +137,7 @@ def for_message(work: Work, message: Message) -> Succession | None:
 def _look(work: Asked, plan: Plan) -> tuple[Parties, Preview]:
     """Check a plan and find out what it would change."""
     session, sig_id = work.session, work.sig.id
-    lineage, known = (
-        rows.lineage(session, sig_id),
-        cluster_rows.clusters(session, sig_id),
-    )
+    lineage, known = rows.lineage(session, sig_id), work.clusters()
     parties = check(plan, known, lineage, today=work.today)
     old = parties.predecessors
     names = {each.slug: each.name for each in network_rows.networks(session, sig_id)}
@@ -208,8 +204,7 @@ def _obstacle(work: Asked, succession: Succession, lineage: Lineage) -> str:
     if not rows.is_made_here(work.session, succession.id):
         return IMPORTED
     found = rows.dependents(work.session, succession, lineage=lineage)
-    known = cluster_rows.clusters(work.session, work.sig.id)
-    return why_not(found) or name_problem(succession, known)
+    return why_not(found) or name_problem(succession, work.clusters())
 
 
 def _key(made: Succession, kind: MessageKind) -> str:
@@ -220,7 +215,6 @@ def _key(made: Succession, kind: MessageKind) -> str:
 def _follow(work: Asked, made: Succession, kind: MessageKind, verb: str) -> None:
     """Bring in step what depends on clusters, and tell the channel once."""
     reindex(work.session, work.sig.id)
-    replan(work.session, work.sig, work.now)
+    replan(work)
     work.log(verb, "succession", made.id)
-    until = work.now + _USEFUL
-    work.send(kind, made.id, to=work.sig.channel_id, key=_key(made, kind), until=until)
+    work.announce(kind, made.id, key=_key(made, kind), until=_USEFUL)

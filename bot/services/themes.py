@@ -13,7 +13,6 @@ from bot.domain.registers.themes import ThemeCard, ThemeUse
 from bot.domain.registers.typed import Typed, Values, read_form
 from bot.services.registers import Register, added_before
 from bot.services.work import Asked, reads, saves
-from storage import inbound
 from storage import themes as rows
 from storage.database import alone
 from storage.practices.indexing import reindex
@@ -34,7 +33,7 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Theme:
     form, session, sig_id = Typed(typed), work.session, work.sig.id
     new = read_form(form, rules.BLANK)
     known = rows.all_themes(session, sig_id)
-    if not inbound.first_time(session, f"theme:{sig_id}:{nonce}", work.now):
+    if not work.is_first("theme", nonce):
         return added_before("theme", new.label, known, field="label")
     _check_name(form, new, known)
     slug = names.slug(new.label, _SLUG, between="_") or "theme"

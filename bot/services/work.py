@@ -1,6 +1,6 @@
 """What a use case works with: an open transaction, who asked, and when."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
@@ -19,16 +19,21 @@ from typing import (
 from sqlmodel import Session
 
 from bot.domain.clock import Clock
+from bot.domain.clusters import Cluster
+from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission, may, require
+from bot.domain.permissions import Permission, Role, may, require
 from bot.domain.sigs import Person, Sig
 from bot.services.callers import Caller, require_access, require_permission, today
-from storage import audit, outbox
+from storage import audit, clusters, inbound, members, outbox
 from storage.database import Database
+from storage.directory import Directory, directory
 
 P = ParamSpec("P")
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
+# After three days an announcement or a thank-you is no news any more.
+NEWS = timedelta(days=3)
 
 
 class _How(TypedDict, total=False):
@@ -67,6 +72,31 @@ class Work:
     def clock(self) -> datetime:
         """Return the moment of this work, for rules that ask a clock."""
         return self.now
+
+    def roster(self) -> tuple[Member, ...]:
+        """Return everybody who has a place in the group, first come first."""
+        return members.roster(self.session, self.sig.id)
+
+    def people_with(self, roles: Collection[Role]) -> tuple[Person, ...]:
+        """Return the active people who have one of these roles."""
+        return members.members_with(self.session, self.sig.id, roles)
+
+    def clusters(self) -> tuple[Cluster, ...]:
+        """Return the group's clusters, also former ones."""
+        return clusters.clusters(self.session, self.sig.id)
+
+    def active_clusters(self) -> tuple[Cluster, ...]:
+        """Return those that still exist under their name."""
+        return clusters.active(self.session, self.sig.id)
+
+    def directory(self) -> Directory:
+        """Return the keys and printed names of the group's people and clusters."""
+        return directory(self.session, self.sig.id)
+
+    def is_first(self, kind: str, nonce: str) -> bool:
+        """Note a form of the group, and say that it was not sent before."""
+        key = f"{kind}:{self.sig.id}:{nonce}"
+        return inbound.first_time(self.session, key, self.now)
 
     def log(self, verb: str, kind: str, record_id: int) -> None:
         """Note in the audit trail what was done to a record."""
@@ -109,6 +139,11 @@ class Work:
     def announce(self, kind: MessageKind, about: int, **how: Unpack[_How]) -> Message:
         """Send one to the group's channel."""
         return self.send(kind, about, to=self.sig.channel_id, **how)
+
+    def say(self, kind: MessageKind, about: int, **how: Unpack[_How]) -> None:
+        """Do the same with what is news, and of use for some days."""
+        how["until"] = NEWS
+        self.announce(kind, about, **how)
 
     def tell(
         self, person: Person, kind: MessageKind, about: int, **how: Unpack[_How]

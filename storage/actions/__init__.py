@@ -9,12 +9,12 @@ from sqlmodel import Session, col, select
 
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.errors import InvalidInputError
-from bot.domain.references import Kind, label
+from bot.domain.references import Kind
 from storage.conditions import Not
 from storage.directory import Directory, directory
 from storage.mapping import record_of, values_of
 from storage.meetings import decision_ids, meeting_ids, practice_ids
-from storage.queries import Query, column, columns, only, pairs, through
+from storage.queries import Query, Records, column, columns, pairs, through
 from storage.sigs import next_number
 from storage.statements import (
     advance,
@@ -91,16 +91,9 @@ def all_actions(
     )
 
 
-def find(
-    session: Session, sig_id: int, number: int, *, who: Directory | None = None
-) -> ActionItem:
-    """Return an action item.
-
-    Raises:
-        NotFoundError: the group has none with this number.
-    """
-    missing = f"There is no action {label(Kind.ACTION, number)}. See /action list all."
-    return only(all_actions(session, sig_id, who=who, number=number), missing)
+_NONE = "There is no action A-{}. See /action list all."
+_KEPT = Records(ActionItemRow, all_actions, _NONE, key="number")
+find, first = _KEPT.get, _KEPT.first
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
@@ -108,15 +101,9 @@ def lock(session: Session, sig_id: int, number: int) -> None:
     lock_rows(session, ActionItemRow, sig_id=sig_id, number=number)
 
 
-def by_id(session: Session, sig_id: int, action_id: int) -> ActionItem | None:
-    """Return an action item of the group, for messages that know only its id."""
-    return next(iter(all_actions(session, sig_id, id=action_id)), None)
-
-
 def by_source(session: Session, sig_id: int, source: str) -> ActionItem | None:
     """Return the action item that was made of this before."""
-    stored = _source_in(sig_id, source)
-    return next(iter(all_actions(session, sig_id, source=stored)), None)
+    return first(session, sig_id, source=_source_in(sig_id, source))
 
 
 def _source_in(sig_id: int, source: str) -> str:
@@ -142,14 +129,6 @@ def unowned(session: Session, sig_id: int) -> frozenset[int]:
     nobody = {"owner_person_id": None, "owner_cluster_id": None}
     where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}
     return frozenset(column(session, ActionItemRow.number, **where))
-
-
-def of_meeting(
-    session: Session, sig_id: int, number: int
-) -> tuple[tuple[int, ActionItem], ...]:
-    """Return what is to be done since a meeting, each with its id."""
-    found = all_actions(session, sig_id, meeting=number)
-    return tuple((each.id, each) for each in found)
 
 
 def section_ids(session: Session, sig_id: int) -> dict[str, int]:
@@ -183,7 +162,7 @@ def add(
     values["source"] = _source_in(sig_id, source) if source else None
     action_id = insert_row(session, ActionItemRow, sig_id=sig_id, **values)
     _write_co_owners(session, action_id, action, who)
-    return find(session, sig_id, number, who=who)
+    return all_actions(session, sig_id, who=who, number=number)[0]
 
 
 def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
@@ -201,7 +180,7 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
     )
     advance(session, ActionItemRow, action, stale=stale, **values)
     _write_co_owners(session, action.id, action, who)
-    return find(session, sig_id, action.number, who=who)
+    return all_actions(session, sig_id, who=who, id=action.id)[0]
 
 
 def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:

@@ -21,7 +21,6 @@ from storage import (
     networks,
     schemes,
     sigs,
-    sources,
     successions,
     themes,
 )
@@ -55,7 +54,7 @@ def load(session: Session, sig_id: int) -> Document:
     rows = Rows(session, sig_id)
     sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
     listed: dict[str, Sequence[Any]] = {
-        "sources": sources.sources(session, sig_id),
+        "sources": clusters.sources(session, sig_id),
         "themes": themes.all_themes(session, sig_id),
         "networks": [
             rows.record(NetworkRecord, each)

@@ -23,6 +23,7 @@ from storage.conditions import Not
 from storage.exchange.rows import Rows
 from storage.mapping import values_of
 from storage.practices.loading import load
+from storage.registers import ids_of
 from storage.statements import add_links
 from storage.tables import (
     CallAnswerRow,
@@ -37,7 +38,6 @@ from storage.tables import (
     RecommendationRoundRow,
     RecommendationRow,
 )
-from storage.vocabulary import ids_of
 
 _PRINTED = {PracticeStatus.ACCEPTED, PracticeStatus.PUBLISHED}
 

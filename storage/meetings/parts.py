@@ -15,9 +15,10 @@ from storage.tables import (
     AttendanceRow,
     DecisionRow,
     MeetingRow,
+    RecommendationRow,
 )
 
-R = TypeVar("R", MeetingRow, DecisionRow)
+R = TypeVar("R", MeetingRow, DecisionRow, RecommendationRow)
 
 
 def write_numbered(

@@ -13,14 +13,15 @@ from bot.domain.outbox import Message, MessageKind, MessageState
 from storage import clusters, outbox
 from storage.conditions import After
 from storage.mapping import record_of, values_of
-from storage.queries import Query, column, columns, only, pairs
-from storage.statements import advance, insert_record, lock_rows, update_rows
+from storage.queries import Query, Records, column, columns, pairs
+from storage.statements import advance, insert_record, update_rows
 from storage.tables import MeetingRow, MeetingSeriesRow
 
 _STALE = (
     "This series was changed by somebody else in the meantime. "
     "Look at it with /meeting list, then change it again."
 )
+_NONE = "There is no such series of meetings in this group."
 _SERIES = Query(Series, MeetingSeriesRow)
 
 
@@ -37,20 +38,8 @@ def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
     return tuple(record_of(Series, row, regions=regions) for row in rows)
 
 
-def find(session: Session, sig_id: int, **where: Any) -> Series | None:
-    """Return a series of the group: by its ``id``, or the ``source`` it came from."""
-    return next(iter(of_group(session, sig_id, **where)), None)
-
-
-def lock(session: Session, sig_id: int, series_id: int) -> Series:
-    """Return a series that nobody else goes on with until the commit.
-
-    Raises:
-        NotFoundError: the group has no such series.
-    """
-    lock_rows(session, MeetingSeriesRow, sig_id=sig_id, id=series_id)
-    found = of_group(session, sig_id, id=series_id)
-    return only(found, "There is no such series of meetings in this group.")
+_KEPT = Records(MeetingSeriesRow, of_group, _NONE)
+find, lock = _KEPT.first, _KEPT.lock
 
 
 def change(session: Session, series: Series) -> None:

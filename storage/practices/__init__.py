@@ -7,7 +7,6 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.errors import NotFoundError as NotFoundError
 from bot.domain.errors import StaleVersionError
 from bot.domain.practices.practice import Practice, PracticeStatus, PublicationConsent
 from bot.domain.practices.values import FIELDS, PracticeContent
@@ -29,9 +28,6 @@ from storage.statements import (
     put,
     revise_rows,
     update_rows,
-)
-from storage.statements import (
-    insert_row as insert_row,
 )
 from storage.tables import (
     ConsentRow,

@@ -2,12 +2,11 @@
 
 from storage.successions.loading import (
     all_successions,
-    by_nonce,
     dependents,
+    first,
     get,
     is_made_here,
     lineage,
-    lock,
     stock,
 )
 from storage.successions.moving import add, move, restore

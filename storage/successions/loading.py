@@ -20,7 +20,7 @@ from storage.conditions import Not
 from storage.directory import CLUSTERS, KEY, NAME
 from storage.mapping import record_of
 from storage.members import MEMBERS
-from storage.queries import Query, column, only, through
+from storage.queries import Query, Records, column, through
 from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
@@ -38,7 +38,6 @@ from storage.tables import (
     RecommendationPositionRow,
     RecommendationRow,
     SectionRow,
-    SigRow,
     SuccessionPartRow,
     SuccessionRow,
 )
@@ -89,34 +88,20 @@ def lineage(session: Session, sig_id: int) -> Lineage:
     return Lineage(all_successions(session, sig_id), names)
 
 
-def get(session: Session, sig_id: int, succession_id: int) -> Succession:
-    """Return a succession, also one that was taken back.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    found = _load(session, sig_id, id=succession_id)
-    return only(found, "There is no such change of clusters in this group.")
+def _load(session: Session, sig_id: int, **where: Any) -> tuple[Succession, ...]:
+    rows = _SUCCESSIONS.rows(session, sig_id=sig_id, **where)
+    parts = PARTS.by(session, "succession_id", succession_id=[row.id for row in rows])
+    return tuple(record_of(Succession, row, parts=parts[row.id]) for row in rows)
 
 
-def by_nonce(session: Session, sig_id: int, nonce: str) -> Succession | None:
-    """Return the succession that a form has made already."""
-    return next(iter(_load(session, sig_id, nonce=nonce)), None)
+_NONE = "There is no such change of clusters in this group."
+_KEPT = Records(SuccessionRow, _load, _NONE)
+get, first = _KEPT.get, _KEPT.first
 
 
 def is_made_here(session: Session, succession_id: int) -> bool:
     """Whether it is known what a succession moved: one of a file moved nothing."""
     return bool(column(session, SuccessionRow.id, id=succession_id, moved=Not(None)))
-
-
-def lock(session: Session, sig_id: int) -> None:
-    """Let nobody else change the clusters of this group before the commit.
-
-    The weaker of PostgreSQL's two locks, so that nobody who only adds something to
-    the group has to wait.
-    """
-    query = select(SigRow.id).where(SigRow.id == sig_id)
-    session.exec(query.with_for_update(key_share=True)).one()
 
 
 def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> Stock:
@@ -131,12 +116,6 @@ def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> Stock:
         actions=_ACTIONS.all(session, owner_cluster_id=cluster_ids, status=OPEN),
         sections=_SECTIONS.all(session, owner_cluster_id=cluster_ids),
     )
-
-
-def _load(session: Session, sig_id: int, **where: Any) -> tuple[Succession, ...]:
-    rows = _SUCCESSIONS.rows(session, sig_id=sig_id, **where)
-    parts = PARTS.by(session, "succession_id", succession_id=[row.id for row in rows])
-    return tuple(record_of(Succession, row, parts=parts[row.id]) for row in rows)
 
 
 @dataclass(frozen=True, slots=True)

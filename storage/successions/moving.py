@@ -35,15 +35,10 @@ from storage.tables.columns import Json
 
 
 def add(
-    session: Session,
-    sig_id: int,
-    succession: Succession,
-    *,
-    moved: Json | None = None,
-    extra: Mapping[str, Any] | None = None,
+    session: Session, sig_id: int, succession: Succession, *, moved: Json | None = None
 ) -> Succession:
     """Store a succession; the clusters that it ends are no longer active."""
-    more = {"sig_id": sig_id, "moved": moved, "extra": dict(extra or {}) or None}
+    more = {"sig_id": sig_id, "moved": moved}
     new_id = insert_record(session, SuccessionRow, succession, **more)
     ids = {row.key: row.id for row in CLUSTERS.rows(session, sig_id=sig_id)}
     for part in succession.parts:

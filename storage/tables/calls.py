@@ -7,27 +7,25 @@ import sqlalchemy as sa
 from bot.domain.privacy import Use
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
+    Versioned,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Author, Kept, Made, Said
 
 
-class CallRow(Table, table=True):
+class CallRow(Table, OfGroup, Versioned, table=True):
     """A question to all clusters, or a theme about which practices are looked for.
 
     The same form (``nonce``) twice is one.
     """
 
-    __tablename__ = "call"
     __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     nonce: Made[str]
     text: Said[str]
     opened_at: datetime
@@ -35,14 +33,12 @@ class CallRow(Table, table=True):
     is_for_practices: bool = False
     is_withdrawn: bool = False
     author_id: Author = mention("person.id")
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
 class CallAnswerRow(Table, table=True):
     """What a cluster said last, and who said it."""
 
-    __tablename__ = "call_answer"
     __kept__ = Kept(Use.GROUP, "answers for the cluster")
 
     call_id: int = parent("call.id", primary_key=True)
@@ -56,7 +52,6 @@ class CallAnswerRow(Table, table=True):
 class CallPracticeRow(Table, table=True):
     """A practice that came of a call."""
 
-    __tablename__ = "call_practice"
     __kept__ = Kept(Use.GROUP)
 
     call_id: int = parent("call.id", primary_key=True)

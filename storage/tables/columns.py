@@ -6,6 +6,7 @@ from typing import Any, ClassVar
 
 import sqlalchemy as sa
 from pydantic import create_model
+from pydantic.alias_generators import to_snake
 from sqlalchemy.engine.default import DefaultExecutionContext
 from sqlalchemy.orm import registry
 from sqlmodel import Field, SQLModel
@@ -51,7 +52,10 @@ def _now(context: DefaultExecutionContext) -> datetime:
 class Table(
     SQLModel, registry=registry(metadata=sa.MetaData(naming_convention=_NAMES))
 ):
-    """A table whose rows know when they were made and last changed."""
+    """A table whose rows know when they were made and last changed.
+
+    ``CallAnswerRow`` is the table ``call_answer``, unless it says otherwise.
+    """
 
     __kept__: ClassVar[Kept]
     model_config = {"defer_build": True}  # rows are never validated
@@ -61,18 +65,40 @@ class Table(
         default=None, sa_column_kwargs={"default": _now, "onupdate": _now}
     )
 
+    def __init_subclass__(cls, **options: Any) -> None:
+        if "__tablename__" not in vars(cls):
+            cls.__tablename__ = to_snake(cls.__name__.removesuffix("Row"))
+        super().__init_subclass__(**options)
 
-def primary_key() -> Any:
-    """Return a field for an id that the database assigns."""
-    return Field(default=None, primary_key=True)
+
+class WithId(SQLModel):
+    """The id that the database assigns."""
+
+    model_config = Table.model_config
+
+    id: int = Field(default=None, primary_key=True)
 
 
-def enum_type(kind: type[StrEnum], column: str) -> Any:
-    """Return a column type that stores the values of ``kind`` and checks them.
+class OfGroup(WithId):
+    """That, and the group with which the row goes."""
+
+    sig_id: int = Field(foreign_key="sig.id", ondelete="CASCADE")
+
+
+class Versioned(SQLModel):
+    """The number that each change raises, so that none overwrites another unseen."""
+
+    model_config = Table.model_config
+
+    version: int = 1
+
+
+def choice(kind: type[StrEnum], column: str, **options: Any) -> Any:
+    """Return a field that stores the values of ``kind`` and checks them.
 
     A CHECK and not PostgreSQL's own enum type: both databases then say the same.
     """
-    return sa.Enum(
+    stored: Any = sa.Enum(
         kind,
         values_callable=lambda members: [member.value for member in members],
         native_enum=False,
@@ -81,6 +107,7 @@ def enum_type(kind: type[StrEnum], column: str) -> Any:
         length=30,
         name=column,
     )
+    return Field(sa_type=stored, **options)
 
 
 def json_field(*, default: Any = None) -> Any:
@@ -110,8 +137,8 @@ def columns_of(record: type[Any]) -> Any:
         name, may_lack = each.attribute, each.default is None
         default = ... if each.is_needed else each.default
         if isinstance(each.kind, Choice):
-            stored = enum_type(each.kind.of, name)
-            made[name] = Any, Field(default, sa_type=stored, nullable=may_lack)
+            stored = choice(each.kind.of, name, default=default, nullable=may_lack)
+            made[name] = Any, stored
         elif holds := _HOLDS.get(type(each.kind)):
             made[name] = holds, Field(default, nullable=may_lack)
     return create_model(f"{record.__name__}Columns", __base__=SQLModel, **made)

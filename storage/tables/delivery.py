@@ -10,18 +10,18 @@ from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
     Table,
-    enum_type,
+    WithId,
+    choice,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Kept, Made, Said, Secret
 
 _UNSENT = sa.text("state IN ('pending', 'claimed')")
 
 
-class OutboxRow(Table, table=True):
+class OutboxRow(Table, WithId, table=True):
     """One message to Slack.
 
     The index covers only what is still to be sent, so looking for due rows costs the
@@ -31,7 +31,6 @@ class OutboxRow(Table, table=True):
     that ``thread_key`` names; ``retry_at`` is when Slack wants to be asked again.
     """
 
-    __tablename__ = "outbox"
     __kept__ = Kept(
         Use.RUNNING,
         "notes of messages sent",
@@ -51,7 +50,6 @@ class OutboxRow(Table, table=True):
         sa.Index(None, "object_id", "kind"),
     )
 
-    id: int = primary_key()
     key: Made[str] = Field(unique=True)
     kind: Made[str]
     sig_id: int | None = parent("sig.id", default=None)
@@ -62,7 +60,7 @@ class OutboxRow(Table, table=True):
     thread_ts: Made[str | None] = None
     thread_key: Made[str | None] = None
     retry_at: datetime | None = None
-    state: MessageState = Field(sa_type=enum_type(MessageState, "state"))
+    state: MessageState = choice(MessageState, "state")
     attempts: int = 0
     uncertain: bool = False
     first_tried_at: datetime | None = None
@@ -77,7 +75,6 @@ class OutboxRow(Table, table=True):
 class InboundRow(Table, table=True):
     """Something Slack may send again: its key, so that the second time is known."""
 
-    __tablename__ = "inbound"
     __kept__ = Kept(Use.RUNNING)
 
     key: Made[str] = Field(primary_key=True)
@@ -93,7 +90,6 @@ class HomeTabRow(Table, table=True):
     is Slack's for the view, ``fingerprint`` ours for what is in it.
     """
 
-    __tablename__ = "home_tab"
     __kept__ = Kept(Use.RUNNING, "own settings")
 
     person_id: int = parent("person.id", primary_key=True)
@@ -109,7 +105,6 @@ class HomeTabRow(Table, table=True):
 class DigestPauseRow(Table, table=True):
     """Somebody gets no weekly summary of a group: until a day, or at all (no day)."""
 
-    __tablename__ = "digest_pause"
     __kept__ = Kept(Use.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
@@ -124,7 +119,6 @@ class UnsentFormRow(Table, table=True):
     sent: what Slack delivers late is then known to be over.
     """
 
-    __tablename__ = "unsent_form"
     __kept__ = Kept(Use.PAPER, "unsent texts")
 
     person_id: int = parent("person.id", primary_key=True)
@@ -142,7 +136,6 @@ class MailboxRow(Table, table=True):
     invitations.
     """
 
-    __tablename__ = "mailbox"
     __kept__ = Kept(Use.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)
@@ -154,7 +147,6 @@ class MailboxRow(Table, table=True):
 class GroupPageRow(Table, table=True):
     """The canvas that is kept true; ``fingerprint`` stands for what it says."""
 
-    __tablename__ = "group_page"
     __kept__ = Kept(Use.RUNNING)
 
     sig_id: int = parent("sig.id", primary_key=True)
@@ -169,7 +161,6 @@ class InstallationRow(Table, table=True):
     Whoever moves ``due_at`` ahead has the turn to check and renew them.
     """
 
-    __tablename__ = "installation"
     __kept__ = Kept(Use.RUNNING)
 
     team_id: Made[str] = Field(primary_key=True)
@@ -181,11 +172,9 @@ class InstallationRow(Table, table=True):
     removed_at: datetime | None = None
 
 
-class PulseRow(Table, table=True):
+class PulseRow(Table, WithId, table=True):
     """When any process was last able to work; there is one row."""
 
-    __tablename__ = "pulse"
     __kept__ = Kept(Use.RUNNING)
 
-    id: int = primary_key()
     ready_at: datetime

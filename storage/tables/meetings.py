@@ -18,17 +18,19 @@ from bot.domain.polls import PollAnswer, PollState
 from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
-    enum_type,
+    Versioned,
+    WithId,
+    choice,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Author, Kept, Made, Said, Secret
 
 
-class MeetingRow(Table, table=True):
+class MeetingRow(Table, OfGroup, Versioned, table=True):
     """A meeting; ``starts_local`` in ``zone`` is the truth, ``starts_at`` derived.
 
     ``occurs_on`` is the day on which its series put it, also after it was moved
@@ -36,7 +38,6 @@ class MeetingRow(Table, table=True):
     ``thread_channel_id`` and ``thread_ts`` name the message under which it is held.
     """
 
-    __tablename__ = "meeting"
     __kept__ = Kept(Use.MEETINGS)
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
@@ -44,8 +45,6 @@ class MeetingRow(Table, table=True):
         sa.UniqueConstraint("series_id", "occurs_on"),
     )
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     number: int
     key: Made[str | None] = None
     title: Said[str]
@@ -54,10 +53,8 @@ class MeetingRow(Table, table=True):
     starts_at: datetime = Field(index=True)
     duration_minutes: int
     mode: Made[str]
-    status: MeetingStatus = Field(sa_type=enum_type(MeetingStatus, "status"))
-    minutes_status: MinutesStatus = Field(
-        sa_type=enum_type(MinutesStatus, "minutes_status")
-    )
+    status: MeetingStatus = choice(MeetingStatus, "status")
+    minutes_status: MinutesStatus = choice(MinutesStatus, "minutes_status")
     note: Said[str | None] = None
     moved_from: date | None = None
     series_id: int | None = mention("meeting_series.id")
@@ -72,17 +69,14 @@ class MeetingRow(Table, table=True):
     guests: Said[list[str]] = json_field(default=())
     thread_channel_id: Made[str | None] = None
     thread_ts: Made[str | None] = None
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
-class AgendaItemRow(Table, table=True):
+class AgendaItemRow(Table, WithId, Versioned, table=True):
     """One point of an agenda; ``carried_from_id`` is where it was not finished."""
 
-    __tablename__ = "agenda_item"
     __kept__ = Kept(Use.MEETINGS, "agenda points")
 
-    id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     position: int
     kind: Made[str]
@@ -92,18 +86,14 @@ class AgendaItemRow(Table, table=True):
     presenter_cluster_id: int | None = mention("cluster.id")
     practice_id: int | None = mention("practice.id")
     network_id: int | None = mention("network.id")
-    state: AgendaState = Field(
-        default=AgendaState.ACCEPTED, sa_type=enum_type(AgendaState, "state")
-    )
+    state: AgendaState = choice(AgendaState, "state", default=AgendaState.ACCEPTED)
     proposed_by: Author = mention("person.id")
     carried_from_id: int | None = mention("agenda_item.id")
-    version: int = 1
 
 
-class AttendanceRow(Table, table=True):
+class AttendanceRow(Table, WithId, table=True):
     """A cluster or an external person was there, sent apologies, or was absent."""
 
-    __tablename__ = "attendance"
     __kept__ = Kept(Use.MEETINGS, "attendance as a guest")
     __table_args__ = (
         sa.UniqueConstraint("meeting_id", "cluster_id"),
@@ -111,7 +101,6 @@ class AttendanceRow(Table, table=True):
         sa.CheckConstraint("state IN ('present', 'apologies', 'absent')", name="state"),
     )
 
-    id: int = primary_key()
     meeting_id: int = parent("meeting.id")
     cluster_id: int | None = parent("cluster.id", default=None)
     person_id: int | None = parent("person.id", default=None)
@@ -125,7 +114,6 @@ class RsvpRow(Table, table=True):
     ``represented_by`` is who comes for them, in their own words.
     """
 
-    __tablename__ = "rsvp"
     __kept__ = Kept(
         Use.MEETINGS,
         "answers to invitations",
@@ -136,37 +124,32 @@ class RsvpRow(Table, table=True):
     meeting_id: int = parent("meeting.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     cluster_id: int | None = mention("cluster.id")
-    answer: Rsvp = Field(sa_type=enum_type(Rsvp, "answer"))
+    answer: Rsvp = choice(Rsvp, "answer")
     represented_by: Said[str] = ""
 
 
-class MeetingNoteRow(Table, table=True):
+class MeetingNoteRow(Table, WithId, Versioned, table=True):
     """Something said in a meeting; ``source`` is unique for what Slack repeats."""
 
-    __tablename__ = "meeting_note"
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
-    id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
     text: Said[str]
     author_id: Author = mention("person.id")
     source: Made[str | None] = Field(default=None, unique=True)
-    version: int = 1
 
 
-class MinutesRow(Table, table=True):
+class MinutesRow(Table, WithId, table=True):
     """One version of a meeting's minutes; never changed.
 
     ``takes_in`` are the newest ids of notes, decisions and actions that its author saw.
     """
 
-    __tablename__ = "minutes"
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
     __table_args__ = (sa.UniqueConstraint("meeting_id", "revision"),)
 
-    id: int = primary_key()
     meeting_id: int = parent("meeting.id")
     revision: int
     body: Said[str]
@@ -176,13 +159,11 @@ class MinutesRow(Table, table=True):
     takes_in: Made[Json] = json_field(default={})
 
 
-class MinutesAnswerRow(Table, table=True):
+class MinutesAnswerRow(Table, WithId, table=True):
     """What somebody says about circulated minutes: a correction, or no text: right."""
 
-    __tablename__ = "minutes_answer"
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
-    id: int = primary_key()
     meeting_id: int = parent("meeting.id", index=True)
     revision: int
     person_id: Author = mention("person.id")
@@ -194,7 +175,6 @@ class MinutesAnswerRow(Table, table=True):
 class MinutesApprovalRow(Table, table=True):
     """Which version of the minutes was approved, when, and in which meeting."""
 
-    __tablename__ = "minutes_approval"
     __kept__ = Kept(Use.MEETINGS, "notes and minutes")
 
     meeting_id: int = parent("meeting.id", primary_key=True)
@@ -204,22 +184,19 @@ class MinutesApprovalRow(Table, table=True):
     person_id: int | None = mention("person.id")
 
 
-class DecisionRow(Table, table=True):
+class DecisionRow(Table, OfGroup, Versioned, table=True):
     """What the group decided, in a meeting or by written procedure.
 
     ``due_at`` is when a written procedure ends; ``decided_on`` a date of the group's
     home zone. ``quorum_met`` is None where no quorum was counted.
     """
 
-    __tablename__ = "decision"
     __kept__ = Kept(Use.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
     )
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     meeting_id: int | None = parent("meeting.id", default=None, index=True)
     agenda_item_id: int | None = mention("agenda_item.id")
     position: int
@@ -227,7 +204,7 @@ class DecisionRow(Table, table=True):
     key: Made[str | None] = None
     text: Said[str]
     kind: Made[str]
-    status: DecisionStatus = Field(sa_type=enum_type(DecisionStatus, "status"))
+    status: DecisionStatus = choice(DecisionStatus, "status")
     votes_for: int | None = None
     votes_against: int | None = None
     votes_abstain: int | None = None
@@ -238,14 +215,12 @@ class DecisionRow(Table, table=True):
     quorum_met: bool | None = None
     author_id: int | None = mention("person.id")
     source: Made[str | None] = Field(default=None, unique=True)
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
 class BallotRow(Table, table=True):
     """How one cluster voted on a decision: the last word of any of its people."""
 
-    __tablename__ = "ballot"
     __kept__ = Kept(Use.MEETINGS, "decisions and votes")
     __table_args__ = (
         sa.CheckConstraint("choice IN ('for', 'against', 'abstain')", name="choice"),
@@ -257,7 +232,7 @@ class BallotRow(Table, table=True):
     person_id: Author = mention("person.id")
 
 
-class MeetingSeriesRow(Table, table=True):
+class MeetingSeriesRow(Table, WithId, Versioned, table=True):
     """A rule for meetings in the wall time of one zone.
 
     ``replaces_id`` is the series that this one goes on from after a change of "this
@@ -266,13 +241,11 @@ class MeetingSeriesRow(Table, table=True):
     is the usual ladder.
     """
 
-    __tablename__ = "meeting_series"
     __kept__ = Kept(Use.MEETINGS)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     title: Said[str]
-    cadence: Cadence = Field(sa_type=enum_type(Cadence, "cadence"))
+    cadence: Cadence = choice(Cadence, "cadence")
     every: int = 1
     weekday: int | None = None
     nth: int | None = None
@@ -287,26 +260,22 @@ class MeetingSeriesRow(Table, table=True):
     place: Said[str] = ""
     skip_months: Made[list[int]] = json_field(default=())
     holiday_countries: Made[list[str]] = json_field(default=())
-    on_holiday: OnHoliday = Field(sa_type=enum_type(OnHoliday, "on_holiday"))
+    on_holiday: OnHoliday = choice(OnHoliday, "on_holiday")
     ahead: int = 3
     reminder_minutes: Made[list[int] | None] = json_field()
     replaces_id: int | None = mention("meeting_series.id")
     source: Made[str | None] = Field(default=None, unique=True)
-    version: int = 1
 
 
-class PollRow(Table, table=True):
+class PollRow(Table, OfGroup, Versioned, table=True):
     """A poll for the date of a meeting; ``meeting_id`` is what came of it.
 
     ``source`` is unique for the form it came from.
     """
 
-    __tablename__ = "poll"
     __kept__ = Kept(Use.MEETINGS, "polls")
     __table_args__ = (sa.UniqueConstraint("sig_id", "number"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     number: int
     title: Said[str]
     zone: Made[str]
@@ -315,21 +284,18 @@ class PollRow(Table, table=True):
     join_url: Said[str] = ""
     place: Said[str] = ""
     deadline_at: datetime
-    state: PollState = Field(sa_type=enum_type(PollState, "state"))
+    state: PollState = choice(PollState, "state")
     author_id: int | None = mention("person.id")
     meeting_id: int | None = mention("meeting.id")
     source: Made[str | None] = Field(default=None, unique=True)
-    version: int = 1
 
 
-class PollSlotRow(Table, table=True):
+class PollSlotRow(Table, WithId, table=True):
     """One time that a poll offers, in the poll's zone."""
 
-    __tablename__ = "poll_slot"
     __kept__ = Kept(Use.MEETINGS)
     __table_args__ = (sa.UniqueConstraint("poll_id", "starts_local"),)
 
-    id: int = primary_key()
     poll_id: int = parent("poll.id")
     position: int
     starts_local: NaiveDatetime
@@ -339,7 +305,6 @@ class PollSlotRow(Table, table=True):
 class PollAnswerRow(Table, table=True):
     """What one person said of one time."""
 
-    __tablename__ = "poll_answer"
     __kept__ = Kept(
         Use.MEETINGS,
         "answers to polls",
@@ -350,13 +315,12 @@ class PollAnswerRow(Table, table=True):
     slot_id: int = parent("poll_slot.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     cluster_id: int | None = mention("cluster.id")
-    answer: PollAnswer = Field(sa_type=enum_type(PollAnswer, "answer"))
+    answer: PollAnswer = choice(PollAnswer, "answer")
 
 
 class CalendarFeedRow(Table, table=True):
     """The secret address of a person's calendar of one group, kept as its hash."""
 
-    __tablename__ = "calendar_feed"
     __kept__ = Kept(Use.RUNNING, "own settings")
 
     sig_id: int = parent("sig.id", primary_key=True)

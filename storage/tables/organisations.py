@@ -3,7 +3,6 @@
 from datetime import date, datetime
 
 import sqlalchemy as sa
-from sqlmodel import Field
 
 from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import OfferKind, OfferState
@@ -12,26 +11,25 @@ from bot.domain.schemes import Scheme
 from bot.domain.successions import SuccessionKind
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
+    Versioned,
+    WithId,
+    choice,
     columns_of,
-    enum_type,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Author, Kept, Made, Said
 
 
-class OrganisationRow(Table, table=True):
+class OrganisationRow(Table, OfGroup, Versioned, table=True):
     """A cluster organisation or the organisation of an external stakeholder."""
 
-    __tablename__ = "organisation"
     __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     key: Made[str]
     name: Said[str]
     name_original: Said[str | None] = None
@@ -45,20 +43,16 @@ class OrganisationRow(Table, table=True):
     city: Said[str | None] = None
     website: Said[str | None] = None
     legal_form: Said[str | None] = None
-    status: OrganisationStatus = Field(
-        default=OrganisationStatus.ACTIVE,
-        sa_type=enum_type(OrganisationStatus, "status"),
+    status: OrganisationStatus = choice(
+        OrganisationStatus, "status", default=OrganisationStatus.ACTIVE
     )
-    version: int = 1
 
 
-class ClusterRow(Table, table=True):
+class ClusterRow(Table, WithId, Versioned, table=True):
     """The profile of an organisation that is a member cluster."""
 
-    __tablename__ = "cluster"
     __kept__ = Kept(Use.GROUP)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     organisation_id: int = parent("organisation.id", unique=True)
     scope: Made[str | None] = None
@@ -77,19 +71,15 @@ class ClusterRow(Table, table=True):
     hubs: Said[list[Json]] = json_field(default=())
     zone: Made[str | None] = None
     s3_priorities: Said[list[str]] = json_field(default=())
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
-class NetworkRow(Table, table=True):
+class NetworkRow(Table, OfGroup, Versioned, table=True):
     """A network, project or platform the group keeps relations with."""
 
-    __tablename__ = "network"
     __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     slug: Made[str]
     name: Said[str]
     kind: Made[str]
@@ -102,21 +92,16 @@ class NetworkRow(Table, table=True):
     last_contact_on: date | None = None
     next_step: Said[str | None] = None
     ended_on: date | None = None
-    version: int = 1
     position: int
     extra: Said[Json | None] = json_field()
 
 
-class SchemeRow(Table, columns_of(Scheme), table=True):  # type: ignore[misc]  # the record has the types
+class SchemeRow(Table, OfGroup, Versioned, columns_of(Scheme), table=True):  # type: ignore[misc]  # the record has the types
     """A funding scheme that members can apply to."""
 
-    __tablename__ = "scheme"
     __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
-    version: int = 1
     position: int
     extra: Said[Json | None] = json_field()
 
@@ -124,7 +109,6 @@ class SchemeRow(Table, columns_of(Scheme), table=True):  # type: ignore[misc]  #
 class ClusterNetworkRow(Table, table=True):
     """A cluster takes part in a network."""
 
-    __tablename__ = "cluster_network"
     __kept__ = Kept(Use.GROUP)
 
     cluster_id: int = parent("cluster.id", primary_key=True)
@@ -132,42 +116,35 @@ class ClusterNetworkRow(Table, table=True):
     position: int
 
 
-class ThemeRow(Table, table=True):
+class ThemeRow(Table, OfGroup, Versioned, table=True):
     """A subject of the group; one that was merged keeps its name and its successor.
 
     ``moved`` are the links that went to the successor, so that they can come back.
     """
 
-    __tablename__ = "theme"
     __kept__ = Kept(Use.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     slug: Made[str]
     label: Said[str]
     description: Said[str] = ""
     merged_into_id: int | None = mention("theme.id")
     moved: Made[Json | None] = json_field()
-    version: int = 1
     position: int
     extra: Said[Json | None] = json_field()
 
 
-class SuccessionRow(Table, table=True):
+class SuccessionRow(Table, OfGroup, Versioned, table=True):
     """A merger, split, renaming or replacement of clusters.
 
     ``moved`` holds what changed hands, so that it can be undone; one that came with a
     file moved nothing here. ``nonce`` makes a repeated submission the same change.
     """
 
-    __tablename__ = "succession"
     __kept__ = Kept(Use.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
-    kind: SuccessionKind = Field(sa_type=enum_type(SuccessionKind, "kind"))
+    kind: SuccessionKind = choice(SuccessionKind, "kind")
     effective_on: date
     note: Said[str] = ""
     nonce: Made[str]
@@ -175,23 +152,20 @@ class SuccessionRow(Table, table=True):
     made_at: datetime
     undone_at: datetime | None = None
     moved: Made[Json | None] = json_field()
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
-class SuccessionPartRow(Table, table=True):
+class SuccessionPartRow(Table, WithId, table=True):
     """One cluster that went up in another; old and new name as they were.
 
     The names stay when a cluster goes that a succession made and that was undone.
     """
 
-    __tablename__ = "succession_part"
     __kept__ = Kept(Use.GROUP)
     __table_args__ = (
         sa.UniqueConstraint("succession_id", "predecessor_id", "successor_id"),
     )
 
-    id: int = primary_key()
     succession_id: int = parent("succession.id")
     predecessor_id: int | None = mention("cluster.id", index=True)
     successor_id: int | None = mention("cluster.id", index=True)
@@ -199,17 +173,15 @@ class SuccessionPartRow(Table, table=True):
     successor_name: Said[str]
 
 
-class OfferRow(Table, table=True):
+class OfferRow(Table, WithId, Versioned, table=True):
     """What a cluster looks for or offers."""
 
-    __tablename__ = "offer"
     __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     nonce: Made[str]
-    kind: OfferKind = Field(sa_type=enum_type(OfferKind, "kind"))
+    kind: OfferKind = choice(OfferKind, "kind")
     cluster_id: int = parent("cluster.id", index=True)
     person_id: Author = mention("person.id", index=True)
     theme_id: int | None = mention("theme.id")
@@ -218,19 +190,16 @@ class OfferRow(Table, table=True):
     until: date
     stated_on: date
     may_print: bool = False
-    state: OfferState = Field(sa_type=enum_type(OfferState, "state"))
-    version: int = 1
+    state: OfferState = choice(OfferState, "state")
     extra: Said[Json | None] = json_field()
 
 
-class IntroductionRow(Table, table=True):
+class IntroductionRow(Table, WithId, Versioned, table=True):
     """A need and an offer that fit, who was asked, and what they said to it."""
 
-    __tablename__ = "introduction"
     __kept__ = Kept(Use.GROUP, "needs, offers and introductions")
     __table_args__ = (sa.UniqueConstraint("need_id", "offer_id"),)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     need_id: int = parent("offer.id")
     offer_id: int = parent("offer.id", index=True)
@@ -240,4 +209,3 @@ class IntroductionRow(Table, table=True):
     offer_answer: bool | None = None
     proposed_by: int | None = mention("person.id")
     introduced_at: datetime | None = None
-    version: int = 1

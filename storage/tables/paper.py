@@ -16,23 +16,23 @@ from bot.domain.whitepaper.conflicts import ConflictState, ImportState
 from bot.domain.whitepaper.roundtrip import Fate
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
-    enum_type,
+    Versioned,
+    WithId,
+    choice,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Author, Kept, Made, Said, Theirs
 
 
-class WhitePaperRow(Table, table=True):
+class WhitePaperRow(Table, WithId, Versioned, table=True):
     """The paper's own record; a group has one."""
 
-    __tablename__ = "white_paper"
     __kept__ = Kept(Use.PAPER)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", unique=True)
     key: Made[str | None] = None
     title: Said[str]
@@ -41,18 +41,16 @@ class WhitePaperRow(Table, table=True):
     licence: Made[str]
     status: Made[str]
     label: Made[str]
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
-class SectionRow(Table, table=True):
+class SectionRow(Table, WithId, Versioned, table=True):
     """One section; ``revision`` is the newest of its hand-written texts.
 
     ``template`` writes its generated part where its key does not say it. A section
     that was removed is kept with its texts.
     """
 
-    __tablename__ = "section"
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (
         sa.UniqueConstraint("paper_id", "key"),
@@ -61,33 +59,27 @@ class SectionRow(Table, table=True):
         ),
     )
 
-    id: int = primary_key()
     paper_id: int = parent("white_paper.id")
     key: Made[str]
     title: Said[str]
     position: int
-    mode: SectionMode = Field(sa_type=enum_type(SectionMode, "mode"))
+    mode: SectionMode = choice(SectionMode, "mode")
     owner_person_id: int | None = mention("person.id")
     owner_cluster_id: int | None = mention("cluster.id")
     due_on: date | None = None
     locked: bool = False
     revision: int = 1
-    version: int = 1
-    state: SectionState = Field(
-        default=SectionState.EMPTY, sa_type=enum_type(SectionState, "state")
-    )
+    state: SectionState = choice(SectionState, "state", default=SectionState.EMPTY)
     template: Made[str | None] = None
     removed_at: datetime | None = None
 
 
-class SectionRevisionRow(Table, table=True):
+class SectionRevisionRow(Table, WithId, table=True):
     """One hand-written text of a section, byte for byte; never changed."""
 
-    __tablename__ = "section_revision"
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("section_id", "revision"),)
 
-    id: int = primary_key()
     section_id: int = parent("section.id")
     revision: int
     body: Said[str]
@@ -96,39 +88,32 @@ class SectionRevisionRow(Table, table=True):
     reason: Said[str] = ""
 
 
-class EditionRow(Table, table=True):
+class EditionRow(Table, OfGroup, table=True):
     """One assembled draft, kept as it was; ``state`` is all that changes later.
 
     ``said`` is why it was withdrawn; ``settled_at`` when it was published or withdrawn.
     """
 
-    __tablename__ = "edition"
     __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("sig_id", "label"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     label: Made[str]
     as_of: date
     sha256: Made[str]
     fingerprint: Made[str]
     summary: Said[str]
     markdown: Said[str]
-    state: EditionState = Field(
-        default=EditionState.DRAFT, sa_type=enum_type(EditionState, "state")
-    )
+    state: EditionState = choice(EditionState, "state", default=EditionState.DRAFT)
     said: Said[str] = ""
     settled_at: datetime | None = None
 
 
-class EditionPictureRow(Table, table=True):
+class EditionPictureRow(Table, WithId, table=True):
     """A picture of an edition, byte for byte; never changed."""
 
-    __tablename__ = "edition_picture"
     __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("edition_id", "name"),)
 
-    id: int = primary_key()
     edition_id: int = parent("edition.id")
     position: int
     name: Made[str]
@@ -137,23 +122,20 @@ class EditionPictureRow(Table, table=True):
     sha256: Made[str]
 
 
-class ContributorCreditRow(Table, table=True):
+class ContributorCreditRow(Table, Versioned, table=True):
     """The roles that a person, or an editor, chose instead of the counted ones."""
 
-    __tablename__ = "contributor_credit"
     __kept__ = Kept(Use.PAPER, "credits")
 
     sig_id: int = parent("sig.id", primary_key=True)
     person_id: int = parent("person.id", primary_key=True, index=True)
     roles: Made[list[str]] = json_field(default=())
     changed_by: int | None = mention("person.id")
-    version: int = 1
 
 
 class SectionDraftRow(Table, table=True):
     """A text that could not be saved, kept for its author until it is."""
 
-    __tablename__ = "section_draft"
     __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
 
     section_id: int = parent("section.id", primary_key=True)
@@ -163,14 +145,12 @@ class SectionDraftRow(Table, table=True):
     base_revision: int
 
 
-class CommentWindowRow(Table, table=True):
+class CommentWindowRow(Table, WithId, Versioned, table=True):
     """A time to comment on the paper, or on some sections of it, by key."""
 
-    __tablename__ = "comment_window"
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     nonce: Made[str]
     sections: Made[list[str]] = json_field(default=())
@@ -178,22 +158,18 @@ class CommentWindowRow(Table, table=True):
     opened_at: datetime
     closes_at: datetime
     opened_by: int | None = mention("person.id")
-    version: int = 1
 
 
-class SectionCommentRow(Table, table=True):
+class SectionCommentRow(Table, OfGroup, Versioned, table=True):
     """What somebody said about a section, or the position of their cluster."""
 
-    __tablename__ = "section_comment"
     __kept__ = Kept(Use.PAPER, "comments")
     __table_args__ = (sa.UniqueConstraint("sig_id", "nonce"),)
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     nonce: Made[str]
     section_id: int = parent("section.id", index=True)
     window_id: int | None = mention("comment_window.id")
-    kind: CommentKind = Field(sa_type=enum_type(CommentKind, "kind"))
+    kind: CommentKind = choice(CommentKind, "kind")
     person_id: Annotated[int | None, Theirs(goes="kind <> 'position'")] = mention(
         "person.id", index=True
     )
@@ -202,23 +178,20 @@ class SectionCommentRow(Table, table=True):
     proposal: Said[str] = ""
     consolidates: Made[list[int]] = json_field(default=())
     is_late: bool = False
-    state: CommentState = Field(sa_type=enum_type(CommentState, "state"))
+    state: CommentState = choice(CommentState, "state")
     answer: Said[str] = ""
     answered_by: int | None = mention("person.id")
-    version: int = 1
 
 
-class PaperImportRow(Table, table=True):
+class PaperImportRow(Table, WithId, table=True):
     """An edited draft as it came; it waits for a yes, or was taken.
 
     ``preview`` identifies what its sender was shown: only that is taken. It also says
     of a draft that it went out as a file and is no edition: the base of what comes.
     """
 
-    __tablename__ = "paper_import"
     __kept__ = Kept(Use.PAPER, "work on the paper")
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     person_id: int | None = mention("person.id")
     name: Said[str]
@@ -226,40 +199,36 @@ class PaperImportRow(Table, table=True):
     text: Said[str]
     preview: Made[str]
     notes: Said[list[Json]] = json_field(default=[])
-    state: ImportState = Field(sa_type=enum_type(ImportState, "state"))
+    state: ImportState = choice(ImportState, "state")
 
 
-class SectionConflictRow(Table, table=True):
+class SectionConflictRow(Table, WithId, Versioned, table=True):
     """Two texts of one section; somebody has to choose.
 
     ``base`` is what both began with, ``edited`` what came in the file, ``current`` what
     the section said then, as its ``revision``.
     """
 
-    __tablename__ = "section_conflict"
     __kept__ = Kept(Use.PAPER, "work on the paper")
     __table_args__ = (sa.UniqueConstraint("import_id", "section_key"),)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     import_id: int = parent("paper_import.id")
     section_id: int | None = mention("section.id")
     section_key: Made[str]
     title: Said[str]
-    fate: Fate = Field(sa_type=enum_type(Fate, "fate"))
+    fate: Fate = choice(Fate, "fate")
     base: Said[str]
     current: Said[str]
     edited: Said[str]
     revision: int
-    state: ConflictState = Field(sa_type=enum_type(ConflictState, "state"))
+    state: ConflictState = choice(ConflictState, "state")
     settled_by: int | None = mention("person.id")
-    version: int = 1
 
 
 class PictureRow(Table, table=True):
     """A picture that somebody brought: of a practice, in a text, or the logo."""
 
-    __tablename__ = "picture"
     __kept__ = Kept(Use.PAPER)
 
     sig_id: int = parent("sig.id", primary_key=True)

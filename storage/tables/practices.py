@@ -27,18 +27,20 @@ from bot.domain.practices import (
 from bot.domain.privacy import Period, Use
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
+    Versioned,
+    WithId,
+    choice,
     columns_of,
-    enum_type,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Kept, Made, Proof, Said, Theirs
 
 
-class PracticeRow(Table, table=True):
+class PracticeRow(Table, OfGroup, Versioned, table=True):
     """Identity and workflow of a practice; the text is in its revisions.
 
     ``revision`` is the newest text, ``accepted_revision`` the one that is printed.
@@ -47,7 +49,6 @@ class PracticeRow(Table, table=True):
     another practice of the group; numbers are never reused.
     """
 
-    __tablename__ = "practice"
     __kept__ = Kept(
         Use.PAPER,
         "practices and drafts",
@@ -65,12 +66,9 @@ class PracticeRow(Table, table=True):
         ),
     )
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     number: int | None = None
     key: Made[str | None] = None
-    status: PracticeStatus = Field(sa_type=enum_type(PracticeStatus, "status"))
-    version: int = 1
+    status: PracticeStatus = choice(PracticeStatus, "status")
     revision: int = 1
     accepted_revision: int | None = None
     nonce: Made[str | None] = None
@@ -81,7 +79,7 @@ class PracticeRow(Table, table=True):
     )
     submitted_at: datetime | None = None
     accepted_at: datetime | None = None
-    label: Label | None = Field(default=None, sa_type=enum_type(Label, "label"))
+    label: Label | None = choice(Label, "label", default=None)
     is_ruling: bool = False
     reason: Said[str] = ""
     superseded_by: int | None = None
@@ -89,14 +87,12 @@ class PracticeRow(Table, table=True):
     extra: Said[Json | None] = json_field()
 
 
-class PracticeRevisionRow(Table, columns_of(PracticeContent), table=True):  # type: ignore[misc]  # the record has the types
+class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True):  # type: ignore[misc]  # the record has the types
     """One text of a practice; changed only while the practice is a draft."""
 
-    __tablename__ = "practice_revision"
     __kept__ = Kept(Use.PAPER, "texts of practices")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
-    id: int = primary_key()
     practice_id: int = parent("practice.id")
     revision: int
     country: Made[str | None] = None
@@ -114,7 +110,6 @@ class PracticeRevisionRow(Table, columns_of(PracticeContent), table=True):  # ty
 class PracticeThemeRow(Table, table=True):
     """A text of a practice touches a theme."""
 
-    __tablename__ = "practice_theme"
     __kept__ = Kept(Use.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
@@ -125,7 +120,6 @@ class PracticeThemeRow(Table, table=True):
 class PracticeNetworkRow(Table, table=True):
     """A text of a practice names a network."""
 
-    __tablename__ = "practice_network"
     __kept__ = Kept(Use.PAPER)
 
     revision_id: int = parent("practice_revision.id", primary_key=True)
@@ -139,7 +133,6 @@ class PracticeEditRow(Table, table=True):
     ``version`` and ``revision`` are those of the practice when they began.
     """
 
-    __tablename__ = "practice_edit"
     __kept__ = Kept(Use.PAPER, "unsent texts", Period.DRAFTS)
 
     practice_id: int = parent("practice.id", primary_key=True)
@@ -149,25 +142,23 @@ class PracticeEditRow(Table, table=True):
     content: Said[Json] = json_field(default=())
 
 
-class ConsentRow(Table, table=True):
+class ConsentRow(Table, WithId, table=True):
     """The author's word about printing; the newest row counts, old ones are proof."""
 
-    __tablename__ = "consent"
     __kept__ = Kept(Use.PAPER, "consents")
 
-    id: int = primary_key()
     practice_id: int = parent("practice.id", index=True)
     person_id: Proof = mention("person.id")
     publish: bool
     licence: Made[str]
-    attribution: Attribution = Field(sa_type=enum_type(Attribution, "attribution"))
+    attribution: Attribution = choice(Attribution, "attribution")
     policy_version: Made[str]
     given_on: date
     withdrawn_on: date | None = None
     names_no_patient: bool = False
 
 
-class ReviewRow(Table, table=True):
+class ReviewRow(Table, WithId, Versioned, table=True):
     """Somebody was asked about one text of a practice, and perhaps answered.
 
     ``answers`` are those of the ten criteria, ``remarks`` what should change by field.
@@ -177,7 +168,6 @@ class ReviewRow(Table, table=True):
     __kept__ = Kept(Use.PAPER, "reviews")
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision", "reviewer_id"),)
 
-    id: int = primary_key()
     sig_id: int = parent("sig.id", index=True)
     practice_id: int = parent("practice.id")
     revision: int
@@ -185,17 +175,16 @@ class ReviewRow(Table, table=True):
         "person.id", index=True
     )
     cluster_id: int | None = mention("cluster.id")
-    kind: ReviewKind = Field(sa_type=enum_type(ReviewKind, "kind"))
-    state: ReviewState = Field(sa_type=enum_type(ReviewState, "state"))
-    verdict: Verdict | None = Field(default=None, sa_type=enum_type(Verdict, "verdict"))
-    label: Label | None = Field(default=None, sa_type=enum_type(Label, "label"))
+    kind: ReviewKind = choice(ReviewKind, "kind")
+    state: ReviewState = choice(ReviewState, "state")
+    verdict: Verdict | None = choice(Verdict, "verdict", default=None)
+    label: Label | None = choice(Label, "label", default=None)
     names_no_patient: bool = False
     answers: Made[Json] = json_field(default=())
     remarks: Said[Json] = json_field(default=())
     comment: Said[str] = ""
     asked_at: datetime
     given_at: datetime | None = None
-    version: int = 1
 
 
 WORDS = "practice_words"
@@ -205,21 +194,19 @@ WORDS_INDEX = "ix_practice_search_words"
 MARKS = ("1/", "2/", "3/", "")
 
 
-class PracticeSearchRow(Table, table=True):
+class PracticeSearchRow(Table, WithId, table=True):
     """A text of a practice that can be found by its words.
 
     ``visibility`` repeats the text's own: whether somebody may read it is asked for
     every match, and the texts are wide rows. ``words`` is empty on SQLite.
     """
 
-    __tablename__ = "practice_search"
     __kept__ = Kept(Use.PAPER)
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
-    id: int = primary_key()
     practice_id: int = parent("practice.id")
     revision: int
-    visibility: Visibility = Field(sa_type=enum_type(Visibility, "visibility"))
+    visibility: Visibility = choice(Visibility, "visibility")
     words: Made[str | None] = Field(
         default=None, sa_type=sa.Text().with_variant(TSVECTOR(), "postgresql")
     )

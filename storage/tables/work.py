@@ -11,23 +11,24 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Stance
 from storage.tables.columns import (
     Json,
+    OfGroup,
     Table,
-    enum_type,
+    Versioned,
+    WithId,
+    choice,
     json_field,
     mention,
     parent,
-    primary_key,
 )
 from storage.tables.personal import Author, Kept, Made, Said
 
 
-class ActionItemRow(Table, table=True):
+class ActionItemRow(Table, OfGroup, Versioned, table=True):
     """One thing to do; its owner is a person or a cluster, or not yet known.
 
     ``source`` is what it was made of (a message, a form): the same twice is one item.
     """
 
-    __tablename__ = "action_item"
     __kept__ = Kept(Use.MEETINGS, "action items")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
@@ -37,8 +38,6 @@ class ActionItemRow(Table, table=True):
         ),
     )
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     number: int
     key: Made[str | None] = None
     title: Said[str]
@@ -46,12 +45,11 @@ class ActionItemRow(Table, table=True):
     owner_cluster_id: int | None = mention("cluster.id")
     meeting_id: int | None = mention("meeting.id")
     due_on: date | None = None
-    status: ActionStatus = Field(sa_type=enum_type(ActionStatus, "status"))
+    status: ActionStatus = choice(ActionStatus, "status")
     done_on: date | None = None
     priority: Made[str]
     note: Said[str | None] = None
     evidence: Said[str | None] = None
-    version: int = 1
     detail: Said[str] = ""
     reason: Said[str] = ""
     snoozed_until: date | None = None
@@ -70,7 +68,6 @@ class ActionItemRow(Table, table=True):
 class ActionCarryRow(Table, table=True):
     """An open action that was carried over to the agenda of a meeting, or read out."""
 
-    __tablename__ = "action_carry"
     __kept__ = Kept(Use.MEETINGS)
 
     action_id: int = parent("action_item.id", primary_key=True)
@@ -78,10 +75,9 @@ class ActionCarryRow(Table, table=True):
     read_out: bool = False
 
 
-class ActionCoOwnerRow(Table, table=True):
+class ActionCoOwnerRow(Table, WithId, table=True):
     """Who helps with an action item."""
 
-    __tablename__ = "action_co_owner"
     __kept__ = Kept(Use.MEETINGS, "help with action items")
     __table_args__ = (
         sa.CheckConstraint(
@@ -89,29 +85,25 @@ class ActionCoOwnerRow(Table, table=True):
         ),
     )
 
-    id: int = primary_key()
     action_id: int = parent("action_item.id", index=True)
     person_id: int | None = parent("person.id", default=None)
     cluster_id: int | None = parent("cluster.id", default=None)
     position: int
 
 
-class RecommendationRow(Table, table=True):
+class RecommendationRow(Table, OfGroup, Versioned, table=True):
     """What the group asks of whom.
 
     ``other_id`` is the one it was merged into or superseded by, ``reason`` why; the
     same ``source`` (a form) twice is one recommendation.
     """
 
-    __tablename__ = "recommendation"
     __kept__ = Kept(Use.PAPER, "recommendations")
     __table_args__ = (
         sa.UniqueConstraint("sig_id", "number"),
         sa.UniqueConstraint("sig_id", "key"),
     )
 
-    id: int = primary_key()
-    sig_id: int = parent("sig.id")
     number: int
     key: Made[str | None] = None
     title: Said[str]
@@ -119,9 +111,7 @@ class RecommendationRow(Table, table=True):
     rationale: Said[str]
     addressees: Made[list[str]] = json_field(default=())
     horizon: Made[str | None] = None
-    status: RecommendationStatus = Field(
-        sa_type=enum_type(RecommendationStatus, "status")
-    )
+    status: RecommendationStatus = choice(RecommendationStatus, "status")
     decision_id: int | None = mention("decision.id")
     dissent: Said[str | None] = None
     provenance: Said[list[Json]] = json_field(default=())
@@ -130,14 +120,12 @@ class RecommendationRow(Table, table=True):
     other_id: int | None = mention("recommendation.id")
     reason: Said[str] = ""
     source: Made[str | None] = Field(default=None, unique=True)
-    version: int = 1
     extra: Said[Json | None] = json_field()
 
 
 class RecommendationPracticeRow(Table, table=True):
     """A practice is evidence for a recommendation."""
 
-    __tablename__ = "recommendation_practice"
     __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
@@ -148,7 +136,6 @@ class RecommendationPracticeRow(Table, table=True):
 class RecommendationThemeRow(Table, table=True):
     """A recommendation belongs to a theme."""
 
-    __tablename__ = "recommendation_theme"
     __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
@@ -159,7 +146,6 @@ class RecommendationThemeRow(Table, table=True):
 class RecommendationRoundRow(Table, table=True):
     """A time in which the clusters are asked; the last one of each counts."""
 
-    __tablename__ = "recommendation_round"
     __kept__ = Kept(Use.PAPER)
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
@@ -172,14 +158,13 @@ class RecommendationRoundRow(Table, table=True):
 class RecommendationPositionRow(Table, table=True):
     """What one cluster said in a round; its last word counts, whoever says it."""
 
-    __tablename__ = "recommendation_position"
     __kept__ = Kept(Use.PAPER, "recommendations")
 
     recommendation_id: int = parent("recommendation.id", primary_key=True)
     number: int = Field(primary_key=True)
     cluster_id: int = parent("cluster.id", primary_key=True, index=True)
     person_id: Author = mention("person.id")
-    stance: Stance = Field(sa_type=enum_type(Stance, "stance"))
+    stance: Stance = choice(Stance, "stance")
     reason: Said[str] = ""
     is_printed: bool = False
     said_at: datetime

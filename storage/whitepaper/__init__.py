@@ -6,13 +6,10 @@ from sqlmodel import Session, select
 
 from bot.domain.pictures import PASTED
 from bot.domain.practices import PracticeStatus
-from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import count
-from bot.domain.successions import Lineage
 from bot.domain.whitepaper import Paper, Snapshot
 from bot.domain.whitepaper.outline import first_paper
 from storage import (
-    actions,
     clusters,
     decisions,
     matching,
@@ -22,7 +19,6 @@ from storage import (
     practices,
     schemes,
     sigs,
-    sources,
     successions,
     themes,
 )
@@ -60,8 +56,7 @@ def snapshot(session: Session, sig_id: int) -> Snapshot:
             for each in decisions.all_decisions(session, sig_id)
             if each.meeting_id is None
         ),
-        actions=actions.all_actions(session, sig_id, who=who),
-        sources=sources.sources(session, sig_id),
+        sources=clusters.sources(session, sig_id),
         editions=editions.all_editions(session, sig_id),
         offers=matching.offers(session, sig_id),
         schemes=schemes.ROWS.all(session, sig_id),

@@ -9,7 +9,7 @@ from sqlmodel import Session
 
 from bot.domain.whitepaper.comments import Comment, CommentState, Window
 from storage.mapping import values_of
-from storage.queries import Query, column
+from storage.queries import Query, Records, column
 from storage.statements import advance, insert_new, revise_rows
 from storage.tables import CommentWindowRow, SectionCommentRow
 
@@ -19,8 +19,13 @@ _CHANGED = (
     "Somebody else changed this meanwhile, so nothing was changed now. Look at it "
     "again: /whitepaper comments"
 )
-_WINDOWS = Query(Window, CommentWindowRow, "-closes_at")
+_WINDOWS = Records(
+    CommentWindowRow, Query(Window, CommentWindowRow, "-closes_at").all, _NO_WINDOW
+)
+windows, window = _WINDOWS.all, _WINDOWS.get
 _COMMENTS = Query(Comment, SectionCommentRow, said_at=[SectionCommentRow.created_at])
+_KEPT = Records(SectionCommentRow, _COMMENTS.all, _NONE)
+listed, first, find = _KEPT.all, _KEPT.first, _KEPT.get
 
 
 def add_window(
@@ -29,21 +34,7 @@ def add_window(
     """Store a window and return it with its id; the same nonce is the same window."""
     values = values_of(window, CommentWindowRow) | {"sig_id": sig_id}
     insert_new(session, CommentWindowRow, opened_by=by, **values)
-    return _WINDOWS.one(session, _NO_WINDOW, sig_id=sig_id, nonce=window.nonce)
-
-
-def windows(session: Session, sig_id: int) -> tuple[Window, ...]:
-    """Return the group's windows, the newest first."""
-    return _WINDOWS.all(session, sig_id=sig_id)
-
-
-def window(session: Session, sig_id: int, window_id: int) -> Window:
-    """Return a window of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return _WINDOWS.one(session, _NO_WINDOW, sig_id=sig_id, id=window_id)
+    return windows(session, sig_id, nonce=window.nonce)[0]
 
 
 def close_window(session: Session, found: Window, *, at: datetime) -> None:
@@ -61,25 +52,6 @@ def add(session: Session, sig_id: int, new: Comment, *, nonce: str) -> Comment:
     names = {"sig_id": sig_id, "nonce": nonce, "version": new.version}
     insert_new(session, SectionCommentRow, **values, **names)
     return _COMMENTS.one(session, _NONE, sig_id=sig_id, nonce=nonce)
-
-
-def by_nonce(session: Session, sig_id: int, nonce: str) -> Comment | None:
-    """Return the comment with this nonce."""
-    return _COMMENTS.first(session, sig_id=sig_id, nonce=nonce)
-
-
-def find(session: Session, sig_id: int, comment_id: int) -> Comment:
-    """Return a comment of the group.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    return _COMMENTS.one(session, _NONE, sig_id=sig_id, id=comment_id)
-
-
-def listed(session: Session, sig_id: int, **where: int) -> tuple[Comment, ...]:
-    """Return the comments of the group, a section or a window, first come first."""
-    return _COMMENTS.all(session, sig_id=sig_id, **where)
 
 
 def save(session: Session, changed: Comment) -> Comment:

@@ -20,13 +20,12 @@ from bot.domain.whitepaper.markers import Incoming
 from bot.domain.whitepaper.roundtrip import BodyEdit
 from storage.conditions import Before, Not
 from storage.mapping import record_of, values_of
-from storage.queries import Query
+from storage.queries import Query, Records
 from storage.statements import (
     advance,
     delete_rows,
-    insert,
+    insert_once,
     insert_record,
-    lock_rows,
     update_rows,
 )
 from storage.tables import (
@@ -80,13 +79,8 @@ def add(
     Raises:
         StaleVersionError: there is an edition with this version.
     """
-    statement = (
-        insert(session, EditionRow)
-        .values(sig_id=sig_id, **values_of(edition, EditionRow))
-        .on_conflict_do_nothing(index_elements=["sig_id", "label"])
-        .returning(col(EditionRow.id))
-    )
-    edition_id: int | None = session.connection().execute(statement).scalar()
+    values = values_of(edition, EditionRow)
+    edition_id = insert_once(session, EditionRow, sig_id=sig_id, **values)
     if edition_id is None:
         message = (
             f"Edition {edition.version} was just drafted by somebody else. "
@@ -119,8 +113,11 @@ def settle(session: Session, before: Edition, after: Edition) -> None:
 
 # In place of a preview: what went out as a file, itself or as near as it is known.
 _EXACT, _SIMILAR = "went out", "went out, similar"
-_IMPORTS = Query(PaperImport, PaperImportRow)
+_NOT_KEPT = "This file is not kept any more. Add it again: /whitepaper import"
+_NO_CONFLICT = "There is nothing to choose any more."
+lock = Records(PaperImportRow, Query(PaperImport, PaperImportRow).all, _NOT_KEPT).lock
 _CONFLICTS = Query(Conflict, SectionConflictRow)
+conflict = Records(SectionConflictRow, _CONFLICTS.all, _NO_CONFLICT).get
 
 
 def base(
@@ -134,17 +131,6 @@ def base(
     )
     row = session.exec(query.order_by(col(PaperImportRow.preview))).first()
     return (row.text, row.preview == _EXACT) if row else None
-
-
-def lock(session: Session, sig_id: int, import_id: int) -> PaperImport:
-    """Return an edited draft; until the transaction ends nobody else takes it.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    lock_rows(session, PaperImportRow, sig_id=sig_id, id=import_id)
-    missing = "This file is not kept any more. Add it again: /whitepaper import"
-    return _IMPORTS.one(session, missing, sig_id=sig_id, id=import_id)
 
 
 def change(session: Session, kept: PaperImport, **values: str) -> None:
@@ -180,16 +166,6 @@ def add_conflict(
 def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
     """Return what nobody has chosen yet, oldest first."""
     return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
-
-
-def conflict(session: Session, sig_id: int, conflict_id: int) -> Conflict:
-    """Return one conflict of the group, settled or not.
-
-    Raises:
-        NotFoundError: the group has none with this id.
-    """
-    missing = "There is nothing to choose any more."
-    return _CONFLICTS.one(session, missing, sig_id=sig_id, id=conflict_id)
 
 
 def choose(

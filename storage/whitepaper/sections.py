@@ -33,7 +33,6 @@ from storage.tables import (
     SectionDraftRow,
     SectionRevisionRow,
     SectionRow,
-    SigRow,
     WhitePaperRow,
 )
 
@@ -87,16 +86,6 @@ def lock(session: Session, sig_id: int, section_id: int) -> Kept:
     """
     _lock(session, section_id)
     return find(session, sig_id, section_id)
-
-
-def lock_outline(session: Session, sig_id: int) -> None:
-    """Let nobody else change the outline of the group's paper before the commit.
-
-    The weaker of PostgreSQL's two locks: whoever saves a text meanwhile adds to the
-    audit trail of the group, and would otherwise wait for us while we wait for them.
-    """
-    query = select(SigRow.id).where(SigRow.id == sig_id)
-    session.exec(query.with_for_update(key_share=True)).one()
 
 
 def owned_by(

@@ -19,7 +19,7 @@ from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.references import Kind
 from bot.domain.sigs import Sig
 from bot.services import exchange
-from storage import practices, sigs, whitepaper
+from storage import actions, practices, sigs, whitepaper
 
 
 @pytest.fixture
@@ -154,12 +154,13 @@ def test_the_numbers_come_from_the_identifiers(database, corpus):
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
+        items = actions.all_actions(session, 1)
     assert [each.number for each in snapshot.practices] == list(range(1, 25))
     assert snapshot.meetings[2].key == "M-2021-03"
     decisions = [each for meeting in snapshot.meetings for each in meeting.decisions]
     assert [each.number for each in decisions] == list(range(1, 21))
     assert next(each for each in decisions if each.number == 15).supersedes == 11
-    assert [each.number for each in snapshot.actions] == list(range(1, 31))
+    assert [each.number for each in items] == list(range(1, 31))
 
 
 def test_the_snapshot_holds_what_the_oracle_counts(database, corpus):
@@ -168,18 +169,19 @@ def test_the_snapshot_holds_what_the_oracle_counts(database, corpus):
 
     with database.read() as session:
         snapshot = whitepaper.snapshot(session, 1)
+        items = actions.all_actions(session, 1)
     printable = [each.key for each in snapshot.practices if each.is_printable]
     assert printable == expected["in_white_paper"]
     assert len(snapshot.clusters) == expected["clusters_total"]
     overdue = [
         each.key
-        for each in snapshot.actions
+        for each in items
         if each.is_overdue(datetime(2021, 11, 15, tzinfo=UTC).date())
     ]
     assert overdue == expected["actions_overdue"]
-    late = [each.key for each in snapshot.actions if each.is_done_late]
+    late = [each.key for each in items if each.is_done_late]
     assert late == expected["actions_done_late"]
-    assert snapshot.actions[-1].owner is None
+    assert items[-1].owner is None
 
 
 def test_unknown_entries_are_kept_at_every_depth(database, corpus, tmp_path):

@@ -204,7 +204,7 @@ def test_whoever_left_stays_where_they_are_named(database, group, tmp_path):
     take(database, given)
 
     with database.read() as session:
-        need = matching.by_nonce(session, 1, "need-1")
+        need = matching.first(session, 1, nonce="need-1")
         network = networks.networks(session, 1)[0]
         (external,) = (
             each.place
@@ -273,7 +273,7 @@ def test_open_offers_follow_their_cluster_into_the_one_that_speaks_for_it(full, 
     take(full, {"successions": [merger], "offers": [group["offers"][1]]})
 
     with full.read() as session:
-        need = matching.by_nonce(session, 1, "need-1")
+        need = matching.first(session, 1, nonce="need-1")
         merged = [each for each in themes.all_themes(session, 1) if each.merged_into]
     assert need.cluster_name == record(group, "clusters", "cl-fr")["name"]
     assert [each.slug for each in merged] == ["skills"]

@@ -164,7 +164,7 @@ def test_comments_move_to_another_group_with_its_own_ids(database, file, tmp_pat
             who.find("c")[1],
             windows[position.window_id],
         )
-        assert comments.by_nonce(session, other, nonce) == position
+        assert comments.first(session, other, nonce=nonce) == position
         kept = sections.find(session, other, position.section_id)
     # Ids and not keys: those of the group itself.
     assert position.consolidates == (listed[0].id,)

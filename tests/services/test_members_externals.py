@@ -15,6 +15,7 @@ from bot.domain.outbox import MessageState
 from bot.domain.permissions import Permission, Role
 from bot.services import exchange, members
 from bot.services.members import Account, AccountNews
+from bot.services.work import Work
 from storage import outbox as outbox_rows
 from storage.outbox import by_key
 
@@ -201,7 +202,7 @@ def test_what_was_told_is_not_told_again_to_another(group, estonia, chair):
 
     group.do(members.leave, estonia)
     with group.database.begin() as session:
-        members.replan(session, group.sig, group.clock())
+        members.replan(Work(session=session, sig=group.sig, now=group.clock()))
 
     assert warnings(group) == []
     assert len(warnings(group, MessageState.SENT)) == 1

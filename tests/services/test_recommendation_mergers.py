@@ -17,6 +17,7 @@ from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.successions import Plan, SuccessionKind
 from bot.services import recommendations, successions
 from bot.services.recommendations import rounds
+from bot.services.work import Work
 from storage.database import open_database
 
 WORDS = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
@@ -74,12 +75,10 @@ class Asking:
     def waits_for(self, who):
         found = reload(self.group, who)
         with self.group.database.read() as session:
-            waiting_for = rounds.for_cluster(
-                session,
-                self.group.sig,
-                found.actor.cluster_id,
-                now=self.group.clock.moment,
+            work = Work(
+                session=session, sig=self.group.sig, now=self.group.clock.moment
             )
+            waiting_for = rounds.for_cluster(work, found.actor.cluster_id)
         return [each.ref for each in waiting_for]
 
 

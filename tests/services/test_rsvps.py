@@ -14,8 +14,8 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import Sig
 from bot.domain.successions import Plan, SuccessionKind
 from bot.rendering import RENDER, UPDATES
-from bot.services import attendance, rsvps, successions
-from bot.services.meetings import telling
+from bot.services import rsvps, successions
+from bot.services.meetings import count_of, telling
 from bot.services.work import Work
 from storage import attendance as attendance_rows
 from storage import outbox, sigs
@@ -62,7 +62,8 @@ def say(database, caller, meeting, said, at=clock, **more):
 
 def expected(database, sig, meeting):
     with database.read() as session:
-        found = rsvps.forecast_of(session, sigs.get(session, sig.id), meeting)
+        work = Work(session=session, sig=sigs.get(session, sig.id), now=NOW)
+        found = rsvps.forecast_of(work, meeting)
     return len(found.coming), len(found.maybe), len(found.declined), found.needed
 
 
@@ -164,8 +165,8 @@ def test_attendance_is_counted_by_cluster_and_by_nothing_else(database, sig, mee
 
     def count():
         with database.read() as session:
-            group = sigs.get(session, sig.id)
-            return attendance.count_of(session, group, read(database, sig.id, meeting))
+            work = Work(session=session, sig=sigs.get(session, sig.id), now=NOW)
+            return count_of(work, read(database, sig.id, meeting).attendance.present)
 
     assert not count().is_met
     with database.begin() as session:

@@ -80,7 +80,7 @@ def test_a_recommendation_of_another_group_is_not_found(database, sig):
     with database.begin() as session:
         found = recommendations.find(session, sig.id, 1)
 
-        assert recommendations.by_id(session, other.id, found.id) is None
+        assert recommendations.first(session, other.id, id=found.id) is None
         assert recommendations.open_rounds(session, other.id) == ()
         with pytest.raises(NotFoundError):
             recommendations.lock(session, other.id, 1)

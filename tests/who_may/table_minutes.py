@@ -2,7 +2,7 @@
 
 from datetime import timedelta
 
-from who_may.asking import Case, Step, Table, asks
+from who_may.asking import Table, asks
 from who_may.scene import TODAY
 
 from bot.domain.decisions import Choice, DecisionKind, Proposal
@@ -83,7 +83,6 @@ DECIDING: Table = {
     "decisions.vote": (
         asks(VOTE, arguments=named("decision_open", choice=Choice.FOR)),
     ),
-    "decisions.cluster_of": (Case(Step(words=STEP)),),
     "decisions.to_enter": (asks(RECORD, arguments=named("decision_open")),),
     "decisions.enter": (asks(RECORD, arguments=votes),),
     # Nobody has voted yet, so closing is possible only for what is closed already.

@@ -10,9 +10,6 @@ from bot.domain.registers.clusters import ordered
 from bot.services.actions import common
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as rows
-from storage import clusters as cluster_rows
-from storage import members as member_rows
-from storage.directory import directory
 
 _NOT_HERE = (
     "This person is not in the group yet. Ask them to type /sig members in its "
@@ -29,7 +26,7 @@ _WHO = (
 def assign_form(work: Asked, *, number: int) -> tuple[Shown, tuple[Cluster, ...]]:
     """Return an action item, and the clusters that can own it."""
     found = common.workable(work, number)
-    return found, ordered(cluster_rows.active(work.session, work.sig.id))
+    return found, ordered(work.active_clusters())
 
 
 @saves(Permission.WORK_ACTION)
@@ -63,7 +60,7 @@ def take(work: Asked, *, number: int) -> Worked:
     """Take an action item that nobody has; whoever may record one may."""
     rows.lock(work.session, work.sig.id, number)
     found = common.asked(work, number)
-    mine = directory(work.session, work.sig.id).people[work.caller.person.id]
+    mine = work.directory().people[work.caller.person.id]
     if found.owner and found.action.owner != mine:
         raise InvalidTransitionError(
             f"{found.action.ref} belongs to {common.owner_in_words(found)} by now."
@@ -77,7 +74,7 @@ def _give(work: Asked, old: Shown, owner: str) -> Worked:
     if given == old.action:
         return Worked(shown=old, today=work.today, is_new=False)
     new = common.store(work, given, Verb.ASSIGNED)
-    members = member_rows.roster(work.session, work.sig.id)
+    members = work.roster()
     receivers = _readers(new, members)
     losers = _readers(old, members) - receivers
     common.tell(work, new, Verb.ASSIGNED, receivers)
@@ -95,9 +92,9 @@ def _readers(shown: Shown, members: tuple[Member, ...]) -> set[int]:
 
 
 def _key_of(work: Work, user_id: str) -> str:
-    for each in member_rows.roster(work.session, work.sig.id):
+    for each in work.roster():
         if each.person.user_id == user_id:
             if not each.is_active:
                 raise InvalidInputError({"owner": _GONE})
-            return directory(work.session, work.sig.id).people[each.person.id]
+            return work.directory().people[each.person.id]
     raise InvalidInputError({"owner": _NOT_HERE})

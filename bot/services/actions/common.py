@@ -20,7 +20,6 @@ from bot.services.actions import reminding
 from bot.services.told import earlier, tells
 from bot.services.work import Asked, Work
 from storage import actions as rows
-from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import outbox
 from storage.directory import Directory, directory
@@ -87,7 +86,7 @@ def one(work: Work, action: ActionItem) -> Shown:
 
 def of_message(work: Work, message: Message) -> Shown | None:
     """Return the action item that a message is about."""
-    found = rows.by_id(work.session, work.sig.id, message.object_id)
+    found = rows.first(work.session, work.sig.id, id=message.object_id)
     return one(work, found) if found else None
 
 
@@ -96,7 +95,7 @@ for_message = tells(of_message)
 
 def those(work: Work, which: Callable[[ActionItem], bool]) -> tuple[Shown, ...]:
     """Return some of the group's action items as they are shown, by number."""
-    who = directory(work.session, work.sig.id)
+    who = work.directory()
     known = rows.all_actions(work.session, work.sig.id, who=who)
     return shown(work.session, work.sig.id, filter(which, known), who=who)
 
@@ -179,13 +178,8 @@ def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
     reminding.replan(work, [saved.number])
     posted = outbox.by_key(session, recorded_key(saved.id))
     if posted is not None and work.sig.channel_id is not None:
-        work.send(
-            MessageKind.ACTION_REFRESH,
-            saved.id,
-            to=posted.recipient,
-            key=f"action:{saved.id}:refresh:v{saved.version}",
-            until=work.now + _USEFUL,
-        )
+        key, to = f"action:{saved.id}:refresh:v{saved.version}", posted.recipient
+        work.send(MessageKind.ACTION_REFRESH, saved.id, to=to, key=key, until=_USEFUL)
     return one(work, saved)
 
 
@@ -198,21 +192,16 @@ def recorded_key(action_id: int) -> str:
 recorded_message = earlier(lambda message: recorded_key(message.object_id))
 
 
-def tell(work: Asked, found: Shown, verb: Verb, to: Iterable[int | None]) -> None:
+def tell(work: Asked, found: Shown, verb: Verb, whom: Iterable[int | None]) -> None:
     """Tell persons, by their ids, each alone and once, what became of it.
 
     Whoever did it knows; who has left hears nothing.
     """
     known, action = accounts(work.session, work.sig.id), found.action
-    for person_id in sorted({each for each in to if each} - {work.caller.person.id}):
-        user_id = known.get(person_id)
-        work.send(
-            MessageKind.ACTION_CHANGED,
-            action.id,
-            to=user_id,
-            key=f"action:{action.id}:{verb}:v{action.version}:{user_id}",
-            until=work.now + _USEFUL,
-        )
+    for person_id in sorted({each for each in whom if each} - {work.caller.person.id}):
+        to = known.get(person_id)
+        key = f"action:{action.id}:{verb}:v{action.version}:{to}"
+        work.send(MessageKind.ACTION_CHANGED, action.id, to=to, key=key, until=_USEFUL)
 
 
 def voices(clusters: tuple[int, ...], members: tuple[Member, ...]) -> tuple[int, ...]:
@@ -244,7 +233,7 @@ def cluster_named(work: Work, typed: str) -> str:
     """
     words = [
         (word, each.name, each.key)
-        for each in cluster_rows.clusters(work.session, work.sig.id)
+        for each in work.clusters()
         if not is_former(each)
         for word in (each.key, each.name, each.name_original, each.acronym)
         if word

@@ -23,12 +23,10 @@ from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as action_rows
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage import polls as poll_rows
 from storage import reviews as review_rows
 from storage import rsvps as rsvp_rows
 from storage.actions import reminders as rows
-from storage.directory import directory
 from storage.whitepaper import sections as section_rows
 
 
@@ -38,7 +36,7 @@ def for_message(work: Work, message: Message) -> Digest | None:
 
     One that was read already says what is left of it, even if that is nothing.
     """
-    reader = reader_of(work.session, message)
+    reader = reader_of(work, message)
     if reader is None or not _is_wanted(work, reader, message):
         return None
     found = _of_person(work, reader)
@@ -112,7 +110,7 @@ def _actions(work: Work, reader: Member) -> tuple[tuple[Shown, ...], int]:
     first, more = rules.to_do(mine, work.today)
     if not first:
         return (), more
-    who = directory(session, sig_id)
+    who = work.directory()
     places = {each.number: place for place, each in enumerate(first)}
     known = action_rows.all_actions(session, sig_id, who=who)
     found = [each for each in known if each.number in places]
@@ -131,7 +129,7 @@ def _asked(work: Work, reader: Member) -> tuple[Member, ...]:
     """Return among whom this person may be the one who is asked; nobody for most."""
     if reader.place.role not in CLUSTER_VOICES or reader.place.cluster_id is None:
         return ()
-    return member_rows.roster(work.session, work.sig.id)
+    return work.roster()
 
 
 def _polls(work: Work, reader: Member, members: tuple[Member, ...]) -> Iterator[Poll]:
@@ -151,7 +149,7 @@ def _rounds(
     voter = asked_in_private(members).get(cluster_id)
     if voter is None or voter.person.id != reader.person.id:
         return ()
-    return rounds.for_cluster(work.session, work.sig, cluster_id, now=work.now)
+    return rounds.for_cluster(work, cluster_id)
 
 
 def _meeting(work: Work, reader: Member) -> Meeting | None:

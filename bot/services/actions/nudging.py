@@ -1,7 +1,5 @@
 """What reminders of action items say, read when they are sent."""
 
-from sqlmodel import Session
-
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.listing import OpenWork
 from bot.domain.actions.reminders import Nudge
@@ -12,7 +10,6 @@ from bot.services.actions.reminding import AGAIN
 from bot.services.told import earlier, tells
 from bot.services.work import Work
 from storage import actions as action_rows
-from storage import members as member_rows
 from storage.actions import reminders as rows
 
 
@@ -24,7 +21,7 @@ def for_message(work: Work, message: Message) -> Nudge | None:
     somebody else's. A reminder that was read already says what became of it.
     """
     key = message.key.partition(AGAIN)[0]
-    shown, reader = common.of_message(work, message), reader_of(work.session, message)
+    shown, reader = common.of_message(work, message), reader_of(work, message)
     if shown is None or reader is None:
         return None
     (task,) = rows.tasks(work.session, work.sig.id, numbers=[shown.action.number])
@@ -46,9 +43,7 @@ def open_work(work: Work, _: Message) -> OpenWork:
     return OpenWork(actions=tuple(actions), today=work.today)
 
 
-def reader_of(session: Session, message: Message) -> Member | None:
+def reader_of(work: Work, message: Message) -> Member | None:
     """Return whom a private message is for, while they are in the group."""
-    for each in member_rows.roster(session, message.sig_id):
-        if each.person.user_id == message.recipient:
-            return each
-    return None
+    theirs = (e for e in work.roster() if e.person.user_id == message.recipient)
+    return next(theirs, None)

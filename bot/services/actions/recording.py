@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 
 from bot.domain import dates
 from bot.domain.actions import ActionItem, Shown, drafts
@@ -34,18 +34,13 @@ from bot.domain.registers.typed import Typed
 from bot.domain.text import normalise_line
 from bot.services.actions import common, reminding, showing
 from bot.services.actions.common import day_of
-from bot.services.holding import head_key, open_meeting
+from bot.services.holding import open_meeting, thread_of
 from bot.services.meetings import invited
 from bot.services.work import Asked, reads, saves
 from storage import actions as rows
-from storage import clusters as cluster_rows
-from storage import inbound, outbox
 from storage import meetings as meeting_rows
-from storage import members as member_rows
-from storage.directory import directory
 from storage.mapping import record_of
 
-_USEFUL = timedelta(days=3)
 _MOST_MEETINGS = 50
 _NO_TEXT = (
     "Write what is to be done, for example: /action @somebody send the list by 3 "
@@ -70,7 +65,7 @@ def to_record(work: Asked, *, draft: Draft) -> Form:
     return Form(
         draft=with_meeting(work, draft),
         meetings=tuple(meetings[:_MOST_MEETINGS]),
-        clusters=ordered(cluster_rows.active(work.session, work.sig.id)),
+        clusters=ordered(work.active_clusters()),
     )
 
 
@@ -83,7 +78,7 @@ def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
     is the same action.
     """
     checked, session, sig_id = _checked(draft, day_of(work)), work.session, work.sig.id
-    is_new = inbound.first_time(session, f"action:{sig_id}:{source}", work.now)
+    is_new = work.is_first("action", source)
     known = rows.by_source(session, sig_id, source)
     if known is not None:
         return Recorded(shown=common.one(work, known), is_new=False)
@@ -92,7 +87,7 @@ def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
     new = rows.add(session, sig_id, _item(work, checked), source=source)
     stored = common.one(work, new)
     _announce(work, stored)
-    members = member_rows.roster(session, sig_id)
+    members = work.roster()
     sponsors = common.sponsors_of(stored, members) if stored.owner_user_id else set()
     sponsors -= {work.caller.person.id}
     common.tell(work, stored, Verb.SPONSORED, sponsors)
@@ -140,11 +135,10 @@ def _item(work: Asked, draft: Draft) -> ActionItem:
     Raises:
         InvalidInputError: somebody is not in the group, or not there any more.
     """
-    who = directory(work.session, work.sig.id)
+    who = work.directory()
     if draft.cluster and draft.cluster not in who.clusters.values():
         raise InvalidInputError({"cluster": _NO_CLUSTER})
-    members = member_rows.roster(work.session, work.sig.id)
-    people = {each.person.user_id: each for each in members}
+    people = {each.person.user_id: each for each in work.roster()}
 
     def key(field: str, account: str) -> str:
         found = people.get(account)
@@ -166,16 +160,9 @@ def _item(work: Asked, draft: Draft) -> ActionItem:
 def _announce(work: Asked, stored: Shown) -> None:
     work.log("recorded", "action", stored.action_id)
     meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
-    head = head_key(meeting.id) if meeting else ""
-    is_reply = bool(head) and outbox.by_key(work.session, head) is not None
-    work.send(
-        MessageKind.ACTION_RECORDED,
-        stored.action_id,
-        to=work.sig.channel_id,
-        key=common.recorded_key(stored.action_id),
-        until=work.now + _USEFUL,
-        thread_key=head if is_reply else None,
-    )
+    about, thread = stored.action_id, thread_of(work, meeting.id) if meeting else None
+    kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(about)
+    work.say(kind, about, key=key, thread_key=thread)
 
 
 @reads(Permission.RECORD_ACTION)
@@ -184,16 +171,16 @@ def understand(work: Asked, *, typed: str) -> Proposal:
 
     ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
     """
-    session, sig_id, day = work.session, work.sig.id, day_of(work)
+    day = day_of(work)
     wanted = set(drafts.accounts(typed))
     people = {
         each.person.user_id: each
-        for each in member_rows.roster(session, sig_id)
+        for each in work.roster()
         if each.person.user_id in wanted
     }
-    clusters = cluster_rows.active(session, sig_id)
+    clusters = work.active_clusters()
     line = drafts.read(typed, clusters=clusters, names=_names(work, people))
-    meetings = meeting_rows.all_meetings(session, sig_id)
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     found = dates.find(line.title, _seen_from(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, found))
     named = filter(None, (draft.owner, *draft.co_owners))
@@ -224,7 +211,7 @@ def _draft(line: Line, found: dates.Found) -> Draft:
 
 def _names(work: Asked, people: Mapping[str, Member]) -> dict[str, str]:
     """Return what to call people in a text: their name, else what they are."""
-    who = directory(work.session, work.sig.id)
+    who = work.directory()
     return {
         account: each.person.display_name or who.names[who.people[each.person.id]]
         for account, each in people.items()
@@ -271,17 +258,16 @@ def collect(work: Asked, *, said: Said, source: str) -> Collected:
     session, sig_id, day = work.session, work.sig.id, day_of(work)
     found = rows.by_source(session, sig_id, source)
     known = showing.story(work, common.one(work, found)) if found else None
-    roster = member_rows.roster(session, sig_id)
+    roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_there(m, day)}
-    clusters = cluster_rows.active(session, sig_id)
-    line = drafts.read(said.line, clusters=clusters, names={})
+    line = drafts.read(said.line, clusters=work.active_clusters(), names={})
     meetings = meeting_rows.all_meetings(session, sig_id)
     written = _seen_from(work, meetings, min(said.written_at, work.now))
     today = _seen_from(work, meetings, work.now)
     until = dated(line.title, written=written, today=today)
     accounts = {m.person.user_id: m.person.id for m in roster if m.is_active}
     author = accounts.get(said.author, 0) if said.author else 0
-    said_by = directory(session, sig_id).people.get(author)
+    said_by = work.directory().people.get(author)
     draft = _drafted(_given_to(line, said, people), until, said)
     return Collected(draft=replace(draft, said_by=said_by), until=until, known=known)
 

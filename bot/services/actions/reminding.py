@@ -16,7 +16,6 @@ from bot.domain.members import Member
 from bot.domain.outbox import MessageKind
 from bot.domain.sigs import Sig
 from bot.services.work import Work
-from storage import members as member_rows
 from storage.actions import reminders as rows
 from storage.database import Database
 from storage.planning import Plan, carry_out
@@ -36,7 +35,7 @@ def replan(work: Work, numbers: Collection[int] | None = None) -> None:
     already says then what is true now. Called in the transaction of the change;
     calling it again changes nothing.
     """
-    members = member_rows.roster(work.session, work.sig.id)
+    members = work.roster()
     tasks = rows.tasks(work.session, work.sig.id, numbers=numbers)
     about = None if numbers is None else [each.id for each in tasks]
     carry_out(work.session, _reminders(work, tasks, members, about))
@@ -46,8 +45,7 @@ def replan(work: Work, numbers: Collection[int] | None = None) -> None:
 
 def replan_digests(work: Work) -> None:
     """Plan the weekly summaries of a group anew, after somebody paused theirs."""
-    members = member_rows.roster(work.session, work.sig.id)
-    carry_out(work.session, _digests(work, members))
+    carry_out(work.session, _digests(work, work.roster()))
 
 
 def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
@@ -68,7 +66,7 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 
 
 def _plans(work: Work) -> tuple[Plan, Plan]:
-    members = member_rows.roster(work.session, work.sig.id)
+    members = work.roster()
     # A day more: it may be tomorrow already where somebody lives, or still yesterday.
     last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + _DAY
     tasks = rows.due_between(work.session, work.sig.id, work.today - _DAY, last)

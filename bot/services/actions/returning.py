@@ -16,7 +16,6 @@ from bot.services.callers import require_permission
 from bot.services.members import Caller
 from bot.services.work import Asked, reads, saves
 from storage.database import Database
-from storage.directory import directory
 
 _DRAFTED = ("title", "detail", "due_on")
 
@@ -24,7 +23,7 @@ _DRAFTED = ("title", "detail", "due_on")
 @reads(Permission.READ_ACTIONS)
 def parties(work: Asked) -> Mapping[str, str]:
     """Return the printed names of who may own an action item, by key."""
-    return directory(work.session, work.sig.id).names
+    return work.directory().names
 
 
 def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None:

@@ -28,10 +28,8 @@ from bot.services.work import Asked, Work, reads
 from storage import actions as rows
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage import practices as practice_rows
 from storage import whitepaper as paper_rows
-from storage.directory import directory
 
 
 @reads(Permission.READ_ACTIONS)
@@ -54,7 +52,7 @@ def story(work: Asked, found: Shown) -> Story:
     points = meeting.agenda if meeting else ()
     paper = paper_rows.paper(session, sig_id) if action.section else None
     titles = {each.key: each.title for each in paper.sections} if paper else {}
-    said_by, _ = directory(session, sig_id).find(action.said_by)
+    said_by, _ = work.directory().find(action.said_by)
     return Story(
         shown=found,
         today=work.today,
@@ -134,11 +132,11 @@ def _seen(work: Asked, which: Callable[[ActionItem], bool]) -> Sequence[Shown]:
 
 def _listed(work: Asked, chosen: Filter) -> Listing:
     """Return the action items of a list, those first that wait the longest."""
-    session, sig_id, day = work.session, work.sig.id, work.today
+    sig_id, day = work.sig.id, work.today
     found = _seen(work, lambda each: stands_in(each, chosen, today=day))
     key = common.cluster_named(work, chosen.cluster) if chosen.cluster else ""
     number = None if found else chosen.meeting
-    if number is not None and meeting_rows.find(session, sig_id, number) is None:
+    if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(Kind.MEETING, number)
         raise NotFoundError(f"There is no meeting {name}. See /meeting list.")
     if chosen.is_mine:
@@ -150,7 +148,7 @@ def _listed(work: Asked, chosen: Filter) -> Listing:
         chosen=chosen,
         today=day,
         sig_id=sig_id,
-        cluster=directory(session, sig_id).names.get(key, "") if key else "",
+        cluster=work.directory().names.get(key, "") if key else "",
     )
 
 
@@ -174,8 +172,7 @@ def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
 @tells
 def to_assign_for_message(work: Work, _: Message) -> Raised | None:
     """Return the open action items that somebody has to find an owner for."""
-    members = member_rows.roster(work.session, work.sig.id)
-    gone = {each.person.id for each in members if not each.is_active}
+    gone = {each.person.id for each in work.roster() if not each.is_active}
     found = tuple(
         each
         for each in common.those(work, lambda each: each.is_open)

@@ -20,10 +20,8 @@ from bot.services.work import Asked, Work, saves
 from storage import actions as rows
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage import practices as practice_rows
 from storage.actions import section_ids
-from storage.directory import directory
 
 _LEADERS = TABLE[Permission.SCHEDULE_MEETINGS]
 
@@ -152,7 +150,7 @@ def _hearers(work: Work, found: Shown, verb: Verb) -> Iterator[int | None]:
     if verb is not Verb.MOVED:
         yield found.action.recorded_by
     if verb in {Verb.BLOCKED, Verb.UNBLOCKED}:
-        leaders = member_rows.members_with(work.session, work.sig.id, _LEADERS)
+        leaders = work.people_with(_LEADERS)
         yield from (each.id for each in leaders)
 
 
@@ -167,7 +165,7 @@ def _said_before(work: Asked, found: Shown, verb: Verb) -> Worked:
     action, session, sig_id = found.action, work.session, work.sig.id
     by = action.done_by if verb is Verb.DONE else None
     by = by or rows.latest_actor(session, sig_id, action.id, verb=verb)
-    who = directory(session, sig_id)
+    who = work.directory()
     title = who.names.get(who.people.get(by or 0, ""), "")
     return Worked(
         shown=found,

@@ -29,14 +29,12 @@ from bot.services.practices.reading import may_read
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as action_rows
 from storage import agendas as rows
-from storage import clusters as cluster_rows
-from storage import inbound
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import networks as network_rows
 from storage import practices as practice_rows
 from storage.database import Database, alone
-from storage.directory import Directory, directory
+from storage.directory import Directory
 from storage.practices import outlines
 
 
@@ -79,7 +77,7 @@ def proposal_of(db: Database, message: Message) -> Agenda | None:
 
 def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
     """Return everybody who could present a point, by key."""
-    members = member_rows.roster(work.session, work.sig.id)
+    members = work.roster()
     accounts = {who.people.get(each.person.id): each.person.user_id for each in members}
     return {
         key: Presenter(name=name, user_id=accounts.get(key))
@@ -89,7 +87,7 @@ def presenters(work: Work, who: Directory) -> dict[str, Presenter]:
 
 def _agenda(work: Work, meeting: Meeting) -> Agenda:
     session, sig_id = work.session, work.sig.id
-    who = directory(session, sig_id)
+    who = work.directory()
     known = practice_rows.numbered(session, sig_id)
     actions = action_rows.all_actions(session, sig_id, who=who)
     situation = Situation(
@@ -120,7 +118,7 @@ _NO_SUGGESTION = (
     "There is a presentation on the agenda already, or no practice waits for its turn. "
     "Look at it again: /meeting agenda."
 )
-_PROPOSAL_USEFUL = timedelta(days=7)
+_USEFUL = timedelta(days=7)
 _NOT_HERE = (
     "This person is not in the group yet. Choose their cluster, or ask them to type "
     "/meeting in the group's channel first."
@@ -146,7 +144,7 @@ def choices(work: Asked, *, text: str, suggested: bool = False) -> Choices:
     practice = seen(work, meeting).suggestion
     if practice is None:
         raise NotFoundError(_NO_SUGGESTION)
-    key = directory(work.session, work.sig.id).key_of(None, practice.cluster_id)
+    key = work.directory().key_of(None, practice.cluster_id)
     return replace(found, item=rules.presentation(practice, key))
 
 
@@ -160,7 +158,7 @@ def propose(work: Asked, *, number: int, nonce: str, typed: Values) -> Agenda:
     meeting = numbered(work, number)
     require_open(meeting, now=work.now)
     item = _read(work, Typed(typed), to=_blank(work, meeting))
-    if not inbound.first_time(work.session, f"agenda:{work.sig.id}:{nonce}", work.now):
+    if not work.is_first("agenda", nonce):
         return seen(work, meeting)
     rules.require_space(meeting)
     added = rows.add(work.session, work.sig.id, meeting, item=item)
@@ -174,7 +172,7 @@ def propose(work: Asked, *, number: int, nonce: str, typed: Values) -> Agenda:
 def editable(work: Asked, *, item_id: int) -> Choices:
     """Return a point with what its form offers."""
     meeting, item = _theirs(work, item_id)
-    known = presenters(work, directory(work.session, work.sig.id))
+    known = presenters(work, work.directory())
     person = known[item.presenter].user_id if item.presenter else None
     return replace(_choices(work, meeting), item=item, person=person)
 
@@ -296,7 +294,7 @@ def _blank(work: Asked, meeting: Meeting) -> AgendaItem:
         kind="",
         title="",
         minutes=0,
-        presenter=directory(work.session, work.sig.id).people.get(person_id),
+        presenter=work.directory().people.get(person_id),
         state=AgendaState.ACCEPTED if leads else AgendaState.PROPOSED,
         proposed_by=person_id,
     )
@@ -306,23 +304,18 @@ def _tell_leaders(work: Asked, meeting: Meeting) -> None:
     """Tell those who lead, in one place and once an hour, that something waits."""
     places = [work.sig.chairs_channel_id]
     if work.sig.chairs_channel_id is None:
-        leaders = TABLE[Permission.ORDER_AGENDA]
-        known = member_rows.members_with(work.session, work.sig.id, leaders)
-        places = [each.user_id for each in known]
-    for place in places:
+        places = [e.user_id for e in work.people_with(TABLE[Permission.ORDER_AGENDA])]
+    for to in places:
+        key = f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{to}"
         work.send(
-            MessageKind.AGENDA_PROPOSED,
-            meeting.id,
-            to=place,
-            key=f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{place}",
-            until=work.now + _PROPOSAL_USEFUL,
+            MessageKind.AGENDA_PROPOSED, meeting.id, to=to, key=key, until=_USEFUL
         )
 
 
 def _choices(work: Asked, meeting: Meeting) -> Choices:
     """Return what the form of a point offers to the caller."""
     is_full = work.may(Permission.READ_GROUP)
-    clusters = cluster_rows.active(work.session, work.sig.id) if is_full else ()
+    clusters = work.active_clusters() if is_full else ()
     networks = network_rows.networks(work.session, work.sig.id) if is_full else ()
     return Choices(
         meeting=meeting,
@@ -365,7 +358,7 @@ def _check_practice(work: Asked, form: Typed, number: int) -> None:
 
 def _presenter(work: Asked, form: Typed, item: AgendaItem) -> str | None:
     """Read who presents a point, by their key."""
-    who = directory(work.session, work.sig.id)
+    who = work.directory()
     if account := form.raw("person"):
         people = member_rows.in_group(work.session, work.sig.id, user_id=account)
         found = next((who.people.get(each.id) for each in people), None)

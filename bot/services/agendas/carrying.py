@@ -19,9 +19,7 @@ from bot.services.work import Work
 from storage import actions as action_rows
 from storage import agendas as rows
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage.database import alone
-from storage.directory import directory
 
 _CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
 _USEFUL = timedelta(days=14)
@@ -77,14 +75,10 @@ def close(work: Work, meeting: Meeting) -> None:
         read_out=[each.id for each in heard],
     )
     if any(each.carried + 1 == RAISED_AFTER for each in left if each.id not in already):
-        for person in member_rows.members_with(session, sig.id, _CHAIRS):
-            work.send(
-                MessageKind.ACTIONS_CARRIED,
-                meeting.id,
-                to=person.user_id,
-                key=f"meeting:{meeting.id}:carried:{person.user_id}",
-                until=work.now + _USEFUL,
-            )
+        for person in work.people_with(_CHAIRS):
+            kind, to = MessageKind.ACTIONS_CARRIED, person.user_id
+            key = f"meeting:{meeting.id}:carried:{to}"
+            work.send(kind, meeting.id, to=to, key=key, until=_USEFUL)
 
 
 def reading_out(
@@ -107,7 +101,7 @@ def reading_out(
 def _take_up(work: Work, *, ended: int = 0) -> tuple[AgendaItem, ...]:
     """Carry what was put off, and what nobody decided on before its meeting ended."""
     session, sig_id = work.session, work.sig.id
-    who = directory(session, sig_id)
+    who = work.directory()
     known = meeting_rows.all_meetings(session, sig_id, who=who)
     taken = {item.carried_from_id for each in known for item in each.agenda}
     ends = {each.number: rules.last_position(each) for each in known}

@@ -99,13 +99,9 @@ def ask(work: Work, introduction: Introduction, people: Mapping[Offer, Person]) 
 def bring_together(work: Work, introduction: Introduction) -> None:
     """Open one message for the two who agreed."""
     people = _people(work, introduction)
-    work.send(
-        MessageKind.INTRODUCTION,
-        introduction.id,
-        to=",".join(sorted(person.user_id for person in people if person.user_id)),
-        key=_together_key(introduction.id),
-        until=work.now + _USEFUL_TOGETHER,
-    )
+    to = ",".join(sorted(person.user_id for person in people if person.user_id))
+    kind, key = MessageKind.INTRODUCTION, _together_key(introduction.id)
+    work.send(kind, introduction.id, to=to, key=key, until=_USEFUL_TOGETHER)
 
 
 def refresh(work: Work, introduction: Introduction, *, mark: str) -> None:
@@ -201,11 +197,8 @@ def _tell_each(
     useful: timedelta,
 ) -> None:
     for person in _people(work, introduction):
-        key, until = (
-            f"introduction:{introduction.id}:{mark}:{person.id}",
-            work.now + useful,
-        )
-        work.send(kind, introduction.id, to=person.user_id, key=key, until=until)
+        key = f"introduction:{introduction.id}:{mark}:{person.id}"
+        work.send(kind, introduction.id, to=person.user_id, key=key, until=useful)
 
 
 def _users(work: Work, *offers: Offer) -> list[str | None]:
@@ -304,7 +297,7 @@ def answer(work: Asked, *, introduction_id: int, yes: bool) -> Request:
     answered. Where there is nothing to answer any more, the result says why.
     """
     session = work.session
-    before = rows.introduction(session, work.sig.id, introduction_id, lock=True)
+    before = rows.lock_introduction(session, work.sig.id, introduction_id)
     side = before.side_of(work.caller.person.id)
     if side is None:
         raise NotAllowedError("Only the two people who were asked can answer.")

@@ -86,7 +86,7 @@ def state(
     about before.
     """
     cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
-    known = rows.by_nonce(work.session, work.sig.id, nonce)
+    known = rows.first(work.session, work.sig.id, nonce=nonce)
     if known is None:
         _require_valid(work, statement)
         if warned := _doubts(statement, confirmed):
@@ -129,7 +129,7 @@ def change(
 
     Where the contact is gone, whoever changes it becomes its contact.
     """
-    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
+    before = rows.lock_offer(work.session, work.sig.id, offer_id)
     known = _require_ours(work, before)
     statement = replace(statement, kind=before.kind)
     _require_valid(work, statement, before=before)
@@ -150,7 +150,7 @@ def close(work: Asked, *, offer_id: int) -> Offer:
     is_leader = work.may(Permission.MANAGE_CLUSTERS)
     if not is_leader:
         work.require(Permission.STATE_OFFER)
-    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
+    before = rows.lock_offer(work.session, work.sig.id, offer_id)
     if not is_leader:
         _require_ours(work, before)
     if before.state is OfferState.CLOSED:
@@ -161,7 +161,7 @@ def close(work: Asked, *, offer_id: int) -> Offer:
 @saves(Permission.STATE_OFFER)
 def reopen(work: Asked, *, offer_id: int) -> Offer:
     """Open a need or offer again, with a new last day where the old one is over."""
-    before = rows.offer(work.session, work.sig.id, offer_id, lock=True)
+    before = rows.lock_offer(work.session, work.sig.id, offer_id)
     _require_ours(work, before)
     if before.is_open(work.today):
         return before

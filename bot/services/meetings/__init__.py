@@ -4,8 +4,6 @@ from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from typing import TypeVar
 
-from sqlmodel import Session
-
 from bot.domain import meetings
 from bot.domain.clusters import Cluster, OrganisationStatus
 from bot.domain.errors import NotFoundError
@@ -15,11 +13,9 @@ from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message
 from bot.domain.quorum import Count, counted
 from bot.domain.references import Kind, label, parse
-from bot.domain.sigs import Sig
 from bot.domain.successions import Lineage
 from bot.services.told import Told, tells
 from bot.services.work import Asked, Work, named
-from storage import clusters as cluster_rows
 from storage import meetings as rows
 from storage.meetings import series as series_rows
 from storage.queries import only
@@ -84,6 +80,15 @@ class Seats:
         """Return the key of a cluster, or nothing."""
         return next((each.key for each in self.clusters if each.id == cluster_id), "")
 
+    @property
+    def names(self) -> dict[str, str]:
+        """What each is called today, by its key."""
+        return {each.key: self.lineage.name(each.key) for each in self.clusters}
+
+    def voice_of(self, cluster_id: int | None) -> str | None:
+        """Return the key of the cluster that speaks for this one today."""
+        return self.lineage.voice(self.key_of(cluster_id))
+
     def to_ask(
         self, silent: Collection[str], members: Iterable[Member]
     ) -> list[Member]:
@@ -91,18 +96,18 @@ class Seats:
         return [
             each
             for cluster_id, each in asked_in_private(members).items()
-            if self.lineage.voice(self.key_of(cluster_id)) in silent
+            if self.voice_of(cluster_id) in silent
         ]
 
 
-def seats_of(session: Session, sig: Sig) -> Seats:
+def seats_of(work: Work) -> Seats:
     """Return the clusters of a group, and what became of which."""
-    return Seats(cluster_rows.clusters(session, sig.id), lineage(session, sig.id))
+    return Seats(work.clusters(), lineage(work.session, work.sig.id))
 
 
-def count_of(session: Session, sig: Sig, keys: Iterable[str]) -> Count:
+def count_of(work: Work, keys: Iterable[str]) -> Count:
     """Return how many voices these clusters are, and how many a quorum needs."""
-    seats, percent = seats_of(session, sig), sig.quorum_percent
+    seats, percent = seats_of(work), work.sig.quorum_percent
     return counted(keys, clusters=seats.active, lineage=seats.lineage, percent=percent)
 
 

@@ -7,7 +7,7 @@ from bot.domain.meetings.views import Listed, Shown, Which
 from bot.domain.permissions import Permission
 from bot.services import rsvps
 from bot.services.meetings import asked, invited, series_of
-from bot.services.work import Asked, reads
+from bot.services.work import Asked, Work, reads
 from storage import sigs as sig_rows
 from storage.database import Database
 
@@ -31,7 +31,7 @@ def show(work: Asked, *, text: str) -> Shown:
     return Shown(
         meeting=meeting,
         series=series_of(work, meeting),
-        forecast=rsvps.forecast_of(work.session, work.sig, meeting),
+        forecast=rsvps.forecast_of(work, meeting),
         may_change=work.may(Permission.SCHEDULE_MEETINGS),
         is_over=meeting.ends_at <= work.now,
     )
@@ -41,8 +41,8 @@ def for_card(db: Database, sig_id: int, meeting: Meeting) -> Shown:
     """Return what the card of a meeting says that the whole channel reads."""
     with db.read() as session:
         sig = sig_rows.get(session, sig_id)
-        forecast = rsvps.forecast_of(session, sig, meeting)
-        return Shown(meeting=meeting, forecast=forecast)
+        work = Work(session=session, sig=sig, now=meeting.starts_at)  # any time does
+        return Shown(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
 
 
 def _kind(meeting: Meeting, now: datetime) -> Which:

@@ -19,7 +19,6 @@ from bot.domain.zones import clock_change_note
 from bot.services import rsvps
 from bot.services.meetings import told
 from bot.services.work import Work
-from storage import members as member_rows
 from storage.database import Database
 from storage.meetings import series as rows
 from storage.planning import Plan, carry_out, changes, compared, still_waiting
@@ -66,14 +65,14 @@ def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | No
         return None
     zones = {
         each.person.zone
-        for each in member_rows.roster(work.session, work.sig.id)
+        for each in work.roster()
         if each.is_active and each.person.zone
     }
     return Reminder(
         meeting=meeting,
         minutes=minutes,
         note=clock_change_note(meeting.zone, meeting.starts_local, others=zones),
-        forecast=rsvps.forecast_of(work.session, work.sig, meeting),
+        forecast=rsvps.forecast_of(work, meeting),
     )
 
 
@@ -120,8 +119,6 @@ def _wanted(
 def _writers(work: Work) -> tuple[Person, ...]:
     """Return who writes the minutes and can be reached in Slack."""
     for roles in _WRITERS:
-        people = member_rows.members_with(work.session, work.sig.id, roles)
-        reachable = tuple(each for each in people if each.user_id is not None)
-        if reachable:
+        if reachable := tuple(e for e in work.people_with(roles) if e.user_id):
             return reachable
     return ()

@@ -38,11 +38,8 @@ def save(
     What was held, cancelled or moved alone stays as it is; the others keep their
     numbers and follow. The old rule ends the day before.
     """
-    session, sig_id, source = (
-        work.session,
-        work.sig.id,
-        f"reshape:{work.sig.id}:{nonce}",
-    )
+    session, sig_id = work.session, work.sig.id
+    source = f"reshape:{sig_id}:{nonce}"
     before = numbered(work, number)
     if done := rows.find(session, sig_id, source=source):
         return Reshaping(series=done)

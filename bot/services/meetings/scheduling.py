@@ -37,7 +37,6 @@ from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
 from storage import inbound, sigs
 from storage import meetings as meeting_rows
-from storage import members as member_rows
 from storage.meetings import series as rows
 
 logger = logging.getLogger(__name__)
@@ -120,8 +119,7 @@ def next_turns(work: Work, series: Series) -> tuple[Turn, ...]:
 
 def people_by_zone(work: Work) -> Mapping[str, int]:
     """Count the members of a group by their time zone; unknown ones are at home."""
-    roster = member_rows.roster(work.session, work.sig.id)
-    return Counter(member.person.zone or work.sig.zone for member in roster)
+    return Counter(member.person.zone or work.sig.zone for member in work.roster())
 
 
 def _follow(work: Work) -> None:

@@ -18,7 +18,7 @@ from bot.services.meetings import series_of, told
 from bot.services.told import earlier, tells
 from bot.services.work import Work
 from storage import meetings as rows
-from storage import members, outbox, rsvps, sigs
+from storage import outbox, rsvps, sigs
 from storage.conditions import Not
 from storage.meetings import series as series_rows
 
@@ -62,7 +62,7 @@ def of_series(work: Work, series: Series, kind: MessageKind) -> Message:
     """Let the channel know of a new rule, or that a series ends."""
     channel = sigs.get(work.session, work.sig.id).channel_id
     key = f"series:{series.id}:{kind.value}:channel"
-    return work.send(kind, series.id, to=channel, key=key, until=work.now + _USEFUL)
+    return work.send(kind, series.id, to=channel, key=key, until=_USEFUL)
 
 
 def ask_about_holiday(work: Work, meeting: Meeting) -> None:
@@ -70,16 +70,10 @@ def ask_about_holiday(work: Work, meeting: Meeting) -> None:
 
     The question waits for their morning.
     """
-    sig = work.sig
-    for leader in members.members_with(work.session, sig.id, _LEADERS):
-        work.send(
-            MessageKind.MEETING_HOLIDAY,
-            meeting.id,
-            to=leader.user_id,
-            key=f"meeting:{meeting.id}:holiday:{leader.id}",
-            due=sig.when_awake(work.now, leader.zone),
-            until=meeting.starts_at,
-        )
+    for leader in work.people_with(_LEADERS):
+        kind = MessageKind.MEETING_HOLIDAY
+        key = f"meeting:{meeting.id}:holiday:{leader.id}"
+        work.tell(leader, kind, meeting.id, key=key, until=meeting.starts_at)
 
 
 @told
@@ -152,13 +146,11 @@ def _drop(work: Work, meeting: Meeting) -> bool:
     """
     said = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
     for key, place in said.items():
-        work.send(
+        kind, new = (
             MessageKind.MEETING_OVERTAKEN,
-            meeting.id,
-            to=place,
-            key=f"{key}{_OVERTAKEN}{meeting.sequence}",
-            until=work.now + _USEFUL,
+            f"{key}{_OVERTAKEN}{meeting.sequence}",
         )
+        work.send(kind, meeting.id, to=place, key=new, until=_USEFUL)
     before = product(_NOTICES, range(meeting.sequence))
     keys = [_key(meeting, kind, sequence) for kind, sequence in before]
     return bool(keys) and outbox.cancel(work.session, *keys, reason="changed again")

@@ -21,14 +21,13 @@ from bot.domain.members import Chairless, Entry, Guest, Member, first_with
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers.clusters import ordered
-from bot.domain.sigs import Membership, Person, PersonState, Sig
+from bot.domain.sigs import Membership, Person, PersonState
 from bot.services.members import people
 from bot.services.members.people import Account, Group
 from bot.services.told import tells
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as action_rows
 from storage import externals as external_rows
-from storage import members as member_rows
 from storage import members as rows
 from storage.database import Database
 from storage.planning import let_wait, still_waiting
@@ -40,26 +39,27 @@ _BEGUN = (MessageState.CLAIMED, MessageState.SENT, MessageState.MISSED)
 def note(work: Work, verb: str, person_id: int) -> None:
     """Note what was done to somebody's place, and plan the warnings anew."""
     work.log(verb, "person", person_id)
-    replan(work.session, work.sig, work.now)
+    replan(work)
 
 
-def replan(session: Session, sig: Sig, now: datetime) -> None:
+def replan(work: Work) -> None:
     """Plan the warnings of a group anew, after any change of its people.
 
     They are rows of the outbox that are due on that day: a restart loses nothing,
     and none is sent twice for the same last day, whoever gets it.
     """
+    session, sig = work.session, work.sig
     group, known = people.load(session, sig), external_rows.warnings(session, sig.id)
     begun = {_about(key) for key, state in known.items() if state in _BEGUN}
     wanted = [
         each
         for external in group.members
-        for each in _warnings(group, external, known, now)
+        for each in _warnings(work, group, external, known)
         if _about(each.key) not in begun
     ]
     waiting = still_waiting(session, sig.id, [MessageKind.EXTERNAL_ENDING])
     planned = [row for row in waiting if _about(row.key) not in begun]
-    let_wait(session, wanted, planned, now=now)
+    let_wait(session, wanted, planned, now=work.now)
 
 
 @tells
@@ -80,27 +80,26 @@ def _last_day(member: Member) -> date | None:
 
 
 def _warnings(
-    group: Group, external: Member, known: Iterable[str], now: datetime
+    work: Work, group: Group, external: Member, known: Iterable[str]
 ) -> Iterator[Message]:
     """Yield the warnings for one external, to each who is to hear of it.
 
     Nobody is warned of a last day that they have only just given.
     """
-    last, prefix = _last_day(external), _prefix(external)
+    last, prefix, now = _last_day(external), _prefix(external), work.now
     if last is None or group.sig.end_of(last) <= now:
         return
     was_planned = any(key.startswith(prefix) for key in known)
     for reader in warned(group.members, external.place):
         due = warning_due(group.sig, reader, last)
         if due > now or was_planned:
-            yield Message(
+            yield work.message(
+                MessageKind.EXTERNAL_ENDING,
+                external.person.id,
+                to=reader.user_id,
                 key=f"{prefix}{reader.id}",
-                kind=MessageKind.EXTERNAL_ENDING,
-                sig_id=group.sig.id,
-                object_id=external.person.id,
-                recipient=str(reader.user_id),
-                due_at=max(due, now),
-                not_after=group.sig.end_of(last),
+                due=max(due, now),
+                until=group.sig.end_of(last),
             )
 
 
@@ -116,7 +115,7 @@ def _about(key: str) -> str:
 
 def ask_for_owners(work: Work, reason: str) -> None:
     """Ask, once for each ``reason``, who takes what has no owner now; never guess."""
-    for person in member_rows.members_with(work.session, work.sig.id, LEADERS):
+    for person in work.people_with(LEADERS):
         key = f"actions:{work.sig.id}:owners:{reason}:{person.user_id}"
         kind = MessageKind.ACTIONS_TO_ASSIGN
         work.send(kind, work.sig.id, to=person.user_id, key=key)
@@ -170,8 +169,7 @@ def to_remove(work: Asked, *, person_id: int) -> Entry:
 @reads(None, after_access=True)
 def require_leavable(work: Asked) -> None:
     """Let pass whoever may leave: all but the last chair."""
-    members = rows.roster(work.session, work.sig.id)
-    rules.require_chair_left(members, work.caller.person.id)
+    rules.require_chair_left(work.roster(), work.caller.person.id)
 
 
 @saves(Permission.MANAGE_MEMBERS)
@@ -286,7 +284,7 @@ def account_changed(db: Database, clock: Clock, news: AccountNews) -> None:
 @tells
 def chairless_for_message(work: Work, message: Message) -> Chairless | None:
     """Return the group that a message speaks of; None when it has a chair again."""
-    members = rows.roster(work.session, work.sig.id)
+    members = work.roster()
     if first_with(members, {Role.CHAIR}):
         return None
     leaders = {each.user_id for each in first_with(members, LEADERS)}

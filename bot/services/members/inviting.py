@@ -153,6 +153,6 @@ def _store(work: Asked, person: Person, terms: Terms, known: Membership | None) 
     external_rows.set_organisation(session, sig_id, person.id, name=terms.organisation)
     if known is None:
         key = f"invited:{sig_id}:{person.id}:{int(work.now.timestamp())}"
-        kind, until = MessageKind.EXTERNAL_INVITED, work.now + _USEFUL
-        work.send(kind, person.id, to=person.user_id, key=key, until=until)
+        kind = MessageKind.EXTERNAL_INVITED
+        work.send(kind, person.id, to=person.user_id, key=key, until=_USEFUL)
     note(work, "changed_invitation" if known else "invited", person.id)

@@ -48,7 +48,7 @@ def propose(work: Work, group: Group, person: Person, typed: Values) -> None:
     reading, sig_id = Typed(typed), work.sig.id
     proposed = rules.read_proposed(reading, group.active)
     reading.require()
-    known = proposal_rows.of_person(work.session, sig_id, person.id)
+    known = proposal_rows.first(work.session, sig_id, person_id=person.id)
     if known and known.state is ProposalState.OPEN and known.cluster == proposed:
         return
     proposal = proposal_rows.store(work.session, sig_id, person.id, proposed=proposed)
@@ -137,7 +137,7 @@ def _decide(
 
 def _news(work: Work, proposal: Proposal) -> News:
     session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
-    known = cluster_rows.clusters(session, work.sig.id)
+    known = work.clusters()
     place = rows.place(session, work.sig.id, proposal.person_id)
     return News(
         sig=work.sig,
@@ -152,8 +152,7 @@ def _news(work: Work, proposal: Proposal) -> News:
 def _tell(work: Work, proposal: Proposal, kind: MessageKind, to: Person) -> None:
     key = f"proposal:{proposal.id}:v{proposal.asked_version}:{to.id}"
     key += _ENDS.get(kind, "")
-    until = work.now + _USEFUL
-    work.send(kind, proposal.id, to=to.user_id, key=key, until=until)
+    work.send(kind, proposal.id, to=to.user_id, key=key, until=_USEFUL)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

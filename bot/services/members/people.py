@@ -11,7 +11,7 @@ from bot.domain.externals import is_sponsor
 from bot.domain.members import Card, Entry, Member, Roster, matching, voting
 from bot.domain.permissions import Permission, Role
 from bot.domain.registers.clusters import is_former
-from bot.domain.sigs import Person, Sig
+from bot.domain.sigs import Membership, Person, Sig
 from bot.services.work import Asked, Work, reads
 from storage import clusters as cluster_rows
 from storage import externals as external_rows
@@ -94,10 +94,8 @@ class Group:
 
 def load(session: Session, sig: Sig) -> Group:
     """Return the group as it is now."""
-    members, known = (
-        rows.roster(session, sig.id),
-        cluster_rows.clusters(session, sig.id),
-    )
+    members = rows.roster(session, sig.id)
+    known = cluster_rows.clusters(session, sig.id)
     return Group(session=session, sig=sig, members=members, clusters=known)
 
 
@@ -113,6 +111,12 @@ def lock(session: Session, sig_id: int) -> Group:
 def entry(work: Work, person_id: int) -> Entry:
     """Return somebody as the list shows them now, or raise ``NotFoundError``."""
     return load(work.session, work.sig).entry(person_id)
+
+
+def place_of(work: Work, user_id: str) -> Membership | None:
+    """Return the place of somebody of the group's workspace who is active in it."""
+    person = rows.find_person(work.session, work.sig.team_id or "", user_id)
+    return rows.membership(work.session, work.sig.id, person.id) if person else None
 
 
 _ORDER = tuple(Role)

@@ -32,7 +32,6 @@ from bot.services.polls.planning import (
     zones_of,
 )
 from bot.services.work import Asked, Work, reads, saves
-from storage import clusters as cluster_rows
 from storage import polls as rows
 from storage import sigs
 
@@ -64,13 +63,13 @@ def numbered(work: Asked, *, text: str) -> Board:
     typed = _NUMBER.fullmatch(text.strip())
     if typed is None:
         raise InvalidInputError({"poll": _WHICH})
-    return board(work, rows.get(work.session, work.sig.id, number=int(typed[1])))
+    return board(work, rows.numbered(work.session, work.sig.id, int(typed[1])))
 
 
 @reads(Permission.READ_RSVP)
 def shown(work: Asked, *, poll_id: int) -> Board:
     """Return a poll."""
-    return board(work, rows.get(work.session, work.sig.id, id=poll_id))
+    return board(work, rows.get(work.session, work.sig.id, poll_id))
 
 
 @reads(Permission.POLL_DATES)
@@ -102,8 +101,8 @@ def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
     session, sig_id = work.session, work.sig.id
     source = f"{sig_id}:{nonce}"
     sigs.lock(session, sig_id)  # numbers follow one another
-    if known := rows.polls(session, sig_id, source=source):
-        return known[0]
+    if known := rows.first(session, sig_id, source=source):
+        return known
     new = replace(rules.read_poll(values, now=work.now), author_id=work.actor_id)
     poll = rows.add(session, sig_id, new, source=source)
     work.log("opened", "poll", poll.id)
@@ -114,7 +113,7 @@ def open_poll(work: Asked, *, nonce: str, values: Values) -> Poll:
 @reads(Permission.POLL_DATES)
 def to_change(work: Asked, *, poll_id: int) -> Poll:
     """Return a poll of which the deadline or the zone may be changed."""
-    return _alive(rows.get(work.session, work.sig.id, id=poll_id).at(work.now))
+    return _alive(rows.get(work.session, work.sig.id, poll_id).at(work.now))
 
 
 @saves(Permission.POLL_DATES)
@@ -184,7 +183,7 @@ def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
 def sheet(work: Asked, *, poll_id: int) -> Sheet:
     """Return the poll with the caller's own answers, to be filled in."""
     _cluster_of(work)
-    poll = _open(work, rows.get(work.session, work.sig.id, id=poll_id))
+    poll = _open(work, rows.get(work.session, work.sig.id, poll_id))
     answers = rows.answers_of(work.session, poll.id, work.caller.person.id)
     return Sheet(poll=poll, answers=answers)
 
@@ -216,7 +215,7 @@ def _suggested(work: Work, draft: Draft) -> Draft:
 
     Their regions count too.
     """
-    sig, clusters = work.sig, cluster_rows.active(work.session, work.sig.id)
+    sig, clusters = work.sig, work.active_clusters()
     known = sig.holiday_countries or sorted({each.country for each in clusters})
     among = places(known, (each.nuts for each in clusters))
     return rules.with_suggestions(draft, zone=sig.zone, countries=among, now=work.now)

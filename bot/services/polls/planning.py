@@ -21,7 +21,6 @@ from bot.domain.sigs import Person
 from bot.services.meetings import Seats, seats_of
 from bot.services.told import earlier, settles
 from bot.services.work import Asked, Work
-from storage import members as member_rows
 from storage import outbox, sigs
 from storage import polls as rows
 from storage.planning import let_wait, still_waiting
@@ -102,7 +101,7 @@ result_of = earlier(lambda message: message.key.partition("|")[0])
 
 def board(work: Work, poll: Poll) -> Board:
     """Return a poll with its counts, as whoever asks sees it, or else everybody."""
-    seats = seats_of(work.session, work.sig)
+    seats = seats_of(work)
     counted = _count(work, poll, seats)
     found = Board(
         sig_id=work.sig.id,
@@ -121,7 +120,7 @@ def board(work: Work, poll: Poll) -> Board:
 
 def to_remind(work: Work, poll: Poll, members: Iterable[Member]) -> list[Member]:
     """Return who is asked again: of each cluster that is silent, the one who votes."""
-    seats = seats_of(work.session, work.sig)
+    seats = seats_of(work)
     return seats.to_ask(_count(work, poll, seats).silent, members)
 
 
@@ -135,8 +134,7 @@ def zones_of(work: Work) -> Mapping[str, int]:
 
 def _is_true(work: Work, message: Message, poll: Poll) -> bool:
     """Whether a message is still true when it is sent."""
-    members = member_rows.roster(work.session, work.sig.id)
-    user_id = message.recipient
+    members, user_id = work.roster(), message.recipient
     reader = next((each for each in members if each.person.user_id == user_id), None)
     match message.kind:
         case MessageKind.POLL_OPENED:
@@ -155,7 +153,7 @@ def _is_true(work: Work, message: Message, poll: Poll) -> bool:
 
 def _replan(work: Work, poll: Poll) -> None:
     """Plan reminders, the end and the result anew; doing it again changes nothing."""
-    poll, members = poll.at(work.now), member_rows.roster(work.session, work.sig.id)
+    poll, members = poll.at(work.now), work.roster()
     wanted = [*_reminders(work, poll, members)] if poll.is_open else []
     wanted += [] if poll.is_ended else _ends(work, poll, members)
     planned = still_waiting(work.session, work.sig.id, _PLANNED, [poll.id])
@@ -177,8 +175,8 @@ def _reminders(work: Work, poll: Poll, members: Iterable[Member]) -> Iterator[Me
             yield due.message(kind, work.sig, poll.id, each.person.user_id)
 
 
-def _ends(work: Work, poll: Poll, members: Iterable[Member]) -> list[Message]:
-    """Return what happens at the deadline: the channel's count, the chairs' result.
+def _ends(work: Work, poll: Poll, members: Iterable[Member]) -> Iterator[Message]:
+    """Yield what happens at the deadline: the channel's count, the chairs' result.
 
     Those who lead get it in their private channel, or each of them where there is
     none.
@@ -189,18 +187,10 @@ def _ends(work: Work, poll: Poll, members: Iterable[Member]) -> list[Message]:
         readers = {str(m.person.id): m.person.user_id for m in members if _leads(m)}
     ends = [(MessageKind.POLL_OVER, "channel", sig.channel_id)]
     ends += [(MessageKind.POLL_RESULT, last, to) for last, to in readers.items()]
-    return [
-        Message(
-            key=f"poll:{poll.id}:{kind.value.removeprefix('poll_')}:{stamp}:{last}",
-            kind=kind,
-            sig_id=sig.id,
-            object_id=poll.id,
-            recipient=to,
-            due_at=poll.deadline_at,
-        )
-        for kind, last, to in ends
-        if to is not None
-    ]
+    for kind, last, to in ends:
+        if to is not None:
+            key = f"poll:{poll.id}:{kind.value.removeprefix('poll_')}:{stamp}:{last}"
+            yield work.message(kind, poll.id, to=to, key=key, due=poll.deadline_at)
 
 
 def _count(work: Work, poll: Poll, seats: Seats) -> Tally:
@@ -212,7 +202,7 @@ def _voices(work: Work) -> list[Person]:
     """Return those who may answer: active people who speak for a cluster."""
     return [
         each.person
-        for each in member_rows.roster(work.session, work.sig.id)
+        for each in work.roster()
         if each.is_active
         and each.place.cluster_id is not None
         and speaks_for_a_cluster(each.place.role)

@@ -26,11 +26,10 @@ from bot.domain.practices.checks import check_lengths, require_valid
 from bot.domain.practices.outside import Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Person, Sig
-from bot.services.callers import Origin, groups_of
+from bot.services.callers import Origin, groups_at
 from bot.services.members import people
-from bot.services.practices.telling import tell
 from bot.services.told import tells
-from bot.services.work import Asked, Work, saves
+from bot.services.work import NEWS, Asked, Work, saves
 from storage import clusters as cluster_rows
 from storage import inbound
 from storage import members as member_rows
@@ -71,14 +70,9 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
         SetupNeededError: there is none.
     """
     with db.read() as session:
-        if origin.channel_id:
-            home = sig_rows.by_channel(session, origin.team_id, origin.channel_id)
-            if home is not None:
-                return (home,)
-        here = groups_of(session, origin)
-    if not here:
-        raise SetupNeededError(_NOWHERE)
-    return here
+        if here := groups_at(session, origin):
+            return here
+    raise SetupNeededError(_NOWHERE)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -103,18 +97,8 @@ def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig |
         NotFoundError: there is no such group, or several and none was named.
     """
     with db.read() as session:
-        if sig_id is not None:
-            sig = sig_rows.get(session, sig_id)
-        else:
-            known = sig_rows.all_sigs(session)
-            if not known:
-                return DEFAULT_THEMES, None
-            if len(known) > 1:
-                listed = ", ".join(f"{each.id} ({each.name})" for each in known)
-                said = f"There are several groups; choose one with --sig: {listed}"
-                raise NotFoundError(said)
-            (sig,) = known
-        return theme_rows.themes(session, sig.id), sig
+        sig = sig_rows.chosen(session, sig_id)
+        return theme_rows.themes(session, sig.id) if sig else DEFAULT_THEMES, sig
 
 
 def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
@@ -164,11 +148,7 @@ def collect_for(
 def _tell(work: Work, kept: Kept, person: Person) -> None:
     if kept.is_new:
         kind, about = MessageKind.PRACTICE_IMPORTED, kept.practice.id
-        key, due = (
-            f"practice:{about}:imported",
-            work.sig.when_awake(work.now, person.zone),
-        )
-        tell(work, kind, about, to=person.user_id, key=key, due=due)
+        work.tell(person, kind, about, key=f"practice:{about}:imported", until=NEWS)
 
 
 @tells

@@ -13,7 +13,6 @@ from bot.services.work import Asked, reads, saves
 from storage import clusters as cluster_rows
 from storage import networks as network_rows
 from storage import practices as rows
-from storage import sources as source_rows
 from storage import themes as theme_rows
 from storage.database import Database
 from storage.practices import outlines
@@ -56,7 +55,7 @@ def _let_pass(work: Asked, filters: str) -> Chosen:
         InvalidInputError: a filter or its value is not known.
     """
     readable, person_id = all_readable(work), work.caller.person.id
-    clusters = cluster_rows.clusters(work.session, work.sig.id)
+    clusters = work.clusters()
     if not work.may(Permission.READ_GROUP):  # externals learn of no cluster by a filter
         named = {each.cluster_id for each in readable}
         clusters = tuple(each for each in clusters if each.id in named)
@@ -108,7 +107,7 @@ def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
         return {
             "sources": {
                 each.key: {"status": each.status, "where": each.where}
-                for each in source_rows.sources(session, sig_id)
+                for each in cluster_rows.sources(session, sig_id)
                 if each.key in cited
             },
             "themes": [

@@ -1,7 +1,7 @@
 """Who hears of a practice: the channel, its author, and those asked to review it."""
 
 from collections.abc import Collection, Mapping
-from datetime import datetime, timedelta
+from datetime import timedelta
 
 from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind
@@ -24,13 +24,11 @@ from bot.domain.practices.reviews import (
     is_independent,
 )
 from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work, saves
+from bot.services.work import NEWS, Asked, Work, saves
 from storage import calls, outbox, reviews
 from storage import members as member_rows
 from storage import practices as rows
 
-# After three days an announcement or a thank-you is no news any more.
-_USEFUL = timedelta(days=3)
 # A nudge that could not be sent is worth sending until the next one is near.
 _NUDGE_USEFUL = timedelta(days=5)
 _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
@@ -95,22 +93,21 @@ def note(
     """
     work.log(event.value.verb, "practice", practice.id)
     is_own = work.actor_id == practice.author_id and event in _OWN
-    place, channel = f"practice:{practice.id}:v{practice.version}", work.sig.channel_id
+    place = f"practice:{practice.id}:v{practice.version}"
     if event in _TO_AUTHOR and practice.number and not is_own:
         kind, author = _TO_AUTHOR[event], practice.author_user_id
-        tell(work, kind, practice.id, to=author, key=f"{place}:{kind}:author")
+        key = f"{place}:{kind}:author"
+        work.send(kind, practice.id, to=author, key=key, until=NEWS)
     key = _announcement_key(practice.id)
     # Of an idea that came from a file it has not heard yet.
     if is_new or (
         event is PracticeEvent.SUBMIT and not outbox.by_key(work.session, key)
     ):
-        tell(work, MessageKind.PRACTICE_SUBMITTED, practice.id, to=channel, key=key)
+        work.say(MessageKind.PRACTICE_SUBMITTED, practice.id, key=key)
     elif practice.number:
-        kind = MessageKind.PRACTICE_REFRESH
-        tell(work, kind, practice.id, to=channel, key=f"{place}:refresh")
+        work.say(MessageKind.PRACTICE_REFRESH, practice.id, key=f"{place}:refresh")
     for call_id in calls.of_practice(work.session, practice.id):
-        key = f"call:{call_id}:{place}"
-        tell(work, MessageKind.CALL_REFRESH, call_id, to=channel, key=key)
+        work.say(MessageKind.CALL_REFRESH, call_id, key=f"call:{call_id}:{place}")
 
 
 def step(
@@ -133,11 +130,8 @@ def refresh(work: Asked, *, practice: Practice) -> None:
         raise NotFoundError("There is no such practice in this group.")
     if practice.number:
         place = f"practice:{practice.id}:v{practice.version}"
-        kind, key = (
-            MessageKind.PRACTICE_REFRESH,
-            f"{place}:refresh:{work.now:%Y%m%d%H%M}",
-        )
-        tell(work, kind, practice.id, to=work.sig.channel_id, key=key)
+        key = f"{place}:refresh:{work.now:%Y%m%d%H%M}"
+        work.say(MessageKind.PRACTICE_REFRESH, practice.id, key=key)
 
 
 def plan_nudges(
@@ -174,24 +168,9 @@ def _nudge_key(about: Practice | Review, days: int) -> str:
 
 def tell_leaders(work: Work, practice: Practice, kind: MessageKind) -> None:
     """Tell those who lead the group that a practice needs their word."""
-    leaders = TABLE[Permission.REJECT_PRACTICE]
-    for person in member_rows.members_with(work.session, work.sig.id, leaders):
+    for person in work.people_with(TABLE[Permission.REJECT_PRACTICE]):
         key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
-        tell(work, kind, practice.id, to=person.user_id, key=key)
-
-
-def tell(
-    work: Work,
-    kind: MessageKind,
-    about: int,
-    *,
-    to: str | None,
-    key: str,
-    due: datetime | None = None,
-) -> None:
-    """Let somebody hear of it, as long as it is useful to know."""
-    due = due or work.now
-    work.send(kind, about, to=to, key=key, due=due, until=due + _USEFUL)
+        work.send(kind, practice.id, to=person.user_id, key=key, until=NEWS)
 
 
 def _announcement_key(practice_id: int) -> str:
@@ -269,8 +248,8 @@ def _ask(
         asked_at=work.now,
     )
     review = reviews.add(work.session, new)
-    key = f"review:{review.id}:asked"
-    tell(work, MessageKind.REVIEW_ASKED, review.id, to=who.user_id, key=key)
+    asked, key = MessageKind.REVIEW_ASKED, f"review:{review.id}:asked"
+    work.send(asked, review.id, to=who.user_id, key=key, until=NEWS)
     plan_nudges(work, review, to=who.user_id, zone=who.zone)
 
 
@@ -285,8 +264,8 @@ def close(
         reviews.close(work.session, review)
         if is_told and review.reviewer_id is not None:
             reader = member_rows.person(work.session, review.reviewer_id).user_id
-            key = f"review:{review.id}:over"
-            tell(work, MessageKind.REVIEW_OVER, review.id, to=reader, key=key)
+            kind, key = MessageKind.REVIEW_OVER, f"review:{review.id}:over"
+            work.send(kind, review.id, to=reader, key=key, until=NEWS)
 
 
 def _candidates(work: Work) -> tuple[Candidate, ...]:

@@ -63,7 +63,7 @@ def choices(work: Asked) -> Choices:
     ask = who.actor.cluster_id is None and who.actor.role in CLUSTER_VOICES
     return Choices(
         themes=theme_rows.themes(session, sig.id),
-        clusters=cluster_rows.active(session, sig.id) if ask else (),
+        clusters=work.active_clusters() if ask else (),
         drafts=rows.drafts_of(session, sig.id, who.person.id),
         beginning=begun(work, who.actor.cluster_id),
     )

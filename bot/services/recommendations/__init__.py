@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.domain.clusters import OrganisationStatus, Theme
+from bot.domain.clusters import Theme
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.recommendations import (
@@ -24,38 +24,33 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.references import Kind, is_reference, parse
 from bot.domain.registers.typed import Typed, Values, read_form
+from bot.services.meetings import seats_of
 from bot.services.work import Asked, Work, reads, saves
-from storage import clusters as cluster_rows
 from storage import decisions as decision_rows
 from storage import practices as practice_rows
-from storage import recommendations as recommendation_rows
+from storage import recommendations as rows
 from storage import themes as theme_rows
-from storage.successions.loading import lineage
 
 
 def standing(work: Work, proposed: Proposed) -> Standing:
     """Return a recommendation as whoever asked may see it; a message has no reader."""
-    session, sig_id = work.session, work.sig.id
-    decision = proposed.recommendation.decision
-    line, clusters = lineage(session, sig_id), cluster_rows.clusters(session, sig_id)
-    voices = [each.key for each in clusters if each.status is OrganisationStatus.ACTIVE]
-    decided = decision_rows.find(session, sig_id, decision) if decision else None
+    seats, number = seats_of(work), proposed.recommendation.decision
+    decided = decision_rows.find(work.session, work.sig.id, number) if number else None
     found = Standing(
         proposed=proposed,
-        tally=count(proposed, voices, line),
-        names={each.key: line.name(each.key) for each in clusters},
+        tally=count(proposed, seats.active, seats.lineage),
+        names=seats.names,
         meeting=decided.meeting if decided else None,
     )
     if not isinstance(work, Asked):
         return found
-    keys: dict[int | None, str] = {each.id: each.key for each in clusters}
-    mine = keys.get(work.caller.actor.cluster_id)
-    voice = line.voice(mine) if mine else None
+    mine = seats.key_of(work.caller.actor.cluster_id)
+    voice = seats.lineage.voice(mine) if mine else None
     is_edited = proposed.is_open and not proposed.has_open_round
     has_voice = voice is not None and work.may(Permission.VOTE)
     return replace(
         found,
-        author=found.names.get(keys.get(proposed.author_cluster_id, ""), ""),
+        author=found.names.get(seats.key_of(proposed.author_cluster_id), ""),
         mine=next((each for each in found.tally.said if each.cluster == voice), None),
         may_edit=is_edited and is_theirs(work, proposed),
         may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
@@ -91,10 +86,7 @@ _NOT_YOURS = "Only its author and the editors change its words."
 @reads(Permission.READ_WHITEPAPER)
 def listed(work: Asked) -> tuple[Standing, ...]:
     """Return the group's recommendations, those that are still open first."""
-    found = [
-        standing(work, each)
-        for each in recommendation_rows.listed(work.session, work.sig.id)
-    ]
+    found = [standing(work, each) for each in rows.listed(work.session, work.sig.id)]
     return tuple(sorted(found, key=lambda each: not each.proposed.is_open))
 
 
@@ -102,7 +94,7 @@ def listed(work: Asked) -> tuple[Standing, ...]:
 def shown(work: Asked, *, text: str | int) -> Standing:
     """Return one recommendation as the caller may see it, by its name or number."""
     number = text if isinstance(text, int) else parse(text, Kind.RECOMMENDATION)
-    return standing(work, recommendation_rows.find(work.session, work.sig.id, number))
+    return standing(work, rows.find(work.session, work.sig.id, number))
 
 
 @reads(None)
@@ -114,7 +106,7 @@ def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ..
     """
     if not work.may(Permission.READ_WHITEPAPER):
         return ()
-    known = recommendation_rows.all_recommendations(work.session, work.sig.id)
+    known = rows.all_recommendations(work.session, work.sig.id)
     return tuple(
         each for each in known if practice in each.evidence and each.status not in _OVER
     )
@@ -132,9 +124,9 @@ def form(
 @saves(Permission.PROPOSE_RECOMMENDATION)
 def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
     """Store a new recommendation; the same form twice is one."""
-    found = recommendation_rows.by_source(work.session, work.sig.id, nonce)
+    found = rows.by_source(work.session, work.sig.id, nonce)
     if found is None:
-        found = recommendation_rows.add(
+        found = rows.add(
             work.session,
             work.sig.id,
             _read(work, typed, BLANK),
@@ -155,22 +147,20 @@ def edit(
     Where somebody else changed it since ``version`` nothing is saved: ``seen`` is the
     mark of what the caller read, to say what is different.
     """
-    recommendation_rows.lock(work.session, work.sig.id, number)
+    rows.lock(work.session, work.sig.id, number)
     found = _editable(work, number)
     words = _read(work, typed, found.recommendation)
     if words == found.recommendation:
         return done(work, found)
     if found.version != version:
         return outdated(work, found, seen=seen)
-    saved = recommendation_rows.store(
-        work.session, replace(found, recommendation=words)
-    )
+    saved = rows.store(work.session, replace(found, recommendation=words))
     work.log("edited", "recommendation", saved.id)
     return done(work, saved)
 
 
 def _editable(work: Asked, number: int) -> Proposed:
-    found = recommendation_rows.find(work.session, work.sig.id, number)
+    found = rows.find(work.session, work.sig.id, number)
     if not is_theirs(work, found):
         raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
     rules.require_editable(found)

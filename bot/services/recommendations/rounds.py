@@ -1,12 +1,8 @@
 """Deciding on a recommendation: by a round of the clusters, or as the chair."""
 
 from dataclasses import replace
-from datetime import datetime
-
-from sqlmodel import Session
 
 from bot.domain.clock import Clock
-from bot.domain.clusters import OrganisationStatus
 from bot.domain.decisions import DecisionKind
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Decision, DecisionStatus
@@ -31,18 +27,15 @@ from bot.domain.recommendations.rounds import (
     count,
 )
 from bot.domain.registers.typed import Typed, Values
-from bot.domain.sigs import Sig
-from bot.services import holding
 from bot.services.decisions import cluster_of
+from bot.services.meetings import seats_of
 from bot.services.recommendations import done, outdated, standing
 from bot.services.told import tells
 from bot.services.work import Asked, Work, saves
-from storage import clusters as cluster_rows
 from storage import decisions as decision_rows
 from storage import recommendations as rows
 from storage import sigs as sig_rows
 from storage.database import Database
-from storage.successions.loading import lineage
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
 _WHY = "Say what you object to, so that the words can be changed."
@@ -84,7 +77,7 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
     reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
     found = rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(found, work.now)
-    cluster = cluster_of(work.session, work.caller)
+    cluster = cluster_of(work)
     if not WORDS.isdisjoint(changed_since(found, answer.seen)):
         return outdated(work, found, seen=answer.seen)
     position = Position(
@@ -127,31 +120,27 @@ def count_what_is_over(db: Database, clock: Clock) -> int:
 @tells
 def for_message(work: Work, message: Message) -> Standing | None:
     """Return the recommendation that a message is about; None: nothing to ask now."""
-    found = rows.by_id(work.session, work.sig.id, message.object_id)
+    found = rows.first(work.session, work.sig.id, id=message.object_id)
     if found is None or (message.kind in _QUESTIONS and not found.has_open_round):
         return None
     return standing(work, found)
 
 
-def for_cluster(
-    session: Session, sig: Sig, cluster_id: int, *, now: datetime
-) -> tuple[Proposed, ...]:
+def for_cluster(work: Work, cluster_id: int) -> tuple[Proposed, ...]:
     """Return what a cluster is asked and has not answered, the first to end first.
 
     What was said by clusters that went up in it is its word too. As many statements
     for many rounds as for one.
     """
-    if not (rounds := rows.open_rounds(session, sig.id)):
+    if not (rounds := rows.open_rounds(work.session, work.sig.id)):
         return ()
-    line = lineage(session, sig.id)
-    clusters = cluster_rows.clusters(session, sig.id)
-    voices = [each.key for each in clusters if each.status is OrganisationStatus.ACTIVE]
-    mine = next((each.key for each in clusters if each.id == cluster_id), "")
+    seats = seats_of(work)
+    mine = seats.voice_of(cluster_id)
     waiting = {
         (each.round.closes_at, each.id): each
         for each in rounds
-        if each.round and each.takes(now)
-        if line.voice(mine) in count(each, voices, line).silent
+        if each.round and each.takes(work.now)
+        if mine in count(each, seats.active, seats.lineage).silent
     }
     return tuple(waiting[order] for order in sorted(waiting))
 
@@ -169,7 +158,7 @@ def decide(work: Work, decided: Proposed, kind: MessageKind, verb: str) -> Propo
     if saved.status is RecommendationStatus.ADOPTED:
         saved = _adopted(work, saved)
     key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
-    holding.say(work, kind, saved.id, key=key)
+    work.say(kind, saved.id, key=key)
     work.log(verb, "recommendation", saved.id)
     return saved
 
@@ -191,7 +180,7 @@ def _adopted(work: Work, proposed: Proposed) -> Proposed:
         author_id=work.actor_id,
     )
     session, sig_id, source = work.session, work.sig.id, f"recommendation:{proposed.id}"
-    recorded = decision_rows.by_source(session, sig_id, source) or decision_rows.add(
+    recorded = decision_rows.first(session, sig_id, source=source) or decision_rows.add(
         session, sig_id, decision, meeting_id=None, source=source
     )
     words = replace(proposed.recommendation, decision=recorded.decision.number)
@@ -204,12 +193,11 @@ def _announce(work: Work, proposed: Proposed) -> None:
     if found is None:
         return
     key, end = f"recommendation:{proposed.id}:round:{found.number}", found.closes_at
-    to, kind = sig.channel_id, MessageKind.ROUND_OPENED
-    work.send(kind, proposed.id, to=to, key=key, until=end)
+    work.announce(MessageKind.ROUND_OPENED, proposed.id, key=key, until=end)
     due = sig.when_awake(end - REMINDER, sig.zone)
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER
-        work.send(kind, proposed.id, to=to, key=f"{key}:soon", due=due, until=end)
+        work.announce(kind, proposed.id, key=f"{key}:soon", due=due, until=end)
 
 
 @saves(Permission.RULE_RECOMMENDATIONS)

@@ -311,7 +311,7 @@ def _announce(work: Work, verb: str) -> None:
     sig = work.sig
     work.log(verb, "sig", sig.id)
     key = f"sig:{sig.id}:home:{sig.channel_id}"
-    work.send(MessageKind.GROUP_SET_UP, sig.id, to=sig.channel_id, key=key)
+    work.announce(MessageKind.GROUP_SET_UP, sig.id, key=key)
 
 
 def leaders(session: Session, sig_id: int) -> tuple[Person, ...]:

@@ -4,7 +4,6 @@ import logging
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
@@ -98,15 +97,9 @@ def only(db: Database, sig_id: int | None = None) -> Sig:
         NotFoundError: there is none, or there are several and none was named.
     """
     with db.read() as session:
-        if sig_id is not None:
-            return rows.get(session, sig_id)
-        known = rows.all_sigs(session)
-    if len(known) == 1:
-        return known[0]
-    if not known:
-        raise NotFoundError("There is no group yet. Run: convenor import FILE.json")
-    names = ", ".join(f"{sig.id} ({sig.name})" for sig in known)
-    raise NotFoundError(f"There are several groups; choose one with --sig: {names}")
+        if sig := rows.chosen(session, sig_id):
+            return sig
+    raise NotFoundError("There is no group yet. Run: convenor import FILE.json")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,8 +144,8 @@ def save(
         require_new_name(session, str(before.team_id), wanted)
     if wanted.chairs_channel_id != before.chairs_channel_id:
         require_chairs_channel(session, wanted)
-    if wanted.objectives != before.objectives:
-        _keep_imported(session, before)
+    if before.objectives not in {"", wanted.objectives}:
+        rows.keep_objectives(session, before)
     after = rows.save(session, replace(wanted, version=version))
     if after.objectives != before.objectives:
         keep_objectives(work, after)
@@ -160,18 +153,6 @@ def save(
         _carry_into_paper(session, after)
     work.log("changed_settings", "sig", after.id)
     return _settings(session, after)
-
-
-def _keep_imported(session: Session, before: Sig) -> None:
-    """Keep a text that came in without a history, before it is replaced."""
-    known = rows.objectives(session, before.id)
-    if not before.objectives or (known and known[-1].text == before.objectives):
-        return
-    saved = rows.last_saved(session, before.id)
-    set_on = saved.astimezone(ZoneInfo(before.zone)).date()
-    rows.add_objectives(
-        session, before.id, before.objectives, set_on=set_on, author_id=None
-    )
 
 
 def _carry_into_paper(session: Session, sig: Sig) -> None:

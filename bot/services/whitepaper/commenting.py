@@ -97,7 +97,7 @@ def seen(work: Asked, kept: Kept) -> tuple[Said, ...]:
 
 def _said(work: Asked, found: Sequence[Comment]) -> Iterator[Said]:
     """Yield comments as the caller sees them."""
-    clusters = {e.id: e.name for e in cluster_rows.clusters(work.session, work.sig.id)}
+    clusters = {e.id: e.name for e in work.clusters()}
     persons, ours = people(work), work.caller.actor.cluster_id
     taken_up = {number for e in found if e.is_position for number in e.consolidates}
     for each in found:
@@ -188,8 +188,8 @@ def _position(work: Asked, kept: Kept, cluster_id: int) -> tuple[Position, str]:
     )
     found = Position(
         kept=kept,
-        cluster=cluster_rows.cluster(work.session, work.sig.id, cluster_id).name,
-        comment=rows.by_nonce(work.session, work.sig.id, nonce) or blank,
+        cluster=next(each.name for each in work.clusters() if each.id == cluster_id),
+        comment=rows.first(work.session, work.sig.id, nonce=nonce) or blank,
         colleagues=tuple(
             e for e in seen(work, kept) if e.is_ours and not e.comment.is_position
         ),

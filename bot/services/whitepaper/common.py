@@ -14,8 +14,7 @@ from bot.domain.whitepaper.sections import Kept, may_write, named
 from bot.services.callers import Caller, require_permission
 from bot.services.work import Asked, Does, P, T, UseCase, Work, reads
 from bot.services.work import named as called
-from storage import clusters as cluster_rows
-from storage import members as member_rows
+from storage import sigs
 from storage import whitepaper as paper_rows
 from storage.database import Database
 from storage.whitepaper import sections as rows
@@ -28,7 +27,7 @@ def ensure(session: Session, sig: Sig) -> int:
 
     Nobody else changes the outline until the commit.
     """
-    rows.lock_outline(session, sig.id)
+    sigs.lock_gently(session, sig.id)
     known = paper_rows.paper(session, sig.id)
     if known is None:
         new = replace(first_paper(sig), sections=DEFAULT_SECTIONS)
@@ -124,12 +123,10 @@ def owner_words(kept: Kept, known: Mapping[int, str]) -> str:
 
 def people(work: Asked) -> Mapping[int, str]:
     """Return what everybody of the group is, by cluster and role."""
-    names = {e.id: e.name for e in cluster_rows.clusters(work.session, work.sig.id)}
+    names = {e.id: e.name for e in work.clusters()}
     found = {}
-    for each in member_rows.roster(work.session, work.sig.id):
-        role, name = (
-            each.place.role.replace("_", " "),
-            names.get(each.place.cluster_id or 0),
-        )
+    for each in work.roster():
+        role = each.place.role.replace("_", " ")
+        name = names.get(each.place.cluster_id or 0)
         found[each.person.id] = f"{name} ({role})" if name else f"the {role}"
     return found

@@ -16,6 +16,7 @@ from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.outline import Additions, Card, Outline, Settings, Template
 from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, require_step
 from bot.domain.whitepaper.values import TITLE_PAGE
+from bot.services.members.people import place_of
 from bot.services.whitepaper.common import (
     ensure,
     find,
@@ -27,8 +28,6 @@ from bot.services.whitepaper.common import (
     require_writer,
 )
 from bot.services.work import Asked, reads, saves
-from storage import clusters as cluster_rows
-from storage import inbound
 from storage import members as member_rows
 from storage.whitepaper import sections as rows
 
@@ -152,7 +151,7 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Kept:
     paper_id, form = ensure(work.session, work.sig), Typed(typed)
     here, known = listed(work), outlines.KNOWN.get(form.raw("known"))
     title = form.line("title", TITLE_LIMIT) or (known.title if known else "")
-    if not inbound.first_time(work.session, f"section:{work.sig.id}:{nonce}", work.now):
+    if not work.is_first("section", nonce):
         if added := _called(title, here):
             return added
         raise InvalidInputError({"title": _SENT})
@@ -205,7 +204,7 @@ _NOT_HERE = "Please choose a member of this group: /sig members shows who is in 
 def settings(work: Asked, *, section_id: int) -> Settings:
     """Return what the form about a section shows."""
     kept = find(work, section_id)
-    clusters = cluster_rows.active(work.session, work.sig.id)
+    clusters = work.active_clusters()
     return Settings(kept=kept, clusters=clusters, user_id=_account(work, kept))
 
 
@@ -250,7 +249,7 @@ def _owner(work: Asked, form: Typed, kept: Kept) -> tuple[int | None, int | None
     if user_id and chosen:
         form.complain("cluster", "Choose a person or a cluster, not both.")
     if chosen:
-        active = cluster_rows.active(work.session, work.sig.id)
+        active = work.active_clusters()
         known = {str(each.id): each.id for each in active}
         if chosen not in known:
             form.complain("cluster", "Choose one of the list.")
@@ -259,10 +258,7 @@ def _owner(work: Asked, form: Typed, kept: Kept) -> tuple[int | None, int | None
         # An owner known by role only stays: no menu of accounts could show them.
         stays = not kept.has_lost_owner and not _account(work, kept)
         return kept.owner_person_id if stays else None, None
-    person = member_rows.find_person(work.session, work.sig.team_id or "", user_id)
-    place = (
-        member_rows.membership(work.session, work.sig.id, person.id) if person else None
-    )
+    place = place_of(work, user_id)
     if place is None or place.role is Role.EXTERNAL:
         form.complain("person", _NOT_HERE)
         return None, None

@@ -110,7 +110,7 @@ def withdraw(work: Asked, *, version: str, reason: str) -> Edition:
     _set_status(work, DRAFTING)
     work.log("withdrew", "edition", found.id)
     key = f"edition:{found.id}:withdrawn"
-    work.send(MessageKind.EDITION_WITHDRAWN, found.id, to=work.sig.channel_id, key=key)
+    work.announce(MessageKind.EDITION_WITHDRAWN, found.id, key=key)
     return gone
 
 

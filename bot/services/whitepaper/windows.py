@@ -22,8 +22,6 @@ from bot.services.told import tells
 from bot.services.whitepaper.common import listed, reads_outline
 from bot.services.work import Asked, Work, saves
 from storage import members, outbox, practices
-from storage import members as member_rows
-from storage.whitepaper import comments
 from storage.whitepaper import comments as rows
 from storage.whitepaper import sections as section_rows
 
@@ -80,14 +78,8 @@ def _key(kind: MessageKind, window: Window) -> str:
 
 
 def _tell(work: Asked, kind: MessageKind, window: Window, *, due: datetime) -> None:
-    work.send(
-        kind,
-        window.id,
-        to=work.sig.channel_id,
-        key=_key(kind, window),
-        due=due,
-        until=window.closes_at,
-    )
+    key = _key(kind, window)
+    work.announce(kind, window.id, key=key, due=due, until=window.closes_at)
 
 
 @saves(Permission.OUTLINE_WHITEPAPER)
@@ -118,16 +110,9 @@ def tell_answer(work: Asked, comment: Comment) -> None:
     """Tell whoever made a comment what became of it, when they are awake."""
     if comment.person_id in {None, work.actor_id} or comment.state is CommentState.OPEN:
         return
-    person = member_rows.person(work.session, comment.person_id or 0)
-    due = work.sig.when_awake(work.now, person.zone)
-    work.send(
-        MessageKind.COMMENT_ANSWERED,
-        comment.id,
-        to=person.user_id,
-        key=f"comment:{comment.id}:v{comment.version}:answered",
-        due=due,
-        until=due + _USEFUL,
-    )
+    person = members.person(work.session, comment.person_id or 0)
+    key = f"comment:{comment.id}:v{comment.version}:answered"
+    work.tell(person, MessageKind.COMMENT_ANSWERED, comment.id, key=key, until=_USEFUL)
 
 
 @tells
@@ -136,7 +121,7 @@ def answer_for_message(work: Work, message: Message) -> Answered | None:
     found = rows.find(work.session, work.sig.id, message.object_id)
     if found.state is CommentState.OPEN or found.person_id is None:
         return None
-    if member_rows.membership(work.session, work.sig.id, found.person_id) is None:
+    if members.membership(work.session, work.sig.id, found.person_id) is None:
         return None
     kept = section_rows.find(work.session, work.sig.id, found.section_id)
     return Answered(comment=found, section=kept.section.title, group=work.sig.name)
@@ -151,18 +136,13 @@ def pass_on(work: Work, comment: Comment, *, anchor: str) -> None:
         practice = practices.get(work.session, work.sig.id, int(number))
         author = members.person(work.session, practice.author_id or 0)
         if members.membership(work.session, work.sig.id, author.id):
-            work.send(
-                MessageKind.PRACTICE_PROPOSAL,
-                comment.id,
-                to=author.user_id,
-                key=f"practice:{practice.id}:proposal:{comment.id}",
-                due=work.sig.when_awake(work.now, author.zone),
-            )
+            key = f"practice:{practice.id}:proposal:{comment.id}"
+            work.tell(author, MessageKind.PRACTICE_PROPOSAL, comment.id, key=key)
 
 
 @tells
 def for_message(work: Work, message: Message) -> tuple[Practice, Comment] | None:
     """Return the practice, and what is proposed for it."""
     about = subject_of(message.key)
-    comment = comments.find(work.session, work.sig.id, message.object_id)
+    comment = rows.find(work.session, work.sig.id, message.object_id)
     return practices.by_id(work.session, about.id if about else 0), comment

@@ -77,7 +77,7 @@ class Asking:
 
     def poll(self, poll):
         with self.database.read() as session:
-            return rows.get(session, self.group.sig.id, id=poll.id)
+            return rows.get(session, self.group.sig.id, poll.id)
 
     def shown(self, poll, who=None):
         return self.do(polls.shown, who or self.chair, poll_id=poll.id)
