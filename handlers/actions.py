@@ -88,11 +88,9 @@ def register(on: Asking) -> None:
     on.action(thread.ACTION, then=_open)
     on.action(*previews.SAVES, previews.CHANGE, previews.DISCARD, then=_judge)
     on.form(newforms.FORM, take=_record, whole=_whole)
-    on.listeners.shortcut(
-        SAVE_ACTION_SHORTCUT, then=lambda args: _save_message(Ask(args, on.deps))
-    )
+    on.shortcut(SAVE_ACTION_SHORTCUT, then=_save_message)
     # Who asks is known only once the group is.
-    on.listeners.view(previews.WHICH, take=lambda args: _go_on(Ask(args, on.deps)))
+    on.form(previews.WHICH, take=_go_on, anybody=True)
     on.word(COMMAND, "mine", then=lambda ask, _: _list(ask, Filter(is_mine=True)))
     on.word(COMMAND, "list", then=lambda ask, text: _list(ask, read_filter(text)))
     on.action(cards.BEFORE, cards.AFTER, then=_turn)
@@ -124,11 +122,11 @@ def _let_verbs_lead(on: Asking) -> None:
         if drafts.is_name(line):
             show(args, line)
         else:
-            _propose(Ask(args, on.deps))
+            _propose(on.ask(args))
 
     def begun(word: str, then: Answer, args: Args, rest: str) -> None:
         if drafts.is_sentence(word, rest):
-            _propose(Ask(args, on.deps))
+            _propose(on.ask(args))
         else:
             then(args, rest)
 
@@ -214,10 +212,11 @@ def _save_message(ask: Ask) -> None:
     chosen.in_waiting_view(ask, previews.saving(), work, failed=previews.not_saved)
 
 
-def _go_on(ask: Ask) -> None:
+def _go_on(ask: Ask) -> dict[str, Any]:
+    """Return the form as it is, with all its inputs."""
     kept = previews.read_group(ask.view)
     view = _collected(chosen.in_group(ask, kept.sig_id), kept.said, kept.source)
-    ask.args.ack(response_action="update", view=view)
+    return view.to_dict()
 
 
 def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
@@ -248,14 +247,8 @@ def _show(ask: Ask, named: str | int) -> None:
 
 def _export(ask: Ask, filters: str) -> None:
     found = ask.read(showing.export, text=filters)
-    ask.tell(files.coming(found))
-    ask.send_files(
-        partial(files.files_of, found, group=ask.who.sig.name),
-        making=files.making(found),
-        delivered=partial(files.delivered, found),
-        not_made=files.not_made,
-        nowhere=files.no_direct_message(),
-    )
+    make = partial(files.files_of, found, group=ask.who.sig.name)
+    ask.send_files(make, files.sending(found))
 
 
 def _setting(ask: Ask, _: str) -> None:

@@ -1,16 +1,17 @@
 """Coming into the group: the welcome, clusters not listed, accounts that change."""
 
-from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any
+
+from slack_sdk.models.views import View
 
 from bot.domain.registers.typed import Values
 from bot.services import members
 from bot.services.members import AccountNews
-from handlers.asking import Ask, Asking, Options
+from handlers.asking import Ask, Asking, Options, Then
 from handlers.callers import NewcomerError, newcomer
-from handlers.errors import Work
-from handlers.listeners import Listeners, asked
+from handlers.listeners import asked
 from templates.members import forms, messages
 from templates.members.forms import About, read_about
 from templates.messages import paragraph
@@ -18,20 +19,15 @@ from templates.messages import paragraph
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    listeners, deps = on.listeners, on.deps
-
-    def asks(then: Callable[[Ask], None]) -> Work:
-        """Let somebody ask whom no group has to know yet."""
-        return lambda args: then(Ask(args, deps))
-
-    go_on = asks(lambda ask: _go_on(ask, listeners))
-    listeners.newcomers(
-        then=lambda args, error: _welcome(Ask(args, deps), error, asked(args))
+    on.listeners.welcomes.append(
+        lambda args, error: _welcome(on.ask(args), error, asked(args))
     )
-    listeners.view(forms.WELCOME, take=asks(_take_welcome), then=go_on)
-    listeners.view(forms.NOT_LISTED, take=asks(_take_unlisted), then=go_on)
+    on.form(forms.WELCOME, take=_take_welcome, anybody=True)
+    on.form(
+        forms.NOT_LISTED, take=lambda ask: _join(ask, None, ask.typed), anybody=True
+    )
     on.options(forms.CLUSTER_SEARCH, take=_find_cluster)
-    listeners.event("user_change", then=asks(_account_changed))
+    on.event("user_change", then=_account_changed)
     on.action(messages.CHOOSE_CLUSTER, then=_choose)
     on.action(messages.ADD_CLUSTER, messages.DECLINE_CLUSTER, then=_decide)
 
@@ -69,24 +65,16 @@ def _find_cluster(ask: Ask, typed: str) -> Options:
     return forms.found(members.search_clusters(ask.deps.db, ask.origin, typed))
 
 
-def _take_welcome(ask: Ask) -> None:
+def _take_welcome(ask: Ask) -> View | Then:
     chosen = forms.read_chosen(ask.view)
     if chosen.is_unlisted:
-        again = forms.not_listed(read_about(ask.view))
-        ask.args.ack(response_action="update", view=again)
-    else:
-        _join(ask, cluster_id=chosen.cluster_id)
+        return forms.not_listed(read_about(ask.view))
+    return _join(ask, chosen.cluster_id)
 
 
-def _take_unlisted(ask: Ask) -> None:
-    _join(ask, proposed=ask.typed)
-
-
-def _join(
-    ask: Ask, *, cluster_id: int | None = None, proposed: Values | None = None
-) -> None:
+def _join(ask: Ask, cluster_id: int | None, proposed: Values | None = None) -> Then:
     about = read_about(ask.view)
-    ask.args.context["joined"] = members.join(
+    joined = members.join(
         *ask.deps.given,
         newcomer(ask.args, ask.deps, team=about.team),
         nonce=ask.view["id"],
@@ -94,14 +82,13 @@ def _join(
         cluster_id=cluster_id,
         proposed=proposed,
     )
-    ask.args.ack()
+    return partial(_go_on, ask, joined)
 
 
-def _go_on(ask: Ask, listeners: Listeners) -> None:
+def _go_on(ask: Ask, joined: members.Joined) -> None:
     """Greet whoever came in, and do what they had asked."""
-    joined: members.Joined | None = ask.args.context.get("joined")
-    if joined is None or joined.is_repeated:
-        return  # the form was sent back, goes on, or came before
+    if joined.is_repeated:
+        return
     ask.deps.wake()
     if joined.has_changed or joined.has_proposed:
         voter = joined.voice.user_id if joined.voice else None
@@ -109,7 +96,7 @@ def _go_on(ask: Ask, listeners: Listeners) -> None:
         ask.tell(forms.come_in(joined.cluster, voter=voter, has_proposed=is_new))
     wanted = read_about(ask.view).asked
     if wanted:
-        listeners.again(ask.args, wanted)
+        ask.again(wanted)
     elif wanted is not None:
         ask.tell(paragraph(forms.ASKED_AGAIN))
 

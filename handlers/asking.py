@@ -1,10 +1,11 @@
 """What a feature's functions are given: one request, and what can be done with it."""
 
+import copy
 import uuid
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from functools import cached_property
+from dataclasses import dataclass, replace
+from functools import cached_property, partial
 from typing import Any, ParamSpec, TypeVar
 
 from slack_bolt import Args
@@ -16,18 +17,19 @@ from bot.domain.permissions import Permission
 from bot.services import unsent
 from bot.services.callers import Caller, Origin, require_permission
 from bot.services.work import UseCase
-from bot.slack_files import Parcel
+from bot.slack_files import Parcel, SharedFile
 from handlers.callers import caller, is_in_modal, origin_of
 from handlers.errors import AnyView, guarded, is_private, open_view, tell, update_view
-from handlers.listeners import Answer, Listeners
+from handlers.listeners import Answer, FileKind, Listeners
 from handlers.memory import channel_of
-from templates import forms, growing
+from templates import forms, growing, pages
+from templates.files import File, Files, Sending
 from templates.forms import About
-from templates.messages import Post
-from templates.reports import File, Upload
+from templates.messages import Post, paragraph
 
 P = ParamSpec("P")
 T = TypeVar("T")
+Then = Callable[[], None]
 
 
 @dataclass(frozen=True)
@@ -40,6 +42,7 @@ class Ask:
 
     args: Args
     deps: Deps
+    listeners: Listeners
     sig_id: int | None = None
     found: Caller | None = None
 
@@ -107,7 +110,25 @@ class Ask:
 
     def of(self, sig_id: int | None) -> "Ask":
         """Return the same request about a group that its button names."""
-        return Ask(self.args, self.deps, sig_id)
+        return replace(self, sig_id=sig_id, found=None)
+
+    def as_if(self, body: dict[str, Any]) -> "Ask":
+        """Return a request that says this instead, for an event that is answered."""
+        args = copy.copy(self.args)
+        args.body = body
+        return Ask(args, self.deps, self.listeners)
+
+    def text(self, name: str) -> str:
+        """Return the text that was typed into a field, which may be empty."""
+        return str(self.typed.get(name) or "")
+
+    def again(self, asked: Mapping[str, Any], *, channel: str | None = None) -> None:
+        """Do what another command or button does, with the trigger of this one."""
+        self.listeners.again(self.args, asked, channel=channel)
+
+    def give(self, who: Caller, file: SharedFile) -> None:
+        """Give a file, or a text that stands for one, to the feature of its kind."""
+        self.listeners.kind_of(file).then(self.args, who, file)
 
     def read(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Do what changes nothing."""
@@ -148,81 +169,129 @@ class Ask:
             version=version,
         )
 
-    def send_files(
-        self,
-        make: Callable[[], Iterable[File]],
-        *,
-        making: Post,
-        delivered: Callable[[Upload], Post],
-        not_made: Callable[[str], Post],
-        nowhere: Post | None = None,
-    ) -> None:
-        """Make files in the small pool and send them to this person alone.
+    def attempt(self, work: Then, failed: Callable[[str], None] | None = None) -> None:
+        """Do something whose errors are told privately, or where ``failed`` does."""
+        report = None if failed is None else lambda _, sentence: failed(sentence)
+        guarded(lambda _: work(), failed=report)(self.args)
 
-        One message shows how far they are; ``nowhere`` is said where none can be sent.
-        """
+    def later(self, work: Then, failed: Callable[[str], None] | None = None) -> None:
+        """Attempt it in the small pool, so that nobody else waits for it."""
+        self.deps.slow.submit(self.attempt, work, failed)
+
+    def send_files(
+        self, make: Callable[[], Iterable[File] | Files], said: Sending
+    ) -> None:
+        """Make files and send them to this person; one message shows how far it is."""
         parcel = Parcel(self.args.client, str(self.who.person.user_id))
 
-        def send(_: Args) -> None:
-            parcel.show(delivered(parcel.upload(make())))
+        def send() -> None:
+            made = make()
+            files = made if isinstance(made, Files) else Files(made=made)
+            upload = parcel.upload(files.made)
+            parcel.show(said.delivered(upload, trouble=files.trouble))
 
-        def fail(_: Args, sentence: str) -> None:
-            parcel.show(not_made(sentence))
+        def run() -> None:
+            if parcel.open(paragraph(said.making)):
+                self.attempt(send, lambda why: parcel.show(said.failed(why)))
+            elif said.nowhere:
+                self.tell(paragraph(said.nowhere))
 
-        def run(args: Args) -> None:
-            if parcel.open(making):
-                guarded(send, failed=fail)(args)
-            elif nowhere is not None:
-                self.tell(nowhere)
-
-        self.deps.slow.submit(guarded(run), self.args)
+        if said.coming:
+            self.tell(paragraph(said.coming))
+        self.later(run)
 
 
 # What a menu offers to whoever types in it.
 Options = Sequence[dict[str, Any]]
-# What a form comes to: an answer once it is closed, or a view in its place.
-Outcome = Post | AnyView | None
+# What a form comes to: a view in its place, or once it is closed an answer or work.
+Outcome = AnyView | Post | Then | None
+Does = Callable[[Ask], None]
+Reads = Callable[[Ask, str], None]
 
 
 @dataclass(frozen=True, slots=True)
 class Asking:
-    """Binds functions that take an ``Ask``, as ``Listeners`` binds others."""
+    """Binds functions that take an ``Ask``.
+
+    Words and forms answer only people of the group, also where nothing of it is read.
+    With ``anybody`` no group has to know who asks, until the function wants to know.
+    """
 
     listeners: Listeners
     deps: Deps
 
-    def word(self, command: str, *words: str, then: Callable[[Ask, str], None]) -> None:
+    def ask(self, args: Args, found: Caller | None = None) -> Ask:
+        """Return a request of Bolt as features know it."""
+        return Ask(args, self.deps, self.listeners, found=found)
+
+    def word(
+        self, command: str, *words: str, then: Reads, anybody: bool = False
+    ) -> None:
         """Bind words of a slash command; the word "" is the command alone."""
-        self.listeners.word(command, *words, then=self._with_text(then))
+        self.listeners.word(command, *words, then=self._answer(then, anybody=anybody))
 
-    def otherwise(self, command: str, then: Callable[[Ask, str], None]) -> None:
+    def otherwise(self, command: str, then: Reads, *, anybody: bool = False) -> None:
         """Bind what a slash command does with text that begins with no such word."""
-        self.listeners.otherwise(command, then=self._with_text(then))
+        self.listeners.command(command).otherwise = self._answer(then, anybody=anybody)
 
-    def _with_text(self, then: Callable[[Ask, str], None]) -> Answer:
-        """Answer only people of the group, also where nothing of it is read."""
+    def _answer(self, then: Reads, *, anybody: bool) -> Answer:
         return lambda args, text: then(
-            Ask(args, self.deps, found=caller(args, self.deps)), text
+            self.ask(args, None if anybody else caller(args, self.deps)), text
         )
 
-    def action(self, *action_ids: str, then: Callable[[Ask], None]) -> None:
+    def action(self, *action_ids: str, then: Does, anybody: bool = False) -> None:
         """Bind buttons or other elements; a form answers only people of the group."""
 
         def run(args: Args) -> None:
-            found = caller(args, self.deps) if is_in_modal(args.body) else None
-            then(Ask(args, self.deps, found=found))
+            is_checked = is_in_modal(args.body) and not anybody
+            then(self.ask(args, caller(args, self.deps) if is_checked else None))
 
         for action_id in action_ids:
             self.listeners.action(action_id, then=run)
+
+    def pages(
+        self, feature: str, listed: UseCase[[], Any], view: Callable[..., Post]
+    ) -> None:
+        """Bind the buttons that turn the pages of a list; they carry its ``offset``."""
+
+        def turn(ask: Ask) -> None:
+            ask.tell(view(ask.read(listed), offset=int(ask.value)), instead=True)
+
+        self.action(*pages.turns(feature), then=turn)
+
+    def shortcut(self, callback_id: str, then: Does) -> None:
+        """Bind a shortcut, of a message or of the whole workspace."""
+        self.listeners.shortcuts[callback_id] = lambda args: then(self.ask(args))
+
+    def event(self, *names: str, then: Does) -> None:
+        """Bind events; Slack may deliver one again, so ``then`` must not mind."""
+        for name in names:
+            self.listeners.event(name, then=lambda args: then(self.ask(args)))
+
+    def file(
+        self,
+        command: str,
+        then: Callable[[Ask, SharedFile], None],
+        is_it: Callable[[bytes], bool] | None = None,
+    ) -> None:
+        """Bind a kind of file that is sent to the bot; without ``is_it``, any other."""
+
+        def run(args: Args, who: Caller, file: SharedFile) -> None:
+            then(self.ask(args, who), file)
+
+        if is_it is None:
+            self.listeners.files.append(FileKind(command, lambda _: True, run))
+        else:
+            self.listeners.files.insert(0, FileKind(command, is_it, run))
 
     def options(self, action_id: str, take: Callable[[Ask, str], Options]) -> None:
         """Bind a menu whose options depend on what is typed."""
 
         def run(args: Args) -> None:
             typed = str(args.body.get("value") or "")
-            args.ack(options=take(Ask(args, self.deps), typed))
+            args.ack(options=take(self.ask(args), typed))
 
-        self.listeners.options(action_id, take=run)
+        self.listeners.menus[action_id] = run
 
     def form(
         self,
@@ -232,6 +301,7 @@ class Asking:
         closes_all: bool = False,
         whole: Callable[[Ask], View] | None = None,
         who: Callable[[Ask], Caller] | None = None,
+        anybody: bool = False,
     ) -> None:
         """Bind forms; ``take`` saves what one says before it is acknowledged.
 
@@ -244,27 +314,23 @@ class Asking:
             take = self._growing(callback_ids, take, whole)
 
         def run(args: Args) -> None:
-            asked = Ask(args, self.deps)
-            found = who(asked) if who else caller(args, self.deps)
-            ask = Ask(args, self.deps, found=found)
+            ask = self.ask(args)
+            if not anybody:
+                ask = replace(ask, found=who(ask) if who else ask.who)
             came = take(ask)
             if isinstance(came, View | dict):
                 args.ack(**_shown(came, ask.form, above=above))
                 return
-            args.context["said"] = came
-            if closes_all:
-                args.ack(response_action="clear")
-            else:
-                args.ack()
+            then = came if callable(came) else partial(_say, self.ask(args), came)
+            args.context["then"] = then
+            args.ack(response_action="clear" if closes_all else None)
 
-        def say(args: Args) -> None:
-            if (said := args.context.get("said")) is not None:
-                tell(args, said)
-            if "said" in args.context:
-                _forget(Ask(args, self.deps))
+        def follow(args: Args) -> None:
+            if then := args.context.get("then"):  # else the form was sent back
+                then()
 
         for callback_id in callback_ids:
-            self.listeners.view(callback_id, take=run, then=say)
+            self.listeners.view(callback_id, take=run, then=follow)
 
     def _growing(
         self,
@@ -302,8 +368,10 @@ def keep(ask: Ask, typed: Mapping[str, Any]) -> None:
     ask.read(unsent.keep, form=form, view=view, typed=typed)
 
 
-def _forget(ask: Ask) -> None:
-    """Forget what was typed into a form that was sent."""
+def _say(ask: Ask, said: Post | None) -> None:
+    """Answer a form that was sent, and forget what was typed into it."""
+    if said is not None:
+        ask.tell(said)
     with suppress(ConvenorError):
         ask.read(unsent.forget, view=str(ask.view.get("root_view_id")))
 

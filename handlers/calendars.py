@@ -1,10 +1,15 @@
-"""`/meeting calendar` and the button "Add to my calendar"."""
+"""`/meeting calendar` and `guests`: one's own calendar, and invitations by e-mail."""
+
+from slack_sdk.models.views import View
 
 from bot.domain.calendars import Feed
 from bot.services import calendars
-from bot.services.calendars import feeds
+from bot.services.calendars import feeds, guests
 from handlers.asking import Ask, Asking
 from templates import calendars as views
+from templates.calendars import guests as guest_views
+from templates.forms import About
+from templates.messages import Post
 
 COMMAND = "/meeting"
 
@@ -15,6 +20,10 @@ def register(on: Asking) -> None:
     on.action(views.TAKE, then=_take)
     on.action(views.RENEW, then=_renew)
     on.action(views.SWITCH_OFF, then=_switch_off)
+    on.word(COMMAND, "guests", then=_guests)
+    on.action(guest_views.INVITE, then=_invite)
+    on.action(guest_views.END, then=_end_invitation)
+    on.form(guest_views.FORM, take=_take_invitation, whole=_invitation)
 
 
 def _typed(ask: Ask, text: str) -> None:
@@ -45,3 +54,32 @@ def _switch_off(ask: Ask) -> None:
 
 def _show(ask: Ask, found: Feed, *, instead: bool) -> None:
     ask.tell(views.feed(found, ask.deps.public_url or ""), instead=instead)
+
+
+def _guests(ask: Ask, _: str) -> None:
+    found = ask.read(guests.listed)
+    can_send = ask.deps.has_mail or found.guests
+    ask.tell(guest_views.listed(found) if can_send else guest_views.switched_off())
+
+
+def _invite(ask: Ask) -> None:
+    ask = ask.of(int(ask.value))
+    shown = _invitation(ask)
+    if ask.deps.has_mail:
+        ask.open(shown)
+    else:
+        ask.tell(guest_views.switched_off())
+
+
+def _invitation(ask: Ask) -> View:
+    return guest_views.form(About(channel=ask.channel), ask.read(guests.form))
+
+
+def _take_invitation(ask: Ask) -> Post:
+    return guest_views.invited(ask.save(guests.invite, typed=ask.typed))
+
+
+def _end_invitation(ask: Ask) -> None:
+    sig_id, person_id = ask.numbers
+    guest = ask.of(sig_id).save(guests.end, person_id=person_id)
+    ask.tell(guest_views.ended(guest), instead=ask.is_private)

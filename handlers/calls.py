@@ -7,7 +7,6 @@ from slack_sdk.models.views import View
 from bot.services import calls
 from handlers.asking import Ask, Asking
 from templates import calls as cards
-from templates import pages
 from templates.calls import form
 from templates.calls.form import Form
 from templates.messages import Post
@@ -28,7 +27,7 @@ def register(on: Asking) -> None:
     on.action(cards.SHOW, then=_show)
     on.action(*_LEADS, then=_lead)
     on.action(cards.EXTEND, then=_open_day)
-    on.action(*pages.turns(cards.FEATURE), then=_turn)
+    on.pages(cards.FEATURE, calls.listed, cards.listing)
 
 
 def _typed(ask: Ask, text: str) -> None:
@@ -37,10 +36,6 @@ def _typed(ask: Ask, text: str) -> None:
         return
     about = Form(sig_id=ask.who.sig.id, nonce=ask.new().nonce)
     ask.open(form.new(about, ask.read(calls.begun, text=text)))
-
-
-def _turn(ask: Ask) -> None:
-    ask.tell(cards.listing(ask.read(calls.listed), offset=int(ask.value)), instead=True)
 
 
 def _take_new(ask: Ask) -> View:

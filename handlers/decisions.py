@@ -11,7 +11,6 @@ from bot.services.actions import showing
 from handlers.asking import Ask, Asking
 from templates import decisions as cards
 from templates import holding as thread
-from templates import pages
 from templates.actions.cards import with_actions
 from templates.forms import About
 from templates.messages import Post
@@ -35,7 +34,7 @@ def register(on: Asking) -> None:
     on.action(cards.REWORD, then=_reword)
     on.action(cards.SUPERSEDE, then=lambda ask: _open(ask, supersedes=ask.value))
     on.action(*_VOTES, then=_vote)
-    on.action(*pages.turns(cards.FEATURE), then=_turn)
+    on.pages(cards.FEATURE, decisions.listed, cards.listing)
     on.form(cards.NEW_FORM, take=_take_new, whole=lambda ask: _new(ask, ask.about))
     on.form(cards.VOTES_FORM, take=_take_votes)
     on.form(cards.WORDING_FORM, take=_take_wording)
@@ -50,11 +49,6 @@ def _by_text(ask: Ask, typed: str) -> None:
 
 def _list(ask: Ask) -> None:
     ask.tell(cards.listing(ask.read(decisions.listed)))
-
-
-def _turn(ask: Ask) -> None:
-    found = ask.read(decisions.listed)
-    ask.tell(cards.listing(found, offset=int(ask.value)), instead=True)
 
 
 def _show(ask: Ask, name: str) -> None:

@@ -46,7 +46,7 @@ def _open_note(ask: Ask) -> None:
 def _take_note(ask: Ask) -> Post:
     noted = ask.save(
         holding.note,
-        text=str(ask.typed.get("text") or ""),
+        text=ask.text("text"),
         agenda_item_id=cards.read_point(ask.typed),
         number=ask.about.record_id,
         source=f"form:{ask.about.nonce}",
@@ -65,7 +65,7 @@ def _take_change(ask: Ask) -> Post | View:
         holding.change_note,
         note_id=about.record_id,
         version=about.version,
-        text=str(ask.typed.get("text") or ""),
+        text=ask.text("text"),
         agenda_item_id=cards.read_point(ask.typed),
     )
     if edited.typed is None:

@@ -1,7 +1,6 @@
 """App Home: shown when it is opened, and anew after each press on it."""
 
 from dataclasses import replace
-from functools import partial
 
 from bot.domain.errors import NotAllowedError
 from bot.home_tabs import HomeTabs
@@ -9,7 +8,6 @@ from bot.services import home
 from bot.services.callers import Caller, Origin
 from handlers.asking import Ask, Asking
 from handlers.errors import tell_directly
-from handlers.listeners import Listeners
 from handlers.memory import is_on_home
 from handlers.shortcuts import NOT_IN
 from templates.home import answers, buttons, short
@@ -21,13 +19,13 @@ _PRESSED = ("view", "container", "message", "response_url", "type")
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.listeners.event("app_home_opened", then=lambda args: _opened(Ask(args, on.deps)))
-    on.listeners.home(then=lambda args, notice: _show(Ask(args, on.deps), notice))
+    on.event("app_home_opened", then=_opened)
+    on.listeners.homes.append(lambda args, notice: _show(on.ask(args), notice))
     on.action(buttons.GROUP, then=_choose)
     on.action(buttons.BEFORE, buttons.AFTER, then=_turn)
-    on.action(buttons.START, then=partial(_start, on.listeners))
+    on.action(buttons.START, then=_start)
     on.action(buttons.HELP, buttons.MORE, then=_hello)
-    on.action(*buttons.COMMANDS, then=partial(_command, on.listeners))
+    on.action(*buttons.COMMANDS, then=_command)
 
 
 def _opened(ask: Ask) -> None:
@@ -57,10 +55,10 @@ def _turn(ask: Ask) -> None:
         raise NotAllowedError(NOT_IN)
 
 
-def _start(listeners: Listeners, ask: Ask) -> None:
+def _start(ask: Ask) -> None:
     who, asked = _pressed(ask)
     if asked:
-        _command(listeners, ask)
+        _command(ask)
         return
     _show(ask, "")
     if not is_on_home(ask.args.body):
@@ -72,12 +70,12 @@ def _hello(ask: Ask) -> None:
     ask.tell(answers.hello(who.sig, with_commands=ask.pressed == buttons.HELP))
 
 
-def _command(listeners: Listeners, ask: Ask) -> None:
+def _command(ask: Ask) -> None:
     (who, about), body = _pressed(ask), ask.args.body
     command, *words = f"{buttons.COMMANDS.get(ask.pressed, '')} {about}".split()
     asked = {name: body[name] for name in _PRESSED if name in body}
     asked |= {"command": command, "text": " ".join(words)}
-    listeners.again(ask.args, asked, channel=who.sig.channel_id)
+    ask.again(asked, channel=who.sig.channel_id)
 
 
 def _pressed(ask: Ask) -> tuple[Caller, str]:

@@ -24,6 +24,8 @@ from templates import help as helps
 logger = logging.getLogger(__name__)
 # What follows a word of a command: `/practice show P-7` gives "P-7".
 Answer = Callable[[Args, str], None]
+# What is done with a file, and who gave it to the bot.
+Receive = Callable[[Args, Caller, SharedFile], None]
 # What the sender may do, without asking Slack; None for somebody unknown.
 Rights = Callable[[Args], Collection[Permission] | None]
 Welcome = Callable[[Args, NewcomerError], None]
@@ -77,12 +79,12 @@ class FileKind:
 
     command: str
     is_it: Callable[[bytes], bool]
-    then: Work
+    then: Receive
 
 
 @dataclass(frozen=True, slots=True)
 class Listeners:
-    """What features bind their work with.
+    """The work of all features, by the names under which ``Asking`` has bound it.
 
     ``then`` runs after the acknowledgement, in the pool; ``take`` runs before it,
     commits, and acknowledges itself. Bolt has one listener of each kind, which finds
@@ -122,14 +124,6 @@ class Listeners:
             ack=_with_args(self._timed(_each(self.menus))), lazy=[]
         )
 
-    def newcomers(self, *, then: Welcome) -> None:
-        """Bind what happens when somebody has to come into the group first."""
-        self.welcomes.append(then)
-
-    def home(self, *, then: Home) -> None:
-        """Bind what shows Home anew after something there was pressed."""
-        self.homes.append(then)
-
     def again(
         self, args: Args, asked: Mapping[str, Any], *, channel: str | None = None
     ) -> None:
@@ -153,23 +147,15 @@ class Listeners:
 
     def word(self, command: str, *words: str, then: Answer) -> None:
         """Bind words of a slash command; the word "" is the command alone."""
-        known = self._command(command)
+        known = self.command(command)
         for word in words:
             if word in known.words:
                 raise ValueError(f"{command} {word} is bound twice")
             known.words[word] = then
 
-    def otherwise(self, command: str, *, then: Answer) -> None:
-        """Bind what a slash command does with text that begins with no such word."""
-        self._command(command).otherwise = then
-
     def action(self, action_id: str, *, then: Work) -> None:
         """Bind a button or another element."""
         self.actions[action_id] = then
-
-    def shortcut(self, callback_id: str, *, then: Work) -> None:
-        """Bind a shortcut, of a message or of the whole workspace."""
-        self.shortcuts[callback_id] = then
 
     def view(self, callback_id: str, *, take: Work, then: Work | None = None) -> None:
         """Bind the submission of a modal."""
@@ -177,32 +163,16 @@ class Listeners:
         if then:
             self.followed[callback_id] = self._on_screen(guarded(then))
 
-    def options(self, action_id: str, *, take: Work) -> None:
-        """Bind a menu whose options depend on what is typed; ``take`` acknowledges."""
-        self.menus[action_id] = take
-
     def event(self, name: str, *, then: Work) -> None:
         """Bind an event; Slack may deliver it again, so ``then`` must not mind."""
         self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
 
-    def file(
-        self, command: str, *, then: Work, is_it: Callable[[bytes], bool] | None = None
-    ) -> None:
-        """Bind a kind of file that is sent to the bot; without ``is_it``, any other.
+    def kind_of(self, file: SharedFile) -> FileKind:
+        """Return the kind of a file, or of a text that stands for one."""
+        return next(each for each in self.files if each.is_it(file.data))
 
-        ``then`` finds the file and its sender in the context: ``file``, ``member``.
-        """
-        if is_it is None:
-            self.files.append(FileKind(command, lambda _: True, then))
-        else:
-            self.files.insert(0, FileKind(command, is_it, then))
-
-    def give(self, args: Args, who: Caller, file: SharedFile) -> None:
-        """Give a file, or a text that stands for one, to the feature of its kind."""
-        args.context["member"], args.context["file"] = who, file
-        next(each for each in self.files if each.is_it(file.data)).then(args)
-
-    def _command(self, name: str) -> Command:
+    def command(self, name: str) -> Command:
+        """Return what a slash command understands so far."""
         return self.commands.setdefault(name, Command(name, self.rights))
 
     def _timed(self, work: Work, name: str = "") -> Work:

@@ -36,7 +36,7 @@ def _open(ask: Ask) -> None:
 
 def _take(ask: Ask) -> Post:
     if ask.form == views.OWN:
-        ask.save(mailboxes.ask_for, address=ask.typed.get("email") or "")
+        ask.save(mailboxes.ask_for, address=ask.text("email"))
     else:
         ask.save(mailboxes.invite, typed=ask.typed)
     return views.asked()

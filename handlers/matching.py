@@ -28,7 +28,7 @@ def register(on: Asking) -> None:
     on.action(views.EDIT, then=_edit)
     on.action(views.CLOSE, then=_close)
     on.action(views.REOPEN, then=_reopen)
-    on.action(views.MATCH_BEFORE, views.MATCH_AFTER, then=_turn_matches)
+    on.pages("match", matching.matches, views.matches)
     on.action(views.INTRODUCE, then=_introduce)
     on.action(asking.YES, asking.NO, then=_answer)
 
@@ -116,11 +116,6 @@ def _reopen(ask: Ask) -> None:
 
 def _matches(ask: Ask) -> None:
     ask.tell(views.matches(ask.read(matching.matches)))
-
-
-def _turn_matches(ask: Ask) -> None:
-    found = ask.read(matching.matches)
-    ask.tell(views.matches(found, offset=int(ask.value)), instead=True)
 
 
 def _introduce(ask: Ask) -> None:

@@ -2,7 +2,6 @@
 
 from dataclasses import replace
 from datetime import date
-from functools import partial
 
 from slack_sdk.models.views import View
 
@@ -12,7 +11,6 @@ from bot.services import members
 from bot.services.members import Account
 from handlers.asking import Ask, Asking, Options
 from handlers.callers import account_of
-from handlers.listeners import Listeners
 from templates.members import forms, messages
 from templates.members.forms import About
 from templates.messages import Post, paragraph
@@ -25,7 +23,7 @@ _ONLY = 100
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.word(COMMAND, "members", then=partial(_members, on.listeners))
+    on.word(COMMAND, "members", then=_members)
     on.action(messages.BEFORE, messages.AFTER, then=_turn)
     on.action(messages.REMOVE, then=_remove)
     on.action(messages.PUT_BACK, then=_put_back)
@@ -44,11 +42,11 @@ def register(on: Asking) -> None:
     on.action(messages.LET_END, then=_let_end)
     # What a command does, for people who have no commands: Slack gives these to people
     # of the bot's own workspace only.
-    on.action(messages.SHARE, then=lambda ask: _practice(ask, on.listeners, ""))
-    on.action(messages.MINE, then=lambda ask: _practice(ask, on.listeners, "mine"))
+    on.action(messages.SHARE, then=lambda ask: _practice(ask, ""))
+    on.action(messages.MINE, then=lambda ask: _practice(ask, "mine"))
 
 
-def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
+def _members(ask: Ask, rest: str) -> None:
     word = rest.split(maxsplit=1)[0].lower() if rest else ""
     # The names of people are decoded in what follows the word.
     user = account_in(str(ask.args.body.get("text") or ""))
@@ -67,7 +65,7 @@ def _members(listeners: Listeners, ask: Ask, rest: str) -> None:
         case "cluster":
             value = str(ask.who.sig.id)
             choose = {"action_id": messages.CHOOSE_CLUSTER, "value": value}
-            listeners.again(ask.args, {"actions": [choose]})
+            ask.again({"actions": [choose]})
         case _:
             ask.tell(_list(ask, "" if word == "list" else rest[:_ONLY]))
 
@@ -184,9 +182,9 @@ def _let_end(ask: Ask) -> None:
     ask.tell(messages.stays(entry, is_longer=False), instead=True)
 
 
-def _practice(ask: Ask, listeners: Listeners, text: str) -> None:
+def _practice(ask: Ask, text: str) -> None:
     sig, wanted = ask.of(int(ask.value)).who.sig, {"command": PRACTICE, "text": text}
-    listeners.again(ask.args, wanted, channel=sig.channel_id)
+    ask.again(wanted, channel=sig.channel_id)
 
 
 def _account(about: About) -> Account:

@@ -1,5 +1,7 @@
 """`/meeting minutes`: read, edit, circulate, correct, approve, take away."""
 
+from functools import partial
+
 from slack_sdk.models.views import View
 
 from bot import slack_canvases, slack_files
@@ -10,8 +12,7 @@ from bot.domain.minutes import Record, Version, fits_form, spaced
 from bot.domain.permissions import Permission
 from bot.services import holding, minutes, outlook
 from bot.slack_canvases import Made
-from handlers.asking import Ask, Asking
-from handlers.listeners import Rights
+from handlers.asking import Ask, Asking, Then
 from templates import minutes as cards
 from templates import uploads
 from templates.holding import MINUTES
@@ -24,9 +25,8 @@ _SAVE_AS = "Please save it as plain text in UTF-8."
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    rights = on.listeners.rights
-    on.word(COMMAND, "minutes", then=lambda ask, name: _show(ask, rights, name))
-    on.action(MINUTES, then=lambda ask: _show(ask, rights, str(ask.numbers[0])))
+    on.word(COMMAND, "minutes", then=_show)
+    on.action(MINUTES, then=lambda ask: _show(ask, str(ask.numbers[0])))
     on.action(cards.EDIT, then=_edit)
     on.action(cards.UPLOAD, then=_upload)
     on.action(cards.CIRCULATE, then=_circulate)
@@ -40,16 +40,12 @@ def register(on: Asking) -> None:
     on.action(cards.CANVAS, then=_make_canvas)
     on.form(cards.TEXT_FORM, take=_take_text)
     on.form(cards.CORRECTION_FORM, take=_take_correction)
-    on.listeners.view(
-        cards.FILE_FORM,
-        take=lambda args: _take_file(Ask(args, on.deps)),
-        then=lambda args: _take_in(Ask(args, on.deps)),
-    )
+    on.form(cards.FILE_FORM, take=_take_file)
 
 
-def _show(ask: Ask, rights: Rights, name: str) -> None:
+def _show(ask: Ask, name: str) -> None:
     record = ask.read(holding.material, text=name)
-    known = rights(ask.args) or ()
+    known = ask.listeners.rights(ask.args) or ()
     card = cards.card(
         record,
         document.text_of(record),
@@ -100,7 +96,7 @@ def _write(ask: Ask, body: str, reason: str) -> Post | Version:
 
 
 def _take_text(ask: Ask) -> Post | View:
-    body, reason = cards.read_text(ask.typed), str(ask.typed.get("reason") or "")
+    body, reason = cards.read_text(ask.typed), ask.text("reason")
     came = _write(ask, body, reason)
     if isinstance(came, Post):
         return came
@@ -108,20 +104,17 @@ def _take_text(ask: Ask) -> Post | View:
     return cards.text_form(later, spaced(body), reason=reason, newer=came)
 
 
-def _take_file(ask: Ask) -> None:
+def _take_file(ask: Ask) -> Then:
     ask.read(minutes.to_edit, number=cards.read_base(ask.view).number)
     if (file := uploads.read(ask.view, cards.FILE)) is None:
         raise InvalidInputError({cards.FILE: "Please add the file."})
-    ask.args.context["file"] = file.id
-    ask.args.ack()
+    return partial(_take_in, ask, file.id)
 
 
-def _take_in(ask: Ask) -> None:
+def _take_in(ask: Ask, file_id: str) -> None:
     """Fetch the file, which may take longer than a form may wait."""
-    if ask.args.context.get("file") is None:
-        return  # the form was sent back
-    file = slack_files.fetch(ask.args.client, ask.args.context["file"])
-    reason = str(ask.typed.get("reason") or f"From {file.name}")
+    file = slack_files.fetch(ask.args.client, file_id)
+    reason = ask.text("reason") or f"From {file.name}"
     came = _write(ask, text_of(file.data, _SAVE_AS), reason)
     ask.tell(came if isinstance(came, Post) else cards.not_taken(came))
 
@@ -153,7 +146,7 @@ def _correct(ask: Ask) -> None:
 
 
 def _take_correction(ask: Ask) -> Post:
-    about, text = ask.about, str(ask.typed.get("text") or "")
+    about, text = ask.about, ask.text("text")
     number, nonce = about.record_id, about.nonce
     said = ask.save(minutes.propose, number=number, nonce=nonce, text=text)
     return cards.thanks(said)
@@ -171,14 +164,8 @@ def _restore(ask: Ask) -> None:
 
 
 def _send_files(ask: Ask, record: Record) -> None:
-    language = ask.who.sig.language
-    ask.send_files(
-        lambda: document.files(record, language=language),
-        making=cards.making(record),
-        delivered=lambda upload: cards.delivered(record, upload),
-        not_made=cards.not_made,
-        nowhere=cards.NOWHERE,
-    )
+    make = partial(document.files, record, language=ask.who.sig.language)
+    ask.send_files(make, cards.sending(record))
 
 
 def _make_canvas(ask: Ask) -> None:

@@ -1,7 +1,5 @@
 """`/practice picture P-7` and `/whitepaper logo`."""
 
-from slack_bolt import Args
-
 from bot import slack_files
 from bot.domain.errors import InvalidInputError
 from bot.domain.pictures import ALT_LIMIT, require_size
@@ -9,7 +7,6 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
 from bot.services import pictures
 from handlers.asking import Ask, Asking
-from handlers.errors import guarded
 from templates import pictures as views
 from templates import uploads
 from templates.documents.photos import made_small
@@ -41,13 +38,12 @@ def _take(ask: Ask) -> None:
         raise InvalidInputError({views.FILE: "Please add the picture."})
     require_size(added.size)
 
-    def keep(args: Args) -> None:
-        file = slack_files.fetch(args.client, added.id, require=require_size)
+    def keep() -> None:
+        file = slack_files.fetch(ask.args.client, added.id, require=require_size)
         ask.save(pictures.keep, number=number, alt=alt, content=made_small(file.data))
         ask.tell(views.kept(number))
 
-    told = guarded(keep, failed=lambda _, why: ask.tell(views.not_kept(why, alt)))
-    ask.deps.slow.submit(told, ask.args)
+    ask.later(keep, failed=lambda why: ask.tell(views.not_kept(why, alt)))
 
 
 def _remove(ask: Ask) -> None:

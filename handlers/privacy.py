@@ -4,8 +4,6 @@ from collections.abc import Callable, Sequence
 from dataclasses import replace
 from functools import partial
 
-from slack_bolt import Args
-
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Person
@@ -13,7 +11,6 @@ from bot.services import members, privacy
 from bot.services.callers import Caller
 from bot.slack_messages import names_of
 from handlers.asking import Ask, Asking
-from handlers.errors import guarded
 from templates import privacy as views
 from templates.messages import Post, as_view, read_value, sentence
 from templates.privacy import words
@@ -22,16 +19,13 @@ from templates.privacy import words
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
 
-    def pressed(then: Callable[[Ask], None], args: Args) -> None:
-        ask = Ask(args, on.deps)
+    def pressed(then: Callable[[Ask], None], ask: Ask) -> None:
         is_erasing = ask.pressed == views.ERASE
         ask = ask.of(int(read_value(ask.value)["g"] if is_erasing else ask.value))
         is_open = ask.pressed in {views.READ, views.MINE}
         then(ask if is_open else replace(ask, found=_subject(ask)))
 
-    on.listeners.word(
-        "/sig", "privacy", then=lambda args, _: _notice(Ask(args, on.deps))
-    )
+    on.word("/sig", "privacy", then=lambda ask, _: _notice(ask), anybody=True)
     for action_id, then in {
         views.READ: _notice,
         views.MINE: _notice,
@@ -42,7 +36,7 @@ def register(on: Asking) -> None:
         views.OTHER: _open_other,
         views.ERASE: _erase,
     }.items():
-        on.listeners.action(action_id, then=partial(pressed, then))
+        on.action(action_id, then=partial(pressed, then), anybody=True)
     on.form(views.CHOOSE, take=_choose, who=_subject)
     on.form(views.OTHER, take=_take_other)
 
@@ -70,13 +64,8 @@ def _show(ask: Ask) -> None:
 
 
 def _send(ask: Ask) -> None:
-    ask.tell(sentence("It comes to you in our direct messages."))
     ask.send_files(
-        lambda: views.files(ask.who.sig.name, ask.read(privacy.copy)),
-        making=sentence("Putting your data together…"),
-        delivered=views.sent,
-        not_made=sentence,
-        nowhere=sentence("I cannot write to you directly. Please ask the chair."),
+        lambda: views.files(ask.who.sig.name, ask.read(privacy.copy)), views.SENDING
     )
 
 
@@ -85,7 +74,7 @@ def _open_choices(ask: Ask) -> None:
 
 
 def _choose(ask: Ask) -> Post:
-    name = ask.typed.get("name") or ""
+    name = ask.text("name")
     ask.save(privacy.choose, name=name, said=views.read_choices(ask.view))
     return sentence(words.CHOSEN)
 
@@ -104,8 +93,8 @@ def _take_other(ask: Ask) -> None:
     if len(meant) != 1:
         said = "Please choose one person of whom this group has stored something."
         raise InvalidInputError({"account": said})
-    names = (ask.typed.get("names") or "").split(",")
-    ask.deps.slow.submit(guarded(lambda _: _preview(ask, meant[0], names)), ask.args)
+    names = ask.text("names").split(",")
+    ask.later(lambda: _preview(ask, meant[0], names))
 
 
 def _preview(ask: Ask, person: Person, names: Sequence[str] = ()) -> None:

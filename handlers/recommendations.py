@@ -16,7 +16,7 @@ from bot.services import recommendations
 from bot.services.recommendations import rounds
 from handlers.asking import Ask, Asking
 from handlers.errors import AnyView
-from templates import growing, pages
+from templates import growing
 from templates import recommendations as cards
 from templates.forms import About
 from templates.messages import Post
@@ -39,7 +39,7 @@ def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "recommend", then=_by_text)
     on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
-    on.action(*pages.turns(cards.FEATURE), then=_turn)
+    on.pages(cards.FEATURE, recommendations.listed, cards.listing)
     on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
     on.action(cards.OPEN, then=lambda ask: ask.tell(cards.card(_pressed(ask)[1])))
     on.action(cards.EDIT, then=_edit)
@@ -63,11 +63,6 @@ def _by_text(ask: Ask, text: str) -> None:
 
 def _list(ask: Ask) -> None:
     ask.tell(cards.listing(ask.read(recommendations.listed)))
-
-
-def _turn(ask: Ask) -> None:
-    found = ask.read(recommendations.listed)
-    ask.tell(cards.listing(found, offset=int(ask.value)), instead=True)
 
 
 def _show(ask: Ask, name: str) -> None:
@@ -137,7 +132,7 @@ def _say(ask: Ask) -> None:
 def _take_objection(ask: Ask) -> Post | View:
     answer = Answer(
         stance=Stance.OBJECT,
-        reason=str(ask.typed.get("reason") or ""),
+        reason=ask.text("reason"),
         is_printed=bool(ask.typed.get(forms.PRINT)),
         seen=forms.read_seen(ask.view),
     )
@@ -152,11 +147,11 @@ def _end(ask: Ask) -> None:
 
 
 def _take_ruling(ask: Ask) -> Post | View:
-    other = str(ask.typed.get("other") or "").strip()
+    other = ask.text("other").strip()
     wanted = Ruling(
         status=forms.RULED[ask.form],
         version=ask.about.version,
-        reason=str(ask.typed.get("reason") or ""),
+        reason=ask.text("reason"),
         other=parse(other, Kind.RECOMMENDATION) if other else None,
         seen=forms.read_seen(ask.view),
     )

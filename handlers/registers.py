@@ -11,7 +11,7 @@ from bot.domain.registers import Card, Edited
 from bot.services import registers
 from bot.services.work import UseCase
 from handlers.asking import Ask, Asking
-from templates import growing, pages
+from templates import growing
 from templates import registers as views
 from templates.forms import About
 from templates.messages import Post, sentence
@@ -51,7 +51,7 @@ class Register(Generic[C]):
         self.offer("show", f"{many}_show", self.show)
         self.offer("edit", f"{many}_edit", self.edit)
         self.on.action(f"{many}_add", then=self.edit)
-        self.on.action(*pages.turns(many), then=self.turn)
+        self.on.pages(many, self.listed, self.listing)
 
     def offer(self, word: str, action_id: str, does: Does[C]) -> None:
         """Bind what is done with a record: to a word before its name, and a button."""
@@ -74,11 +74,6 @@ class Register(Generic[C]):
             does(ask, ask.read(self.find, name=name.strip()))
         else:
             self.show(ask, ask.read(self.find, name=text))
-
-    def turn(self, ask: Ask) -> None:
-        """Show another page of the list."""
-        offset = int(ask.value)
-        ask.tell(self.listing(ask.read(self.listed), offset), instead=True)
 
     def show(self, ask: Ask, found: C) -> None:
         """Show a record."""

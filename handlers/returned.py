@@ -3,8 +3,6 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
-from slack_bolt import Args
-
 from bot import slack_files
 from bot.domain.errors import ConvenorError, NotAllowedError
 from bot.domain.practices import PracticeContent
@@ -16,7 +14,6 @@ from bot.services import exchange, practices
 from bot.services.actions import returning, showing
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
-from handlers.errors import tell
 from templates import returned as views
 from templates.actions import files as action_tables
 from templates.messages import Post, read_value
@@ -25,18 +22,17 @@ from templates.practices import files as practice_files
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-
-    def shared(args: Args) -> None:
-        ask = Ask(args, on.deps, found=args.context["member"])
-        ask.tell(_look(ask, args.context["file"], args.body["file_id"]))
-
-    on.listeners.file("/practice import", is_it=_is_known, then=shared)
-    on.listeners.file(
-        "/practice import",
-        is_it=practice_files.is_text,
-        then=lambda args: tell(args, practice_files.only_to_read()),
-    )
+    on.file("/practice import", then=_shared, is_it=_is_known)
+    on.file("/practice import", then=_refuse_text, is_it=practice_files.is_text)
     on.action(views.TAKE, then=_take)
+
+
+def _shared(ask: Ask, file: SharedFile) -> None:
+    ask.tell(_look(ask, file, ask.args.body["file_id"]))
+
+
+def _refuse_text(ask: Ask, _: SharedFile) -> None:
+    ask.tell(practice_files.only_to_read())
 
 
 def _is_known(data: bytes) -> bool:
@@ -66,7 +62,7 @@ def _take(ask: Ask) -> None:
     """Save what the table says now; each record by itself, as if it was typed."""
     about = read_value(ask.value)
     who = ask.of(int(about["g"])).who  # no file is fetched for anybody else
-    ask = Ask(ask.args, ask.deps, found=who)
+    ask = replace(ask, found=who)
     file = slack_files.fetch(ask.args.client, str(about["f"]), require=require_size)
     found = _read(ask, file)
     if found.problems or not found.changes:

@@ -5,7 +5,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
 
-from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot import slack_messages
@@ -13,8 +12,8 @@ from bot.domain.errors import InvalidInputError, SetupNeededError
 from bot.domain.sigs import Sig
 from bot.scopes import ACTION_SHORTCUT, MEETING_SHORTCUT
 from bot.services import home, members, practices
-from handlers.asking import Ask, Asking
-from handlers.errors import guarded, tell, update_view, wait_in_view
+from handlers.asking import Ask, Asking, Then
+from handlers.errors import wait_in_view
 from templates import messages
 from templates.home import answers
 
@@ -65,23 +64,20 @@ def read(
 
 
 def in_waiting_view(
-    ask: Ask, waiting: View, work: Callable[[], None], *, failed: Callable[[str], View]
+    ask: Ask, waiting: View, work: Then, *, failed: Callable[[str], View]
 ) -> None:
     """Do what takes longer than a trigger lives, while a modal waits.
 
     What goes wrong is said in it, or where that is gone, privately.
     """
 
-    def run(_: Args) -> None:
-        work()
-
-    def say(args: Args, sentence: str) -> None:
-        args.body["view"] = {"id": args.body["waiting_view"]}
-        if not update_view(args, failed(sentence)):
-            tell(args, messages.sentence(sentence))
+    def say(sentence: str) -> None:
+        ask.args.body["view"] = {"id": ask.args.body["waiting_view"]}
+        if not ask.change(failed(sentence)):
+            ask.tell(messages.sentence(sentence))
 
     if wait_in_view(ask.args, waiting):
-        guarded(run, failed=say)(ask.args)
+        ask.attempt(work, say)
 
 
 _NOWHERE = (
@@ -97,37 +93,30 @@ _ASKS = {
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     for callback_id in _ASKS:
-        on.listeners.shortcut(callback_id, then=partial(_chosen, on))
-    on.listeners.view(answers.WHICH, take=partial(_take, on), then=partial(_go_on, on))
+        on.shortcut(callback_id, then=_chosen)
+    on.form(answers.WHICH, take=_take, anybody=True)
 
 
-def _chosen(on: Asking, args: Args) -> None:
-    ask, callback_id = Ask(args, on.deps), str(args.body["callback_id"])
-    groups = home.where(on.deps.db, ask.origin)
+def _chosen(ask: Ask) -> None:
+    callback_id = str(ask.args.body["callback_id"])
+    groups = home.where(ask.deps.db, ask.origin)
     if not groups:
         raise SetupNeededError(_NOWHERE)
     if len(groups) > 1:
         ask.open(answers.which_group(groups, callback_id=callback_id))
     else:
-        _do(on, args, callback_id, groups[0])
+        _do(ask, callback_id, groups[0])
 
 
-def _take(on: Asking, args: Args) -> None:
-    ask = Ask(args, on.deps)
+def _take(ask: Ask) -> Then:
     sig_id, callback_id = answers.read_group(ask.view)
-    mine = {sig.id: sig for sig in home.where(on.deps.db, ask.origin)}
+    mine = {sig.id: sig for sig in home.where(ask.deps.db, ask.origin)}
     if sig_id not in mine or callback_id not in _ASKS:
         raise InvalidInputError({GROUP: NOT_IN})
-    args.context["chosen"] = (callback_id, mine[sig_id])
-    args.ack()
+    return partial(_do, ask, callback_id, mine[sig_id])
 
 
-def _go_on(on: Asking, args: Args) -> None:
-    if chosen := args.context.get("chosen"):  # else the form was sent back
-        _do(on, args, *chosen)
-
-
-def _do(on: Asking, args: Args, callback_id: str, sig: Sig) -> None:
+def _do(ask: Ask, callback_id: str, sig: Sig) -> None:
     """Do what the command does; the answer is shown in a modal."""
     asked = {**_ASKS[callback_id], "answer_in": {"modal": True, "g": sig.id}}
-    on.listeners.again(args, asked, channel=sig.channel_id)
+    ask.again(asked, channel=sig.channel_id)

@@ -5,7 +5,7 @@ says of the channel now is what counts (https://docs.slack.dev/apis/events-api).
 """
 
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -19,12 +19,13 @@ from bot.domain import setup
 from bot.domain.errors import InvalidInputError, SetupNeededError, UnavailableError
 from bot.domain.setup import typed_of
 from bot.domain.sigs import ChannelStatus, Sig, Sighting, SigState
+from bot.hosting import Hosted
+from bot.scopes import REMOVAL
 from bot.services import members, sigs
 from bot.services.sigs import Founder
 from bot.workspaces import Workspace
-from handlers.asking import Ask, Asking, Options
+from handlers.asking import Ask, Asking, Options, Then
 from handlers.callers import profile_of
-from handlers.errors import Work
 from templates.sigs import form, views
 from templates.sigs.form import Form
 
@@ -52,28 +53,23 @@ _NO_ANSWER = (
 
 def register(on: Asking) -> None:
     """Bind the command, the steps of the form, its buttons, and the events."""
-    listeners = on.listeners
-
-    def asks(then: Callable[[Ask], None]) -> Work:
-        """Let somebody ask whom no group has to know yet."""
-        return lambda args: then(Ask(args, on.deps))
-
-    listeners.word(COMMAND, "setup", then=lambda args, _: _set_up(Ask(args, on.deps)))
-    for step in form.WIZARD[:-1]:
-        listeners.view(step, take=asks(_take_step))
-    listeners.view(form.WIZARD[-1], take=asks(_take_last), then=asks(_confirm))
-    listeners.action(form.BACK, then=asks(_go_back))
-    listeners.action(views.FOUND, then=asks(partial(_set_up, is_new=True)))
-    listeners.action(views.MOVE, then=asks(_move))
-    listeners.action(views.TAKE_OVER, then=asks(_take_over))
+    on.word(COMMAND, "setup", then=lambda ask, _: _set_up(ask), anybody=True)
+    on.form(*form.WIZARD[:-1], take=_take_step, anybody=True)
+    on.form(form.WIZARD[-1], take=_take_last, anybody=True)
+    on.action(form.BACK, then=_go_back, anybody=True)
+    on.action(views.FOUND, then=partial(_set_up, is_new=True), anybody=True)
+    on.action(views.MOVE, then=_move, anybody=True)
+    on.action(views.TAKE_OVER, then=_take_over, anybody=True)
     on.options(form.ZONE, take=_find_zone)
     on.action(views.CHANGE, then=_change)
     on.action(form.OVERVIEW, then=_show_settings)
     on.form(*form.SETTINGS, take=_take_settings)
-    for name in _SAYS:
-        listeners.event(name, then=asks(_changed))
-    listeners.event("channel_id_changed", then=asks(_renumbered))
-    listeners.event("member_joined_channel", then=asks(_joined))
+    on.event(*_SAYS, then=_changed)
+    on.event("channel_id_changed", then=_renumbered)
+    on.event("member_joined_channel", then=_joined)
+    # One of several workspaces removes the app, or takes its tokens back.
+    if isinstance(hosted := on.deps.workspaces, Hosted):
+        on.event(*REMOVAL, then=lambda ask: hosted.doubt(str(ask.args.context.team_id)))
 
 
 def _set_up(ask: Ask, *, is_new: bool = False) -> None:
@@ -129,18 +125,16 @@ def _find_zone(_: Ask, typed: str) -> Options:
     return [form.zone_option(each).to_dict() for each in setup.find_zones(typed)]
 
 
-def _take_step(ask: Ask) -> None:
+def _take_step(ask: Ask) -> View:
     about, team_id = form.read_form(ask.view), ask.origin.team_id
     if here := _here(ask):
         sigs.require_founder(_founder(ask))  # its settings are shown
-        view = views.taken(here, about.typed, may_change=False)
-    else:
-        sigs.check(ask.deps.db, team_id=team_id, typed=about.typed, fields=about.fields)
-        view = form.wizard(about.at(about.step + 1))
-    ask.args.ack(response_action="update", view=view)
+        return views.taken(here, about.typed, may_change=False)
+    sigs.check(ask.deps.db, team_id=team_id, typed=about.typed, fields=about.fields)
+    return form.wizard(about.at(about.step + 1))
 
 
-def _take_last(ask: Ask) -> None:
+def _take_last(ask: Ask) -> View | Then:
     about = form.read_form(ask.view)
     _check_chairs_channel(ask, about)
     done = sigs.found(
@@ -151,18 +145,13 @@ def _take_last(ask: Ask) -> None:
         is_shared=about.is_shared,
     )
     if done.is_theirs:
-        ask.args.context["founded"] = done.sig
-        ask.args.ack()
-    else:
-        view = views.taken(done.sig, about.typed, may_change=done.may_change)
-        ask.args.ack(response_action="update", view=view)
+        return partial(_confirm, ask, done.sig)
+    return views.taken(done.sig, about.typed, may_change=done.may_change)
 
 
-def _confirm(ask: Ask) -> None:
-    """Answer, unless the form was sent back or somebody else was quicker."""
-    if sig := ask.args.context.get("founded"):
-        ask.deps.wake()
-        ask.tell(views.founded(sig))
+def _confirm(ask: Ask, sig: Sig) -> None:
+    ask.deps.wake()
+    ask.tell(views.founded(sig))
 
 
 def _go_back(ask: Ask) -> None:

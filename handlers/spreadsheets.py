@@ -4,8 +4,6 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
-from slack_bolt import Args
-
 from bot import slack_files, spreadsheets, workbooks
 from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.spreadsheets.columns import Kind, Told
@@ -15,7 +13,6 @@ from bot.domain.whitepaper.markers import require_size
 from bot.services import unsent
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
-from handlers.errors import guarded
 from templates import spreadsheets as views
 from templates.messages import read_value, sentence
 
@@ -25,25 +22,21 @@ _MANY = 40  # rows, which take a few seconds
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-
-    def shared(args: Args) -> None:
-        ask, file = (
-            Ask(args, on.deps, found=args.context["member"]),
-            args.context["file"],
-        )
-        source = args.body.get("file_id")
-        if source is None:  # no file holds it, so it is kept as a form that is not sent
-            text = file.data.decode()
-            source = _PASTED + digest(text)[:16]
-            ask.read(unsent.keep, form=source, view=source, typed={"text": text})
-        _go_through(ask, {"f": source, "g": ask.who.sig.id}, file=file)
-
-    on.listeners.file("/practice import", is_it=workbooks.is_table, then=shared)
+    on.file("/practice import", then=_shared, is_it=workbooks.is_table)
     others = (f"{views.READ_AS}{each}" for each in Kind)
     on.action(views.TAKE, views.COLUMNS, *others, then=_pressed)
     on.form(
         views.COLUMNS, take=lambda ask: _go_through(ask, views.read_columns(ask.view))
     )
+
+
+def _shared(ask: Ask, file: SharedFile) -> None:
+    source = ask.args.body.get("file_id")
+    if source is None:  # no file holds it, so it is kept as a form that is not sent
+        text = file.data.decode()
+        source = _PASTED + digest(text)[:16]
+        ask.read(unsent.keep, form=source, view=source, typed={"text": text})
+    _go_through(ask, {"f": source, "g": ask.who.sig.id}, file=file)
 
 
 def _pressed(ask: Ask) -> None:
@@ -66,7 +59,7 @@ def _go_through(
 ) -> None:
     source, told, is_saved = str(about["f"]), _told(about), pressed == views.TAKE
 
-    def run(_: Args) -> None:
+    def run() -> None:
         sheets = _sheets(ask, file or _fetched(ask, source))
         if sum(len(each.rows) for each in sheets) > _MANY:
             ask.tell(views.working())
@@ -82,7 +75,7 @@ def _go_through(
         )
         ask.tell(post, instead=bool(pressed))
 
-    ask.deps.slow.submit(guarded(run), ask.args)
+    ask.later(run)
 
 
 def _told(about: Mapping[str, Any]) -> Told | None:

@@ -1,14 +1,23 @@
-"""`/sig status`: how the group is doing, on one screen."""
+"""`/sig status`, `report`, `page`: how the group is doing, did, and what lies ahead."""
 
-from bot.services import status
+from dataclasses import replace
+
+from bot import group_pages
+from bot.services import outlook, reports, status
 from handlers.asking import Ask, Asking
+from templates import outlook as page_views
+from templates import reports as report_views
 from templates import status as views
+
+COMMAND = "/sig"
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.word("/sig", "status", then=_screen)
+    on.word(COMMAND, "status", then=_screen)
     on.action(views.BUTTON, then=_log)
+    on.word(COMMAND, "report", then=_report)
+    on.word(COMMAND, "page", then=_make_page)
 
 
 def _screen(ask: Ask, _: str) -> None:
@@ -17,3 +26,22 @@ def _screen(ask: Ask, _: str) -> None:
 
 def _log(ask: Ask) -> None:
     ask.tell(views.log(*ask.read(status.delivery_log)))
+
+
+def _report(ask: Ask, year: str) -> None:
+    """Show the figures of a year, as text at once and as files in private."""
+    report = ask.read(reports.read, year=year)
+    ask.tell(report_views.summary(report))
+    if not report.is_empty:
+        ask.send_files(lambda: report_views.files(report), report_views.sending(report))
+
+
+def _make_page(ask: Ask, _: str) -> None:
+    """Make the group's page in its channel."""
+    db, client = ask.deps.db, ask.args.client
+    # Writing the one that there is finds out whether somebody has deleted it.
+    if own := ask.read(outlook.own_page):
+        page, found = own
+        group_pages.write(db, client, replace(page, fingerprint=""), found)
+    new = ask.save(outlook.begin_page)
+    ask.tell(page_views.made(group_pages.write(db, client, *new) if new else ""))

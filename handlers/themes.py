@@ -41,7 +41,7 @@ def _ask_merge(ask: Ask, card: ThemeCard) -> None:
 
 
 def _merge(ask: Ask) -> Post:
-    into, record_id = str(ask.typed.get("into") or ""), ask.about.record_id
+    into, record_id = ask.text("into"), ask.about.record_id
     return views.merged(ask.save(themes.merge, record_id=record_id, into=into))
 
 

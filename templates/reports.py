@@ -1,11 +1,7 @@
 """The figures of a year: as text in Slack, as a table, as a picture."""
 
-import csv
-import io
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from enum import StrEnum
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from bot.domain.errors import UnavailableError
 from bot.domain.reports import ClusterYear, Figures, YearReport
@@ -13,8 +9,11 @@ from bot.domain.tables import cell
 from templates import charts
 from templates.charts import Panel, Series
 from templates.documents.words import count, country, long_date
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.files import NOT_MADE, File, Files, Sending, Upload, spreadsheet
+from templates.messages import SECTION_LIMIT, Post, section
 from templates.text import cut, mrkdwn
+
+__all__ = ["File", "Upload"]
 
 _OTHERS = "Others"
 _NOT_DRAWN = "What belongs to no cluster by name is in the table only, under Others."
@@ -136,21 +135,15 @@ def _notes(report: YearReport) -> str:
 
 
 def table(report: YearReport) -> bytes:
-    """Return the figures as CSV (RFC 4180: commas, quotes doubled, CR LF).
-
-    It begins with a byte order mark: people open it in a spreadsheet, and without
-    the mark Excel takes UTF-8 for the local code page and garbles names.
-    """
-    text = io.StringIO()
-    writer = csv.writer(text, lineterminator="\r\n")
-    writer.writerow(_COLUMNS)
+    """Return the figures for a spreadsheet."""
+    rows = []
     for name, where, figures in _rows(report):
         numbers = (
             *(figures.attended, report.held, figures.submitted, figures.accepted),
             *(figures.closed_in_time, figures.closed_late, figures.recommendations),
         )
-        writer.writerow([report.year, cell(name), cell(where), *numbers])
-    return text.getvalue().encode("utf-8-sig")
+        rows.append([report.year, cell(name), cell(where), *numbers])
+    return spreadsheet(_COLUMNS, *rows)
 
 
 def _rows(report: YearReport) -> Iterator[tuple[str, str, Figures]]:
@@ -221,39 +214,6 @@ def alternative_text(report: YearReport) -> str:
     return cut(text, _ALTERNATIVE)
 
 
-def making(report: YearReport) -> Post:
-    """Say that the files are being made."""
-    return paragraph(f"Making the table and the chart of {report.year}…")
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class File:
-    """One file; ``description`` is for those who do not see it."""
-
-    name: str
-    title: str
-    content: bytes
-    description: str | None = None
-
-    @property
-    def upload(self) -> dict[str, Any]:
-        """What ``files_upload_v2`` takes for it."""
-        return {
-            "filename": self.name,
-            "title": self.title,
-            "content": self.content,
-            "alt_txt": self.description or None,
-        }
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Files:
-    """The files of a report; ``trouble`` says what is missing among them."""
-
-    made: tuple[File, ...]
-    trouble: str = ""
-
-
 def files(report: YearReport) -> Files:
     """Make the table, and the chart where that can be drawn."""
     name, title = f"report-{report.year}", f"{report.group}, {report.year}"
@@ -278,41 +238,16 @@ def files(report: YearReport) -> Files:
     return Files(made=(made, drawn))
 
 
-class Upload(StrEnum):
-    """How the upload of the files went."""
-
-    DONE = "done"
-    REFUSED = "refused"
-    UNCERTAIN = "uncertain"
-
-
-def delivered(report: YearReport, upload: Upload, *, trouble: str = "") -> Post:
-    """Say where the files are, or why they are not, and what to do then.
-
-    ``trouble`` is a sentence about what is missing among them.
-    """
-    said = {
-        Upload.DONE: f"The figures of {report.year} as files, for you alone.",
-        Upload.REFUSED: f"I may not upload files here. {_by_operator(report)}",
-        Upload.UNCERTAIN: "Slack did not confirm the upload. If the files are not "
-        f"here, type `/sig report {report.year}` again.",
-    }
-    return paragraph(f"{said[upload]}\n{mrkdwn(trouble)}".strip())
-
-
-def not_made(sentence: str) -> Post:
-    """Say that the files did not come about, and why."""
-    return paragraph(f"The files could not be made. {mrkdwn(sentence)}")
-
-
-def no_direct_message(report: YearReport) -> Post:
-    """Say that the files have nowhere to go."""
-    return paragraph(
-        f"I cannot write to you directly, so I cannot send the files. "
-        f"{_by_operator(report)}"
+def sending(report: YearReport) -> Sending:
+    """Say how far the files are."""
+    year = report.year
+    way = f"Whoever runs Convenor gets the files with `convenor report --year {year}`."
+    return Sending(
+        making=f"Making the table and the chart of {year}…",
+        done=f"The figures of {year} as files, for you alone.",
+        refused=f"I may not upload files here. {way}",
+        uncertain="Slack did not confirm the upload. If the files are not here, type "
+        f"`/sig report {year}` again.",
+        not_made=NOT_MADE,
+        nowhere=f"I cannot write to you directly, so I cannot send the files. {way}",
     )
-
-
-def _by_operator(report: YearReport) -> str:
-    command = f"`convenor report --year {report.year}`"
-    return f"Whoever runs Convenor gets the files with {command}."

@@ -1,10 +1,7 @@
 """Practices from elsewhere: a form from outside Slack, a message, a shortcut."""
 
-from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
-
-from slack_bolt import Args
 
 from bot import slack_files, workbooks
 from bot.domain.errors import InvalidInputError, NotAllowedError
@@ -16,13 +13,11 @@ from bot.domain.sigs import Sig
 from bot.domain.whitepaper.markers import require_size
 from bot.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.services import practices
-from bot.services.practices import Kept
 from bot.slack_files import SharedFile
 from handlers import shortcuts as chosen
-from handlers.asking import Ask, Asking
-from handlers.listeners import Listeners
+from handlers.asking import Ask, Asking, Then
 from handlers.on_practices import COMMAND
-from templates import messages, uploads
+from templates import uploads
 from templates.practices import forms_outside, imports
 from templates.practices.imports import File
 
@@ -32,23 +27,16 @@ _NEW = {"command": "/practice", "text": "new"}
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    listeners = on.listeners
-
-    def asking(work: Callable[[Ask], None]) -> Callable[[Args], None]:
-        """Who asks is known only later: from the group, or with the file."""
-        return lambda args: work(Ask(args, on.deps))
-
     on.word(COMMAND, "import", then=_open)
-    look = asking(partial(_look, listeners))
-    listeners.view(imports.IMPORT, take=asking(_take_file), then=look)
+    on.form(imports.IMPORT, take=_take_file)
     on.action(imports.SEND_FORM, then=_send_form)
     on.action(imports.TAKE, then=_take)
     on.action(*(f"{imports.READ_AS}{place}" for place in range(2)), then=_read_as)
-    listeners.file(f"{COMMAND} import", then=asking(_shared))
-    listeners.shortcut(SAVE_SHORTCUT, then=asking(partial(_save_message, listeners)))
-    listeners.shortcut(PROPOSE_SHORTCUT, then=asking(partial(_propose, listeners)))
-    go_on = partial(_go_on, listeners)
-    listeners.view(imports.WHICH, take=asking(_take_group), then=go_on)
+    on.file(f"{COMMAND} import", then=_shared)
+    on.shortcut(SAVE_SHORTCUT, then=_save_message)
+    on.shortcut(PROPOSE_SHORTCUT, then=_propose)
+    # Who asks is known only once the group is.
+    on.form(imports.WHICH, take=_take_group, anybody=True)
 
 
 def _open(ask: Ask, _: str) -> None:
@@ -56,7 +44,7 @@ def _open(ask: Ask, _: str) -> None:
     ask.open(imports.view(ask.who.sig.id))
 
 
-def _take_file(ask: Ask) -> None:
+def _take_file(ask: Ask) -> Then:
     ask.require(Permission.SUBMIT_PRACTICE)
     added = uploads.read(ask.view, imports.FILE)
     if added is None and not _pasted(ask):
@@ -68,28 +56,25 @@ def _take_file(ask: Ask) -> None:
         raise InvalidInputError({imports.PASTED: said})
     if added and not added.name.lower().endswith(workbooks.ENDINGS):
         outside.require_form(added.name, added.size)
-    ask.args.context["file_id"] = added and added.id
-    ask.args.ack()
+    return partial(_look, ask, added.id if added else "")
 
 
 def _pasted(ask: Ask) -> bytes:
-    return str(ask.typed.get(imports.PASTED) or "").encode(errors="replace")
+    return ask.text(imports.PASTED).encode(errors="replace")
 
 
-def _look(listeners: Listeners, ask: Ask) -> None:
+def _look(ask: Ask, file_id: str) -> None:
     """Fetch the file once the form is closed, and look at it as what it is."""
-    if file_id := ask.args.context["file_id"]:
+    if file_id:
         ask.args.body["file_id"] = file_id
         file = slack_files.fetch(ask.args.client, file_id, require=require_size)
     else:
         file = SharedFile(name="", user=ask.origin.user_id, data=_pasted(ask))
-    listeners.give(ask.args, ask.who, file)
+    ask.give(ask.who, file)
 
 
-def _shared(ask: Ask) -> None:
+def _shared(ask: Ask, file: SharedFile) -> None:
     """Look at what somebody gave to the bot and is no other kind of file."""
-    file = ask.args.context["file"]
-    ask = Ask(ask.args, ask.deps, found=ask.args.context["member"])
     about = File(ask.args.body["file_id"], ask.who.sig.id)
     ask.tell(imports.preview(file.name, _read(ask, file), about))
 
@@ -129,34 +114,27 @@ def _take(ask: Ask) -> None:
 def _send_form(ask: Ask) -> None:
     asked = forms_outside.questions(ask.read(practices.choices).themes)
     files = forms_outside.files(asked, group=ask.who.sig.name)
-    ask.tell(imports.form_is_coming())
-    ask.send_files(
-        lambda: files,
-        making=imports.sending(),
-        delivered=imports.sent,
-        not_made=messages.sentence,
-        nowhere=imports.no_direct_message(),
-    )
+    ask.send_files(lambda: files, imports.SENDING)
 
 
-def _propose(listeners: Listeners, ask: Ask) -> None:
+def _propose(ask: Ask) -> None:
     groups = chosen.groups_of(ask)
     if len(groups) > 1:
         ask.open(imports.which_group(groups))
     else:
-        listeners.again(ask.args, _NEW, channel=groups[0].channel_id)
+        ask.again(_NEW, channel=groups[0].channel_id)
 
 
-def _save_message(listeners: Listeners, ask: Ask) -> None:
+def _save_message(ask: Ask) -> None:
     groups = chosen.groups_of(ask)
     if len(groups) == 1:
         # Asked before a modal waits: who is new needs the trigger for the welcome.
         ask = replace(ask, found=ask.of(groups[0].id).who)
-    work = partial(_save, ask, listeners, groups)
+    work = partial(_save, ask, groups)
     chosen.in_waiting_view(ask, imports.saving(), work, failed=imports.not_saved)
 
 
-def _save(ask: Ask, listeners: Listeners, groups: tuple[Sig, ...]) -> None:
+def _save(ask: Ask, groups: tuple[Sig, ...]) -> None:
     """Make a draft of a message, or ask which of somebody's groups it is for."""
     found, origin = chosen.read(ask, practice_of, mentioned), ask.origin
     nonce = nonce_of(
@@ -170,26 +148,15 @@ def _save(ask: Ask, listeners: Listeners, groups: tuple[Sig, ...]) -> None:
         return
     kept = ask.read(practices.collect, nonce=nonce, content=found.content)
     home = ask.who.sig.channel_id
-    listeners.again(ask.args, imports.continuing(kept.practice), channel=home)
+    ask.again(imports.continuing(kept.practice), channel=home)
     if found.is_cut and kept.is_new:
         ask.tell(imports.cut_off(kept.practice))
 
 
-def _take_group(ask: Ask) -> None:
+def _take_group(ask: Ask) -> Then:
     asked = imports.read_asked(ask.view)
-    ask = chosen.in_group(ask, asked.sig_id)
+    ask, wanted = chosen.in_group(ask, asked.sig_id), _NEW
     if asked.nonce:
-        ask.args.context["kept"] = ask.read(
-            practices.collect, nonce=asked.nonce, content=asked.content
-        )
-    ask.args.context["group"] = ask.who.sig
-    ask.args.ack()
-
-
-def _go_on(listeners: Listeners, args: Args) -> None:
-    group: Sig | None = args.context.get("group")
-    if group is None:
-        return  # the form was sent back
-    kept: Kept | None = args.context.get("kept")
-    asked = imports.continuing(kept.practice) if kept else _NEW
-    listeners.again(args, asked, channel=group.channel_id)
+        kept = ask.read(practices.collect, nonce=asked.nonce, content=asked.content)
+        wanted = imports.continuing(kept.practice)
+    return partial(ask.again, wanted, channel=ask.who.sig.channel_id)

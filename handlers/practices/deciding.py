@@ -65,7 +65,7 @@ def _ask(ask: Ask, practice: Practice, event: PracticeEvent, typed: str = "") ->
 
 
 def _take_rejection(ask: Ask) -> Post:
-    reason = ask.typed.get("reason") or ""
+    reason = ask.text("reason")
     gone = ask.save(practices.reject, practice_id=ask.about.record_id, reason=reason)
     return news.rejected_for_actor(gone)
 
@@ -85,6 +85,6 @@ def _withdraw(ask: Ask) -> None:
 
 
 def _take_successor(ask: Ask) -> Post:
-    newer = parse(ask.typed.get("newer") or "", Kind.PRACTICE)
+    newer = parse(ask.text("newer"), Kind.PRACTICE)
     old = ask.save(practices.supersede, practice_id=ask.about.record_id, newer=newer)
     return news.superseded_for_actor(old)

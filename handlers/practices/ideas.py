@@ -1,9 +1,7 @@
 """An idea: shared with three answers, also by newcomers, and completed by questions."""
 
 from dataclasses import replace
-from functools import partial
 
-from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission
@@ -25,7 +23,7 @@ from templates.practices.form import Form
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     # Who is new comes in with the same form, and not before.
-    on.listeners.word(COMMAND, "", "new", then=partial(_start, on))
+    on.word(COMMAND, "", "new", then=_start, anybody=True)
     on.action(listing.BEGIN, then=_compose_found)
     on.action(call_cards.SHARE, then=_compose_for_call)
     on.action(questions.MORE, then=_more)
@@ -38,8 +36,7 @@ def register(on: Asking) -> None:
     on.form(form.QUESTION, take=_take_answer)
 
 
-def _start(on: Asking, args: Args, _: str) -> None:
-    ask = Ask(args, on.deps)
+def _start(ask: Ask, _: str) -> None:
     try:
         _compose(ask)
     except NewcomerError as error:
@@ -52,7 +49,7 @@ def _compose_found(ask: Ask) -> None:
 
 def _compose_for_call(ask: Ask) -> None:
     """Open it for a theme about which the group asks, while it does."""
-    call_id, sig_id = call_cards.read_value(ask.value)
+    call_id, sig_id = ask.numbers
     ask = ask.of(sig_id)
     ask.read(calls.sheet, call_id=call_id)
     _compose(ask, call_id=call_id)

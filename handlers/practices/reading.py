@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from functools import partial
 
 from slack_sdk.models.views import View
 
@@ -12,9 +11,9 @@ from bot.services.actions import showing
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, pressed
 from templates.actions.cards import with_actions
+from templates.files import File
 from templates.messages import Post
 from templates.practices import buttons, cards, changes, files, listing
-from templates.reports import File
 
 
 def register(on: Asking) -> None:
@@ -96,8 +95,6 @@ def _export(ask: Ask, asked: str) -> None:
         ask.tell(files.which(typed))
         return
     found = ask.read(practices.export, filters=filters)
-    count = len(found.practices)
-    ask.tell(files.coming(kind, count))
 
     def make() -> Iterable[File]:
         yield files.file_of(
@@ -109,13 +106,7 @@ def _export(ask: Ask, asked: str) -> None:
             referred=practices.referred(ask.deps.db, sig.id, found.practices),
         )
 
-    ask.send_files(
-        make,
-        making=files.making(kind, count),
-        delivered=partial(files.delivered, kind, count),
-        not_made=files.not_made,
-        nowhere=files.no_direct_message(),
-    )
+    ask.send_files(make, files.sending(kind, len(found.practices)))
 
 
 def _search(ask: Ask, words: str) -> None:

@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping
 from datetime import date
 
-from slack_bolt import Args
 from slack_sdk.errors import SlackApiError
 from slack_sdk.models.views import View
 
@@ -18,13 +17,12 @@ from bot.services.whitepaper import crediting, drafting, publishing
 from bot.slack_canvases import Made
 from bot.slack_files import Parcel
 from handlers.asking import Ask, Asking
-from handlers.errors import guarded
-from templates import documents, messages, notices, pages
+from templates import documents, messages, notices
 from templates.documents import Draft, pictures
 from templates.documents.canvas import canvas_text
 from templates.documents.exporting import citation, export, to_edit
-from templates.messages import Post
-from templates.reports import File, Upload
+from templates.files import File, Upload
+from templates.messages import Post, paragraph
 from templates.whitepaper import coverage, editions
 from templates.whitepaper import drafting as views
 
@@ -38,11 +36,8 @@ def register(on: Asking) -> None:
     on.action(editions.PUBLISH, then=_publish)
     on.word(COMMAND, "withdraw", then=_open_withdrawal)
     on.form(editions.WITHDRAW, take=_withdraw)
-    on.word(COMMAND, "history", then=lambda ask, _: ask.tell(_history(ask)))
-    on.action(
-        *pages.turns(editions.FEATURE),
-        then=lambda ask: ask.tell(_history(ask, int(ask.value)), instead=True),
-    )
+    on.word(COMMAND, "history", then=_history)
+    on.pages(editions.FEATURE, drafting.listed, editions.history)
     on.word(COMMAND, "diff", then=_compare)
     on.word(COMMAND, "export", then=_export)
     on.word(COMMAND, "status", then=_status)
@@ -113,7 +108,7 @@ def _assemble(
     """Assemble the paper in the small pool; one message shows how far it is."""
     parcel = Parcel(ask.args.client, str(ask.who.sig.channel_id))
 
-    def draft(_: Args) -> None:
+    def draft() -> None:
         ts, custom = parcel.place.ts if parcel.place else "", ask.deps.custom
         with drafting.watched(*ask.deps.given, ask.who.sig, ts):
             made = documents.draft(
@@ -121,14 +116,11 @@ def _assemble(
             )
             then(made, parcel)
 
-    def fail(_: Args, sentence: str) -> None:
-        parcel.show(views.not_drafted(sentence))
-
-    def run(args: Args) -> None:
+    def run() -> None:
         _start(ask, parcel, begun)
-        guarded(draft, failed=fail)(args)
+        ask.attempt(draft, lambda why: parcel.show(views.not_drafted(why)))
 
-    ask.deps.slow.submit(guarded(run), ask.args)
+    ask.later(run)
 
 
 def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
@@ -164,13 +156,13 @@ def _open_withdrawal(ask: Ask, text: str) -> None:
 
 
 def _withdraw(ask: Ask) -> Post:
-    reason = str(ask.typed.get("reason") or "")
+    reason = ask.text("reason")
     edition = ask.save(publishing.withdraw, version=ask.about.nonce, reason=reason)
     return editions.is_withdrawn(edition)
 
 
-def _history(ask: Ask, offset: int = 0) -> Post:
-    return editions.history(ask.read(drafting.listed), offset=offset)
+def _history(ask: Ask, _: str) -> None:
+    ask.tell(editions.history(ask.read(drafting.listed)))
 
 
 def _status(ask: Ask, _: str) -> None:
@@ -181,15 +173,15 @@ def _compare(ask: Ask, text: str) -> None:
     """Compare two editions: in words here, and whole as a page for one person."""
     changes, newer = ask.read(drafting.compare, text=text)
 
-    def run(args: Args) -> None:
-        has_file = bool(changes.changes)
-        ask.tell(editions.comparison(changes, has_file=has_file))
-        parcel = Parcel(args.client, str(ask.who.person.user_id))
-        if has_file and parcel.open(editions.comparison_coming(changes)):
+    def run() -> None:
+        ask.tell(editions.comparison(changes, has_file=bool(changes.changes)))
+        parcel = Parcel(ask.args.client, str(ask.who.person.user_id))
+        said = editions.sending(changes)
+        if changes.changes and parcel.open(paragraph(said.making)):
             file = editions.comparison_file(changes, f"Edition {newer.version}")
-            parcel.show(editions.comparison_sent(changes, parcel.upload([file])))
+            parcel.show(said.delivered(parcel.upload([file])))
 
-    ask.deps.slow.submit(guarded(run), ask.args)
+    ask.later(run)
 
 
 def _cover(ask: Ask, _: str) -> None:
@@ -197,12 +189,7 @@ def _cover(ask: Ask, _: str) -> None:
     found = ask.read(drafting.covered)
     ask.tell(coverage.coverage(found))
     if pictures.descriptions(found):
-        ask.send_files(
-            lambda: coverage.files(pictures.drawn(found)),
-            making=coverage.drawing(),
-            delivered=coverage.sent,
-            not_made=messages.sentence,
-        )
+        ask.send_files(lambda: coverage.files(pictures.drawn(found)), coverage.SENDING)
 
 
 def _export(ask: Ask, text: str) -> None:
@@ -217,12 +204,12 @@ def _export(ask: Ask, text: str) -> None:
         upload = parcel.upload([views.file_of(edition, form, written)])
         parcel.show(views.delivered(edition, form, upload=upload, written=written))
 
-    def make(args: Args) -> None:
+    def make() -> None:
         if wanted is not Format.CANVAS:
             send(wanted)
             return
         made = slack_canvases.make(
-            args.client,
+            ask.args.client,
             user=parcel.to,
             title=f"White paper, edition {edition.version}",
             markdown=canvas_text(edition.markdown, pictures=drawn),
@@ -235,18 +222,15 @@ def _export(ask: Ask, text: str) -> None:
             is_shared = made is Made.IN_CHANNEL
             parcel.show(views.canvas_made(edition, is_shared=is_shared))
 
-    def fail(_: Args, sentence: str) -> None:
-        parcel.show(views.not_made(edition, wanted, sentence))
-
-    def run(args: Args) -> None:
+    def run() -> None:
         if not parcel.open(views.making(edition, wanted)):
             ask.tell(views.no_direct_message())
             return
         if not (ask.channel or "").startswith("D"):
             ask.tell(views.comes_directly(edition, wanted))
-        guarded(make, failed=fail)(args)
+        ask.attempt(make, lambda why: parcel.show(views.not_made(edition, wanted, why)))
 
-    ask.deps.slow.submit(guarded(run), ask.args)
+    ask.later(run)
 
 
 def _credit(ask: Ask, text: str) -> None:

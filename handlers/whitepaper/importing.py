@@ -1,6 +1,5 @@
 """`/whitepaper import`: an edited draft comes back, and texts are chosen."""
 
-from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot import redrafting, slack_files
@@ -11,7 +10,6 @@ from bot.services.whitepaper import importing
 from bot.services.whitepaper.importing import Looked
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
-from handlers.errors import guarded
 from templates import uploads
 from templates.documents.word import snapshot_of
 from templates.messages import Post
@@ -25,12 +23,10 @@ def register(on: Asking) -> None:
     """Bind edited drafts, and the choice between two texts."""
     on.word(COMMAND, "import", then=_open)
     on.form(views.IMPORT, take=_take_file)
-    on.listeners.file(
+    on.file(
         f"{COMMAND} import",
         is_it=lambda data: looks_like_a_draft(data) or bool(snapshot_of(data)),
-        then=lambda args: _look(
-            Ask(args, on.deps, found=args.context["member"]), args.context["file"]
-        ),
+        then=_look,
     )
     on.action(views.TAKE, then=_take)
     on.action(views.DISCARD, then=_discard)
@@ -51,11 +47,11 @@ def _take_file(ask: Ask) -> None:
     if added is None:
         raise InvalidInputError({views.FILE: "Please add the edited draft."})
 
-    def fetch(args: Args) -> None:
-        _look(ask, slack_files.fetch(args.client, added.id, require=require_size))
+    def fetch() -> None:
+        _look(ask, slack_files.fetch(ask.args.client, added.id, require=require_size))
 
     # A large draft takes a second to compare, which nobody else should wait for.
-    ask.deps.slow.submit(guarded(fetch), ask.args)
+    ask.later(fetch)
 
 
 def _look(ask: Ask, file: SharedFile) -> None:

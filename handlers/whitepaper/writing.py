@@ -14,7 +14,7 @@ from bot.services.actions import showing
 from bot.services.callers import today
 from bot.services.whitepaper import commenting, outlining, windows, writing
 from handlers.asking import Ask, Asking
-from templates import messages, pages
+from templates import pages
 from templates.actions.cards import with_actions
 from templates.messages import Post
 from templates.whitepaper import commenting as comments
@@ -64,7 +64,7 @@ def _pressed(then: Callable[[Ask, int], None], ask: Ask) -> None:
 def _bind_outline(on: Asking) -> None:
     on.word(COMMAND, "outline", then=lambda ask, _: _list(ask))
     on.action(outline.LIST, then=_list)
-    on.action(*pages.turns(outline.FEATURE), then=_turn)
+    on.pages(outline.FEATURE, outlining.outline, outline.listing)
     on.action(outline.SHOW, then=lambda ask: ask.tell(_card(ask, int(ask.value))))
     on.action(outline.REMOVED, then=_show_removed)
     for template, action_id in outline.START.items():
@@ -83,11 +83,6 @@ def _bind_outline(on: Asking) -> None:
 
 def _list(ask: Ask) -> None:
     ask.tell(outline.listing(ask.read(outlining.outline)))
-
-
-def _turn(ask: Ask) -> None:
-    found = ask.read(outlining.outline)
-    ask.tell(outline.listing(found, offset=int(ask.value)), instead=True)
 
 
 def _card(ask: Ask, section_id: int, *, said: str = "") -> Post:
@@ -216,13 +211,7 @@ def _send_file(ask: Ask) -> None:
 
 
 def _send(ask: Ask, kept: Kept) -> None:
-    ask.send_files(
-        lambda: [texts.file_of(kept)],
-        making=texts.coming(kept),
-        delivered=lambda upload: texts.delivered(kept, upload),
-        not_made=messages.sentence,
-        nowhere=texts.no_direct_message(),
-    )
+    ask.send_files(lambda: [texts.file_of(kept)], texts.sending(kept))
 
 
 # --- Comments ---

@@ -20,9 +20,7 @@ from bot.domain.returned import VERSION, Change, Returned, Row
 from bot.domain.tables import cell
 from templates.actions import words
 from templates.documents.words import count
-from templates.messages import Post, paragraph
-from templates.reports import File, Upload
-from templates.text import mrkdwn
+from templates.files import NO_PERMISSION, NOT_MADE, File, Sending, spreadsheet
 
 COLUMNS = (
     *("Action", "What", "Details", "Owner", "With", "Due", "State", "Past its date"),
@@ -47,17 +45,8 @@ def files_of(found: Listing, *, group: str) -> list[File]:
 
 
 def table(found: Sequence[Shown], today: date) -> bytes:
-    """Return action items as CSV (RFC 4180), for a spreadsheet.
-
-    It begins with a byte order mark, without which Excel garbles names; no cell is a
-    formula.
-    """
-    written = io.StringIO()
-    writer = csv.writer(written, lineterminator="\r\n")
-    writer.writerow(COLUMNS)
-    for each in found:
-        writer.writerow([cell(value) for value in cells(each, today).values()])
-    return written.getvalue().encode("utf-8-sig")
+    """Return action items for a spreadsheet; no cell is a formula."""
+    return spreadsheet(COLUMNS, *(map(cell, cells(e, today).values()) for e in found))
 
 
 def cells(shown: Shown, today: date) -> Mapping[str, str]:
@@ -126,39 +115,20 @@ def _many(found: Listing) -> str:
     return count(len(found.found), "action")
 
 
-def coming(found: Listing) -> Post:
-    """Say where the files will be."""
-    return paragraph(
-        f"{_many(found)} as a table (CSV) and as JSON: both come into your direct "
-        "messages with me."
+def sending(found: Listing) -> Sending:
+    """Say how far the files are."""
+    many = _many(found)
+    return Sending(
+        coming=f"{many} as a table (CSV) and as JSON: both come into your direct "
+        "messages with me.",
+        making=f"Putting {many} into two files…",
+        done=f"{many} as a table and as JSON, for you alone.",
+        refused=f"{NO_PERMISSION} `files:write`.",
+        uncertain="Slack did not confirm the upload. If the files are not here, type "
+        "`/action export` again.",
+        not_made=NOT_MADE,
+        nowhere="I cannot write to you directly, so I cannot send you the files.",
     )
-
-
-def making(found: Listing) -> Post:
-    """Say that the files are being made."""
-    return paragraph(f"Putting {_many(found)} into two files…")
-
-
-def delivered(found: Listing, upload: Upload) -> Post:
-    """Say where the files are, or why they are not, and what to do then."""
-    said = {
-        Upload.DONE: f"{_many(found)} as a table and as JSON, for you alone.",
-        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can add "
-        "the permission `files:write`.",
-        Upload.UNCERTAIN: "Slack did not confirm the upload. If the files are not "
-        "here, type `/action export` again.",
-    }
-    return paragraph(said[upload])
-
-
-def not_made(sentence: str) -> Post:
-    """Say that the files did not come about, and why."""
-    return paragraph(f"The files could not be made. {mrkdwn(sentence)}")
-
-
-def no_direct_message() -> Post:
-    """Say that the files have nowhere to go."""
-    return paragraph("I cannot write to you directly, so I cannot send you the files.")
 
 
 _FIELDS = {

@@ -45,16 +45,6 @@ def value(found: Standing) -> str:
     return f"{found.call.id}:{found.sig_id}"
 
 
-def read_value(carried: str) -> tuple[int, int]:
-    """Read the ids of call and group that a button carries.
-
-    Raises:
-        ValueError: it is not what a button of ours says.
-    """
-    call_id, sig_id = carried.split(":")
-    return int(call_id), int(sig_id)
-
-
 def question(found: Standing) -> Post:
     """Ask somebody, in private, for their cluster."""
     effort = _EFFORT[found.call.is_for_practices]

@@ -1,7 +1,5 @@
 """What came in as a table, and as a picture with percentages."""
 
-import csv
-import io
 from collections.abc import Sequence
 
 from bot.domain.calls import Standing
@@ -10,7 +8,7 @@ from bot.domain.tables import cell
 from templates import charts
 from templates.calls import NOTHING_SAID, taking_part
 from templates.charts import Panel, Series
-from templates.reports import File
+from templates.files import File, spreadsheet
 from templates.text import cut
 
 _COLUMNS = ("Answer", "Clusters", "Percent", "Which")
@@ -45,19 +43,13 @@ def files(found: Standing) -> tuple[File, ...]:
 
 
 def table(found: Standing) -> bytes:
-    """Return the answers as CSV (RFC 4180), for a spreadsheet; no cell is a formula.
-
-    It begins with a byte order mark, without which Excel garbles names.
-    """
-    written = io.StringIO()
-    writer = csv.writer(written, lineterminator="\r\n")
-    writer.writerow(_COLUMNS)
+    """Return the answers for a spreadsheet; no cell is a formula."""
+    rows = []
     for each in found.wordings:
-        number = len(each.clusters)
+        number, text = len(each.clusters), each.text or NOTHING_SAID
         which = "; ".join(found.names.get(key, key) for key in each.clusters)
-        text = each.text or NOTHING_SAID
-        writer.writerow([cell(text), number, found.percent(number), cell(which)])
-    return written.getvalue().encode("utf-8-sig")
+        rows.append([cell(text), number, found.percent(number), cell(which)])
+    return spreadsheet(_COLUMNS, *rows)
 
 
 def chart(found: Standing) -> bytes:

@@ -21,11 +21,11 @@ from bot.domain.minutes import (
 )
 from templates import forms, uploads
 from templates.documents.words import count, long_date
+from templates.files import NO_PERMISSION, NOT_MADE, Sending
 from templates.forms import About
 from templates.holding import MINUTES, name_of
 from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.minutes.document import pieces
-from templates.reports import Upload
 from templates.text import cut, mrkdwn, plain
 
 EDIT = "minutes_edit"
@@ -44,7 +44,6 @@ FILE_FORM = "minutes_file"
 CORRECTION_FORM = "minutes_correction"
 FILE = "file"
 SETTLED = paragraph("Settled.")
-NOWHERE = paragraph("I cannot write to you directly, so I cannot send the files.")
 NO_CANVAS = paragraph(
     "This workspace has no canvases for me, so you get files instead."
 )
@@ -238,27 +237,18 @@ def restored(record: Record) -> Post:
     )
 
 
-def making(record: Record) -> Post:
-    """Say that the files are being made."""
-    return paragraph(f"Making the files of the minutes of {record.meeting.ref}…")
-
-
-def delivered(record: Record, upload: Upload) -> Post:
-    """Say where the files are, or why they are not."""
+def sending(record: Record) -> Sending:
+    """Say how far the files are."""
     ref = record.meeting.ref
-    said = {
-        Upload.DONE: f"The minutes of {ref} as text and as a page, for you alone.",
-        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can add "
-        "the permission files:write.",
-        Upload.UNCERTAIN: "Slack did not confirm the upload. If the files are not "
-        "here, press Files again.",
-    }
-    return paragraph(said[upload])
-
-
-def not_made(sentence: str) -> Post:
-    """Say that the files did not come about, and why."""
-    return paragraph(f"The files could not be made. {mrkdwn(sentence)}")
+    return Sending(
+        making=f"Making the files of the minutes of {ref}…",
+        done=f"The minutes of {ref} as text and as a page, for you alone.",
+        refused=f"{NO_PERMISSION} files:write.",
+        uncertain="Slack did not confirm the upload. If the files are not here, press "
+        "Files again.",
+        not_made=NOT_MADE,
+        nowhere="I cannot write to you directly, so I cannot send the files.",
+    )
 
 
 def canvas_made(record: Record, *, is_shared: bool) -> Post:

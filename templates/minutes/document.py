@@ -15,6 +15,7 @@ from bot.domain.minutes import Done, Note, Record, TakesIn, spaced
 from bot.domain.zones import in_words
 from templates.documents.pages import render_html
 from templates.documents.words import long_date
+from templates.files import File
 from templates.holding import (
     ITEM_STATES,
     STATES,
@@ -23,7 +24,6 @@ from templates.holding import (
     quorum_line,
     votes_line,
 )
-from templates.reports import File
 from templates.text import markdown_block, markdown_inline, mrkdwn, slug
 
 _LATE = "## Added after this text"

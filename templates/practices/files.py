@@ -1,7 +1,5 @@
 """Practices as one file (a table, the exchange format, a text), and read back."""
 
-import csv
-import io
 import json
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -20,9 +18,9 @@ from bot.domain.references import Kind
 from bot.domain.returned import VERSION, Change, Returned
 from bot.domain.tables import cell
 from templates.documents.words import country
+from templates.files import NO_PERMISSION, File, Sending, spreadsheet
 from templates.messages import Post, paragraph
 from templates.practices import forms_outside, words
-from templates.reports import File, Upload
 from templates.text import (
     Markdown,
     markdown_block,
@@ -98,17 +96,9 @@ def file_of(
 
 
 def table(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
-    """Return the practices as CSV (RFC 4180), for a spreadsheet.
-
-    It begins with a byte order mark, without which Excel garbles names; no cell is a
-    formula.
-    """
-    written = io.StringIO()
-    writer = csv.writer(written, lineterminator="\r\n")
-    writer.writerow(COLUMNS)
-    for practice in practices:
-        writer.writerow([cell(each) for each in cells(practice, themes).values()])
-    return written.getvalue().encode("utf-8-sig")
+    """Return the practices for a spreadsheet; no cell is a formula."""
+    rows = (map(cell, cells(each, themes).values()) for each in practices)
+    return spreadsheet(COLUMNS, *rows)
 
 
 def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
@@ -162,39 +152,19 @@ def only_to_read() -> Post:
     )
 
 
-def coming(kind: Format, count: int) -> Post:
-    """Say where the file will be."""
-    return paragraph(
-        f"{words.many(count)} as a {kind.word} file: it comes into your direct "
-        "messages with me."
+def sending(kind: Format, count: int) -> Sending:
+    """Say how far the file is."""
+    many, file = words.many(count), f"a {kind.word} file"
+    return Sending(
+        coming=f"{many} as {file}: it comes into your direct messages with me.",
+        making=f"Putting {many} into {file}…",
+        done=f"{many} as {file}, for you alone.",
+        refused=f"{NO_PERMISSION} `files:write`.",
+        uncertain="Slack did not confirm the upload. If the file is not here, type "
+        f"`/practice export {kind}` again.",
+        not_made="The file could not be made.",
+        nowhere="I cannot write to you directly, so I cannot send you the file.",
     )
-
-
-def making(kind: Format, count: int) -> Post:
-    """Say that the file is being made."""
-    return paragraph(f"Putting {words.many(count)} into a {kind.word} file…")
-
-
-def delivered(kind: Format, count: int, upload: Upload) -> Post:
-    """Say where the file is, or why it is not, and what to do then."""
-    said = {
-        Upload.DONE: f"{words.many(count)} as a {kind.word} file, for you alone.",
-        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor can add "
-        "the permission `files:write`.",
-        Upload.UNCERTAIN: "Slack did not confirm the upload. If the file is not here, "
-        f"type `/practice export {kind}` again.",
-    }
-    return paragraph(said[upload])
-
-
-def not_made(sentence: str) -> Post:
-    """Say that the file did not come about, and why."""
-    return paragraph(f"The file could not be made. {mrkdwn(sentence)}")
-
-
-def no_direct_message() -> Post:
-    """Say that the file has nowhere to go."""
-    return paragraph("I cannot write to you directly, so I cannot send you the file.")
 
 
 def which(typed: str) -> Post:

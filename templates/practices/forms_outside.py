@@ -1,7 +1,5 @@
 """The form file for people without Slack: its questions, as Markdown and as CSV."""
 
-import csv
-import io
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
@@ -19,8 +17,8 @@ from bot.domain.practices.values import (
     STEP_2_FIELDS,
 )
 from bot.domain.records import Choices, Declared, Line, Lines, declared
+from templates.files import File, spreadsheet
 from templates.practices import words
-from templates.reports import File
 
 NAME = "practice-form"
 # In Europe a spreadsheet that is opened by a double click expects semicolons.
@@ -81,17 +79,12 @@ def markdown(asked: Sequence[Question], *, group: str) -> str:
 
 
 def table(asked: Sequence[Question]) -> bytes:
-    """Return the empty form as CSV for a spreadsheet: a row for each question.
-
-    The byte order mark tells Excel that it is UTF-8.
-    """
-    text = io.StringIO()
-    writer = csv.writer(text, delimiter=_SEPARATOR, lineterminator="\r\n")
-    writer.writerow(HEADER)
+    """Return the empty form for a spreadsheet: a row for each question."""
+    rows = []
     for place, question in enumerate(asked):
         hints = [_IN_A_TABLE, *question.hints] if place == 0 else question.hints
-        writer.writerow([question.label, " ".join(hints), ""])
-    return text.getvalue().encode("utf-8-sig")
+        rows.append([question.label, " ".join(hints), ""])
+    return spreadsheet(HEADER, *rows, separator=_SEPARATOR)
 
 
 def files(asked: Sequence[Question], *, group: str) -> tuple[File, File]:

@@ -14,11 +14,11 @@ from bot.domain.practices.texts import with_document
 from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads
+from templates.files import Sending
 from templates.messages import Post, button, paragraph, read_value, row, section
 from templates.options import MOST
 from templates.practices import buttons, fields, words
 from templates.practices.asides import last
-from templates.reports import Upload
 from templates.text import cut, mrkdwn
 
 IMPORT = "practice_import"
@@ -39,6 +39,19 @@ _HOW = (
 WHICH = "practice_which_group"
 GROUP = "group"
 _TEXTS = ("title", "description")
+
+SENDING = Sending(
+    coming="The empty form comes into your direct messages with me.",
+    making="Sending you the empty form…",
+    done="The empty form, as text and for a spreadsheet: pass on whichever suits. When "
+    "it comes back, share it with me here or with `/practice import`.",
+    refused="I may not upload files here. Whoever runs Convenor gets the form with "
+    "`convenor practice form`.",
+    uncertain="Slack did not confirm the upload. If the form is not here, type "
+    "`/practice import` again.",
+    nowhere="I cannot write to you directly, so I cannot send you the form. Whoever "
+    "runs Convenor gets it with `convenor practice form`.",
+)
 
 
 class File(NamedTuple):
@@ -128,37 +141,6 @@ def for_sponsor(practice: Practice) -> Post:
     )
     go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
     return paragraph(text, go_on)
-
-
-def sending() -> Post:
-    """Say that the empty form is on its way."""
-    return paragraph("Sending you the empty form…")
-
-
-def sent(upload: Upload) -> Post:
-    """Say that the empty form is there, or why not."""
-    said = {
-        Upload.DONE: "The empty form, as text and for a spreadsheet: pass on whichever "
-        "suits. When it comes back, share it with me here or with `/practice import`.",
-        Upload.REFUSED: "I may not upload files here. Whoever runs Convenor gets the "
-        "form with `convenor practice form`.",
-        Upload.UNCERTAIN: "Slack did not confirm the upload. If the form is not here, "
-        "type `/practice import` again.",
-    }
-    return paragraph(said[upload])
-
-
-def form_is_coming() -> Post:
-    """Say where the form will be."""
-    return paragraph("The empty form comes into your direct messages with me.")
-
-
-def no_direct_message() -> Post:
-    """Say that the form has nowhere to go."""
-    return paragraph(
-        "I cannot write to you directly, so I cannot send you the form. Whoever runs "
-        "Convenor gets it with `convenor practice form`."
-    )
 
 
 def not_read(sentence: str) -> Post:

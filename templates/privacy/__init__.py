@@ -11,11 +11,11 @@ from bot.domain.privacy import NAME_LIMIT, Choices, Consent, Copy
 from bot.domain.sigs import Person
 from templates import forms
 from templates.documents.words import count
+from templates.files import File, Sending
 from templates.forms import About
 from templates.messages import Post, Sure, button, paragraph, row, section
 from templates.privacy import words
 from templates.privacy.words import Parts
-from templates.reports import File, Upload
 from templates.text import mrkdwn
 
 READ, MINE = "privacy_read", "privacy_mine"
@@ -29,6 +29,16 @@ _SURE = Sure(
     "Delete for good?", "This cannot be undone.", "Delete", "Keep", is_danger=True
 )
 _IN_MENU = 100
+
+_NOT_TAKEN = "Slack did not take the files. Please try again, or ask the chair."
+SENDING = Sending(
+    coming="It comes to you in our direct messages.",
+    making="Putting your data together…",
+    done="Your data, for you alone.",
+    refused=_NOT_TAKEN,
+    uncertain=_NOT_TAKEN,
+    nowhere="I cannot write to you directly. Please ask the chair.",
+)
 
 
 def short(sig_id: int) -> SectionBlock:
@@ -60,15 +70,6 @@ def files(group: str, found: Copy) -> Sequence[File]:
     text = "\n".join([f"Your data in {group}", *words.lines(words.stored(found)), ""])
     made = {"my-data.txt": text.encode(), "my-data.json": words.as_json(group, found)}
     return [File(name=name, title=name, content=data) for name, data in made.items()]
-
-
-def sent(upload: Upload) -> Post:
-    """Say whether the files are there."""
-    if upload is Upload.DONE:
-        return paragraph("Your data, for you alone.")
-    return paragraph(
-        "Slack did not take the files. Please try again, or ask the chair."
-    )
 
 
 def choices_form(about: About, found: Choices) -> View:

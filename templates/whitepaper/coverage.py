@@ -14,9 +14,9 @@ from templates import forms
 from templates.documents import missing_lines
 from templates.documents.pictures import descriptions
 from templates.documents.words import count, series
+from templates.files import File, Sending
 from templates.forms import About
 from templates.messages import SECTION_LIMIT, Post, paragraph, section
-from templates.reports import File, Upload
 from templates.text import cut, mrkdwn
 
 _ROWS = 40
@@ -31,6 +31,15 @@ _WARNINGS = {
     *(GapKind.FEW_PRACTICES, GapKind.FEW_COUNTRIES, GapKind.NO_EVIDENCE),
     *(GapKind.NEVER_CITED, GapKind.OLD_FACTS),
 }
+
+SENDING = Sending(
+    making="Drawing what the paper covers…",
+    done="What the paper covers, as pictures. The draft has them too.",
+    refused="I may not send files here, so there are no pictures. The words say the "
+    "same: `/whitepaper coverage`",
+    uncertain="Slack did not confirm the pictures. If they are not here, ask again: "
+    "`/whitepaper coverage`",
+)
 
 
 def coverage(document: Document) -> Post:
@@ -65,23 +74,6 @@ def files(pictures: tuple[Picture, ...]) -> list[File]:
         )
         for each in pictures
     ]
-
-
-def drawing() -> Post:
-    """Say that the pictures are on their way."""
-    return paragraph("Drawing what the paper covers…")
-
-
-def sent(upload: Upload) -> Post:
-    """Say how that went."""
-    said = {
-        Upload.DONE: "What the paper covers, as pictures. The draft has them too.",
-        Upload.REFUSED: "I may not send files here, so there are no pictures. The "
-        "words say the same: `/whitepaper coverage`",
-        Upload.UNCERTAIN: "Slack did not confirm the pictures. If they are not here, "
-        "ask again: `/whitepaper coverage`",
-    }
-    return paragraph(said[upload])
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:

@@ -11,8 +11,8 @@ from templates.documents.exporting import file_name
 from templates.documents.pages import Written
 from templates.documents.typesetter import Replacement
 from templates.documents.words import count
+from templates.files import File, Upload
 from templates.messages import Post, paragraph, section
-from templates.reports import File, Upload
 from templates.text import mrkdwn
 
 _SHOWN = 8

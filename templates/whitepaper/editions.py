@@ -14,9 +14,9 @@ from templates import forms, pages
 from templates.documents import missing_lines
 from templates.documents.differences import marked, render_differences
 from templates.documents.words import count, inside, long_date
+from templates.files import File, Sending
 from templates.forms import About
 from templates.messages import Post, Sure, button, paragraph, row, section
-from templates.reports import File, Upload
 from templates.text import cut, mrkdwn
 from templates.whitepaper.drafting import still_missing
 from templates.whitepaper.outlining import STATES
@@ -75,21 +75,15 @@ def comparison_file(changes: Changes, title: str) -> File:
     )
 
 
-def comparison_coming(changes: Changes) -> Post:
-    """Say that the page is on its way."""
-    return paragraph(f"What changed from {changes.old} to {changes.new} comes here…")
-
-
-def comparison_sent(changes: Changes, upload: Upload) -> Post:
-    """Say how the page went."""
-    said = {
-        Upload.DONE: f"What changed from {changes.old} to {changes.new}, as a page.",
-        Upload.REFUSED: "I may not send files here, so there is no page.",
-        Upload.UNCERTAIN: (
-            "Slack did not confirm the page. If it is not here, ask again."
-        ),
-    }
-    return paragraph(said[upload])
+def sending(changes: Changes) -> Sending:
+    """Say how far that page is."""
+    what = f"What changed from {changes.old} to {changes.new}"
+    return Sending(
+        making=f"{what} comes here…",
+        done=f"{what}, as a page.",
+        refused="I may not send files here, so there is no page.",
+        uncertain="Slack did not confirm the page. If it is not here, ask again.",
+    )
 
 
 def status(found: Readiness) -> Post:

@@ -27,9 +27,9 @@ from bot.domain.whitepaper.sections import (
 )
 from templates import forms, pages
 from templates.documents import missing_lines
+from templates.files import File, Sending
 from templates.forms import About
 from templates.messages import Post, button, paragraph, row, section
-from templates.reports import File, Upload
 from templates.text import cut, mrkdwn, pieces_of, size
 from templates.times import reader_time
 from templates.whitepaper.outlining import COMMENTS, STATES, WRITE, state_of, title_of
@@ -244,32 +244,21 @@ def file_of(kept: Kept) -> File:
     )
 
 
-def coming(kept: Kept) -> Post:
-    """Say that the file is on its way."""
-    return paragraph(f"The text of {title_of(kept)} comes as a file…")
-
-
-def delivered(kept: Kept, upload: Upload) -> Post:
-    """Say how that went, and how the text comes back."""
-    title = mrkdwn(kept.section.title)
-    if upload is Upload.REFUSED:
-        return paragraph(
-            f"I may not send files here, so I cannot give you the text of *{title}*. "
-            "It is in the file of the newest draft: `/whitepaper draft`."
-        )
-    text = (
-        f"The text of *{title}*, revision {kept.section.revision}, for you alone. "
+def sending(kept: Kept) -> Sending:
+    """Say how far that file is, and how the text comes back."""
+    title, draft = title_of(kept), "the file of the newest draft: `/whitepaper draft`."
+    done = (
+        f"The text of {title}, revision {kept.section.revision}, for you alone. "
         "Change what is between the two marks, leave the marks as they are, and bring "
         "the file back with `/whitepaper import`."
     )
-    if upload is Upload.UNCERTAIN:
-        text += "\nSlack did not confirm the file. If it is not here, ask again."
-    return paragraph(text)
-
-
-def no_direct_message() -> Post:
-    """Say that a file for one person has no place to go."""
-    return paragraph(
-        "I cannot write to you directly, and files are never private in a channel. "
-        "The text is in the file of the newest draft: `/whitepaper draft`."
+    unsure = "Slack did not confirm the file. If it is not here, ask again."
+    return Sending(
+        making=f"The text of {title} comes as a file…",
+        done=done,
+        refused=f"I may not send files here, so I cannot give you the text of {title}. "
+        f"It is in {draft}",
+        uncertain=f"{done}\n{unsure}",
+        nowhere="I cannot write to you directly, and files are never private in a "
+        f"channel. The text is in {draft}",
     )

@@ -199,6 +199,21 @@ def test_a_form_is_added_in_the_modal_and_previewed_in_private(slack, convenor):
     assert seen(member, CHANNEL, "*form.md*") == []
 
 
+def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, caplog):
+    member = slack.person("UMEMBER")
+    member.command("/practice", "import", channel=CHANNEL)
+    slack.wait_until(lambda: member.view is not None)
+    come_in(slack, member)
+
+    assert member.submit().errors == {"file": "Please add the form, or paste a table."}
+    member.fill({"file": [member.new_file("form.md", FORM)]})
+    member.submit()
+    slack.wait_until(lambda: seen(member, CHANNEL, "*form.md*: 1 practice"))
+
+    assert not seen(member, CHANNEL, "something went wrong")
+    assert "KeyError" not in caplog.text
+
+
 def test_a_file_of_another_kind_is_refused_beside_the_field(slack, convenor):
     member = slack.person("UMEMBER")
 

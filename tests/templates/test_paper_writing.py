@@ -36,6 +36,7 @@ from bot.domain.whitepaper.sections import (
     Saved,
     Unsaved,
 )
+from templates.files import Upload
 from templates.forms import About
 from templates.whitepaper import commenting, outlining, writing
 
@@ -128,7 +129,7 @@ POSTS = {
     "difference": writing.difference(DIFFERENCE),
     "saved": writing.saved(Saved(kept=KEPT, was_agreed=True)),
     "too long": writing.too_long(KEPT),
-    "file": writing.delivered(KEPT, writing.Upload.UNCERTAIN),
+    "file": writing.sending(KEPT).delivered(Upload.UNCERTAIN),
     "overview": commenting.overview(
         Overview(sections=((KEPT, 3, 2),) * 60, windows=(WINDOW,), may_open=True)
     ),

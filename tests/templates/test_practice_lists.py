@@ -20,10 +20,11 @@ from bot.domain.tables import cell
 from bot.domain.text import decode_slack
 from bot.playground import checks
 from templates import labels
+from templates.files import Upload
+from templates.messages import paragraph
 from templates.practices import cards, files, imports, listing
 from templates.practices.files import Format
 from templates.practices.imports import File
-from templates.reports import Upload
 
 from factories import a_content, a_practice
 
@@ -244,10 +245,10 @@ def test_hostile_text_stays_text_in_every_file(entry):
 
 def test_what_is_said_about_files_fits():
     for kind in Format:
-        post_is_fine(files.making(kind, 1))
-        post_is_fine(files.coming(kind, 24))
+        post_is_fine(paragraph(files.sending(kind, 1).making))
+        post_is_fine(paragraph(files.sending(kind, 24).coming))
         for upload in Upload:
-            post_is_fine(files.delivered(kind, 24, upload))
+            post_is_fine(files.sending(kind, 24).delivered(upload))
     for typed in ("", "<!channel>" * 99):
         post_is_fine(files.which(typed))
         assert "<!" not in files.which(typed).text
@@ -290,7 +291,7 @@ def test_what_is_said_about_imports_fits():
     post_is_fine(imports.which_channel([Sig(name="<!here>")] * 30, "/practice import"))
     post_is_fine(imports.not_read("<!channel>"))
     for upload in Upload:
-        post_is_fine(imports.sent(upload))
+        post_is_fine(imports.SENDING.delivered(upload))
 
 
 def test_asking_for_a_group_keeps_the_message():

@@ -16,6 +16,7 @@ from bot.domain.permissions import Role
 from bot.domain.reports import ClusterYear, Figures, YearReport
 from bot.services import reports as services
 from templates import reports as views
+from templates.files import Upload
 from templates.messages import SECTION_LIMIT
 
 from groups import a_caller, the_sample_group
@@ -184,7 +185,7 @@ def test_without_the_typesetter_the_table_comes_and_the_way_to_add_it(monkeypatc
 
     assert [each.name for each in files.made] == ["report-2021.csv"]
     assert "convenor doctor says how" in files.trouble
-    text = views.delivered(a_report(), views.Upload.DONE, trouble=files.trouble).text
+    text = views.sending(a_report()).delivered(Upload.DONE, trouble=files.trouble).text
     assert "convenor doctor" in text
 
 
