@@ -96,7 +96,7 @@ class Ask:
     @property
     def about(self) -> About:
         """What the form is about."""
-        return forms.read_about(self.view)
+        return About.read(self.view)
 
     @property
     def typed(self) -> dict[str, Any]:

@@ -41,11 +41,11 @@ def _typed(ask: Ask, text: str) -> None:
 def _take_new(ask: Ask) -> View:
     """Show what will be sent, above the form, which keeps what was typed."""
     draft = ask.read(calls.draft, values=ask.typed)
-    return form.preview(replace(form.read(ask.view), **ask.typed), draft)
+    return form.preview(replace(Form.read(ask.view), **ask.typed), draft)
 
 
 def _send(ask: Ask) -> Post:
-    about = form.read(ask.view)
+    about = Form.read(ask.view)
     return cards.sent(ask.save(calls.ask, nonce=about.nonce, values=about.values))
 
 
@@ -56,7 +56,7 @@ def _open_answer(ask: Ask) -> None:
 
 
 def _take_answer(ask: Ask) -> Post:
-    call_id = form.read(ask.view).call_id
+    call_id = Form.read(ask.view).call_id
     return cards.answered(ask.save(calls.answer, call_id=call_id, values=ask.typed))
 
 
@@ -84,5 +84,5 @@ def _open_day(ask: Ask) -> None:
 
 
 def _take_day(ask: Ask) -> Post:
-    call_id = form.read(ask.view).call_id
+    call_id = Form.read(ask.view).call_id
     return cards.card(ask.save(calls.extend, call_id=call_id, values=ask.typed))

@@ -28,7 +28,7 @@ def register(on: Asking) -> None:
     on.action(views.EDIT, then=_edit)
     on.action(views.CLOSE, then=_close)
     on.action(views.REOPEN, then=_reopen)
-    on.pages("match", matching.matches, views.matches)
+    on.pages(views.MATCHES, matching.matches, views.matches)
     on.action(views.INTRODUCE, then=_introduce)
     on.action(asking.YES, asking.NO, then=_answer)
 
@@ -58,7 +58,7 @@ def _edit(ask: Ask) -> None:
 
 
 def _whole(ask: Ask) -> View:
-    about, filled = views.read_form(ask.view), views.read_filled(ask.view)
+    about, filled = Form.read(ask.view), views.read_filled(ask.view)
     if about.offer_id is not None and not filled.practice:
         offer = ask.read(matching.editable, offer_id=about.offer_id)
         filled = replace(filled, practice=views.filled_with(offer).practice)
@@ -66,7 +66,7 @@ def _whole(ask: Ask) -> View:
 
 
 def _take(ask: Ask) -> Post | View:
-    about, filled = views.read_form(ask.view), views.read_filled(ask.view)
+    about, filled = Form.read(ask.view), views.read_filled(ask.view)
     said, confirmed = filled.statement, about.confirmed
     if about.offer_id is None:
         saved = ask.save(

@@ -17,9 +17,20 @@ from templates.actions.words import carried
 from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
-from templates.holding import AGENDA, packed
+from templates.holding import AGENDA
 from templates.meetings import when
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
+from templates.messages import (
+    SECTION_LIMIT,
+    Content,
+    Post,
+    blocks_of,
+    button,
+    packed,
+    paragraph,
+    row,
+    some,
+    spoken,
+)
 from templates.text import cut, mrkdwn, pieces_of
 
 FEATURE = "agendas"
@@ -33,7 +44,6 @@ FINISH = "agenda_finish"
 MOVES = {UP: Move.UP, DOWN: Move.DOWN}
 NEW_FORM = "agenda_item_new"
 EDIT_FORM = "agenda_item_edit"
-_TEXT = 3500
 _LINE = 600
 _TITLES = 5
 _TITLE = 100
@@ -57,26 +67,25 @@ _ASIDE = {
 
 def listing(agenda: Agenda, *, offset: int = 0, said: str = "") -> Post:
     """Show an agenda, a page at a time; ``said`` is what just happened, escaped."""
-    items, number = _all(agenda), agenda.meeting.number
+    page, number = pages.Page(_all(agenda), offset), agenda.meeting.number
     head = f"{_STALE if agenda.is_stale else said}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_openings(agenda))] if agenda.openings else [head]
-    blocks: list[Block] = [section(each) for each in lines]
-    first = pages.start_of(len(items), offset)
-    for item in pages.page_of(items, offset):
+    shown: list[Content] = [*lines]
+    for item in page.entries:
         lines.append(_ASIDE.get(item.state, "") + _point(agenda, item))
-        buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{first}")
-        blocks += [section(lines[-1]), *row(*buttons, block_id=f"agenda_{item.id}")]
-    if not items:
-        blocks.append(section("No points yet. Be the first to propose one."))
-    blocks += pages.pager(FEATURE, len(items), offset, lambda at: f"{number}:1:{at}")
+        buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
+        shown += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
+    if not page.total:
+        shown.append("No points yet. Be the first to propose one.")
+    shown += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
     if agenda.is_open and (practice := agenda.suggestion):
         name = f"*{practice.ref}* {_short(practice.content.title)}"
-        present = button(f"Let {practice.ref} be presented", SUGGESTED, str(number))
-        blocks.append(forms.note(f":bulb: Practice of the month: {name}"))
-        blocks += row(_propose(agenda), present)
+        present = button(f"Let {practice.ref} be presented", SUGGESTED, number)
+        shown.append(forms.note(f":bulb: Practice of the month: {name}"))
+        shown += [_propose(agenda), present]
     elif agenda.is_open:
-        blocks += row(_propose(agenda))
-    return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks)
+        shown.append(_propose(agenda))
+    return Post(text=spoken(*lines), blocks=blocks_of(shown))
 
 
 def saved(agenda: Agenda) -> Post:
@@ -127,16 +136,12 @@ def posted(agenda: Agenda) -> Post:
     if agenda.proposed:
         many = count(len(agenda.proposed), "more point is", "more points are")
         lines.append(f"{many} proposed and not on the agenda yet.")
-    head = _head(agenda)
-    blocks: list[Block] = [section(each) for each in (head, *packed(lines))]
+    head, note = _head(agenda), None
     if practice := agenda.suggestion:
         name = f"*{practice.ref}* {_short(practice.content.title)}"
-        blocks.append(
-            forms.note(f":bulb: Not presented yet: {name}. Who would like to?")
-        )
-    if agenda.is_open:
-        blocks += row(_propose(agenda))
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+        note = forms.note(f":bulb: Not presented yet: {name}. Who would like to?")
+    propose = _propose(agenda) if agenda.is_open else None
+    return Post.of(head, packed(lines), note, propose, text=spoken(head, *lines))
 
 
 def proposals(agenda: Agenda) -> Post:
@@ -219,8 +224,7 @@ def _action(action: ActionItem) -> str:
 
 
 def _first(lines: Sequence[str]) -> list[str]:
-    more = [f"and {len(lines) - _TITLES} more"] if len(lines) > _TITLES else []
-    return [f"• {each}" for each in (*lines[:_TITLES], *more)]
+    return [f"• {each}" for each in some(lines, _TITLES)]
 
 
 def _short(text: str) -> str:
@@ -236,25 +240,18 @@ def new(about: About, choices: Choices, *, text: str = "") -> View:
     if len(text) > TITLE_LIMIT:
         said += [_LONG.format(len(text), TITLE_LIMIT), *map(mrkdwn, pieces_of(text))]
     item = replace(choices.item, title=text[:TITLE_LIMIT] or choices.item.title)
-    blocks = [*map(section, said), *_inputs(choices, item)]
-    view = forms.modal(
-        NEW_FORM, about, blocks, title="Propose a point", submit="Propose"
-    )
+    asks, title = _inputs(choices, item), "Propose a point"
+    view = forms.modal(NEW_FORM, about, said, asks, title=title, submit="Propose")
     return Growing(view, AgendaItem)
 
 
 def edit(about: About, choices: Choices, typed: AgendaItem | None = None) -> View:
     """Ask for changes of a point; ``typed`` was not saved: somebody else was first."""
     stored, item = choices.item, typed or choices.item
-    blocks = [*_inputs(choices, item), *_standing(choices, item.state)]
-    if typed is not None:
-        now = (
-            cut(mrkdwn(stored.title), _LINE),
-            stored.minutes,
-            STATE_WORDS[stored.state],
-        )
-        blocks.insert(0, section(_MEANWHILE.format(*now)))
-    view = forms.modal(EDIT_FORM, about, blocks, title="A point", submit="Save")
+    now = cut(mrkdwn(stored.title), _LINE), stored.minutes, STATE_WORDS[stored.state]
+    warning = _MEANWHILE.format(*now) if typed else ""
+    asks = _inputs(choices, item), _standing(choices, item.state)
+    view = forms.modal(EDIT_FORM, about, warning, asks, title="A point")
     return Growing(view, AgendaItem)
 
 

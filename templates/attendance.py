@@ -1,12 +1,11 @@
 """Who was at a meeting, in Slack: the form of those who lead, and the card."""
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.attendance import GUEST_LIMIT, MOST_GUESTS, Marked, Sheet
 from templates import forms
 from templates.forms import About
-from templates.messages import Post, button, paragraph, section
+from templates.messages import Content, Post, button, paragraph
 from templates.rsvps import quorum_of
 from templates.text import cut, mrkdwn
 
@@ -47,11 +46,11 @@ def card(sheet: Sheet, *, saved: bool = False) -> Post:
 def form(about: About, sheet: Sheet, *, typed: Marked | None = None) -> View:
     """Ask who was there; ``typed`` was not saved, because somebody else saved first."""
     shown, meeting = typed or sheet.marked, sheet.meeting
-    blocks: list[Block] = [section(f"*{meeting.ref}* {mrkdwn(meeting.title)}")]
+    blocks: list[Content] = [f"*{meeting.ref}* {mrkdwn(meeting.title)}"]
     if typed is not None:
-        blocks.append(section("\n".join((_MEANWHILE, *_lines(sheet)))))
+        blocks.append("\n".join((_MEANWHILE, *_lines(sheet))))
     elif shown != sheet.stored:
-        blocks.append(section(_SUGGESTED))
+        blocks.append(_SUGGESTED)
     for name, known, keys in (
         ("present", sheet.clusters, shown.attendance.present),
         ("apologies", sheet.clusters, shown.attendance.apologies),
@@ -63,7 +62,7 @@ def form(about: About, sheet: Sheet, *, typed: Marked | None = None) -> View:
     blocks.append(
         forms.text("guests", "Guests", guests, limit=room, lines=True, hint=_GUESTS)
     )
-    return forms.modal(FORM, about, blocks, title="Who was there?", submit="Save")
+    return forms.modal(FORM, about, blocks, title="Who was there?")
 
 
 def _lines(sheet: Sheet) -> list[str]:

@@ -54,7 +54,7 @@ def basics(about: About, edited: Edited[Cluster]) -> View:
     is_new = not about.record_id
     blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
-    view = forms.modal(BASICS, about, [*blocks], title=title, submit=submit)
+    view = forms.modal(BASICS, about, blocks, title=title, submit=submit)
     return Growing(view, Cluster)
 
 
@@ -63,9 +63,8 @@ def profile(about: About, edited: Edited[Cluster], networks: Sequence[Network]) 
     named = {network.slug: network.name for network in networks}
     note = _PROFILE_NOTE.format(name=mrkdwn(edited.shown.name))
     back = row(button("Back", BACK), block_id="profile_actions")
-    blocks = [*_inputs(edited, rules.PROFILE, note, named), *back]
-    view = forms.modal(PROFILE, about, blocks, title="Profile", submit="Save")
-    return Growing(view, Cluster)
+    asks = _inputs(edited, rules.PROFILE, note, named)
+    return Growing(forms.modal(PROFILE, about, asks, back, title="Profile"), Cluster)
 
 
 def _inputs(
@@ -91,7 +90,7 @@ def listing(found: ClusterList, offset: int = 0) -> Post:
     """List the clusters of the group, a page at a time, those of the past last."""
     clusters = found.clusters
     active = sum(not is_former(each) for each in clusters)
-    head = f"*{count(active, 'cluster')}*{pages.shown(len(clusters), offset)}"
+    head = f"*{count(active, 'cluster')}*{pages.Page(clusters, offset).shown}"
     if active < len(clusters):
         head += f", and {count(len(clusters) - active, 'former one')} at the end"
     if found.note:

@@ -33,7 +33,7 @@ from templates.holding import (
     read_point,
     votes_line,
 )
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, button, paragraph
 from templates.text import cut, mrkdwn
 
 _TEXT = 2400
@@ -68,15 +68,15 @@ _COUNTED = "The votes are counted as they stand. This cannot be undone."
 def card(standing: Standing, *, is_public: bool = False) -> Post:
     """Show a decision; in the channel (``is_public``) with what everybody needs."""
     decision = standing.decision
-    text = f"*{decision.ref}* {mrkdwn(cut(decision.text, _TEXT))}"
-    facts = "\n".join(filter(None, _facts(standing)))
-    blocks: list[Block] = [section(text), section(facts)]
-    if decision.dissent:
-        dissent = mrkdwn(cut(decision.dissent, _ASIDE))
-        blocks.append(section(f"*Dissent:* {dissent}"))
-    blocks += row(*_buttons(standing.recorded, is_public=is_public))
+    dissent = decision.dissent and mrkdwn(cut(decision.dissent, _ASIDE))
     shown = f"{decision.ref} ({STATES[decision.status]}): "
-    return Post(text=shown + mrkdwn(cut(decision.text, _LINE)), blocks=blocks)
+    return Post.of(
+        f"*{decision.ref}* {mrkdwn(cut(decision.text, _TEXT))}",
+        "\n".join(filter(None, _facts(standing))),
+        dissent and f"*Dissent:* {dissent}",
+        _buttons(standing.recorded, is_public=is_public),
+        text=shown + mrkdwn(cut(decision.text, _LINE)),
+    )
 
 
 def public(standing: Standing) -> Post:
@@ -130,7 +130,7 @@ def _quorum(standing: Standing) -> str:
 
 
 def _buttons(recorded: Recorded, *, is_public: bool) -> Iterator[ButtonElement]:
-    value = str(recorded.decision.number)
+    value = recorded.decision.number
     if recorded.is_open:
         yield from (button(each.word, VOTE[each], value) for each in Choice)
         if recorded.decision.kind == DecisionKind.VOTE:
@@ -149,7 +149,7 @@ def decided(standing: Standing) -> Post:
     """Tell the channel how a written procedure ended."""
     shown = card(standing, is_public=True)
     text = f"The written procedure on {standing.decision.ref} is over."
-    return Post(text=f"{text} {shown.text}", blocks=[section(text), *shown.blocks])
+    return Post.of(text, shown.blocks, text=f"{text} {shown.text}")
 
 
 def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
@@ -158,26 +158,18 @@ def listing(found: Sequence[Recorded], *, offset: int = 0) -> Post:
         return paragraph(
             "No decision is recorded yet. `/decision` with a text records one."
         )
-    text = f"*{len(found)} decisions*{pages.shown(len(found), offset)}"
-    if len(found) == 1:
-        text = "*One decision*"
-    blocks: list[Block] = [section(text)]
-    for each in pages.page_of(found, offset):
+    page, rows = pages.Page(found, offset), []
+    for each in page.entries:
         newer = f" → D-{each.superseded_by}" if each.superseded_by else ""
-        blocks.append(
-            pages.row(decision_line(each) + newer, SHOW, each.decision.number)
-        )
-    blocks += pages.pager(FEATURE, len(found), offset)
-    return Post(text=text, blocks=blocks)
+        rows.append(pages.row(decision_line(each) + newer, SHOW, each.decision.number))
+    head = f"*{page.total} decisions*{page.shown}" if found[1:] else "*One decision*"
+    return Post.of(head, rows, page.buttons(FEATURE))
 
 
 def voted(found: Voted) -> Post:
     """Tell who voted what counts for their cluster now."""
-    name, word, ref = (
-        mrkdwn(found.cluster),
-        found.choice.word.lower(),
-        found.recorded.ref,
-    )
+    name, ref = mrkdwn(found.cluster), found.recorded.ref
+    word = found.choice.word.lower()
     if found.before is None:
         return paragraph(f"{name} has voted on {ref}: *{word}*.")
     if found.before is found.choice:
@@ -262,13 +254,10 @@ def votes_form(about: About, found: Recorded, clusters: Sequence[Cluster]) -> Vi
     for choice in Choice:
         said = [each.cluster for each in ballots if each.choice is choice]
         blocks += forms.many(choice.value, choice.word, names, said)
-    closes = forms.note(
-        "One voice per cluster. Saving counts them and closes the vote."
-    )
+    closes = "One voice per cluster. Saving counts them and closes the vote."
+    blocks.append(forms.note(closes))
     title = f"Votes on {found.ref}"
-    return forms.modal(
-        VOTES_FORM, about, [*blocks, closes], title=title, submit="Count them"
-    )
+    return forms.modal(VOTES_FORM, about, blocks, title=title, submit="Count them")
 
 
 def wording_form(about: About, stored: Decision, typed: Decision | None = None) -> View:
@@ -282,5 +271,4 @@ def wording_form(about: About, stored: Decision, typed: Decision | None = None) 
         now = mrkdwn(cut(stored.text, _SHOWN))
         said = f":warning: Somebody else changed it meanwhile. It reads now: {now}"
         blocks.insert(0, forms.note(f"{said} Saving keeps yours."))
-    title = f"Wording of {stored.ref}"
-    return forms.modal(WORDING_FORM, about, blocks, title=title, submit="Save")
+    return forms.modal(WORDING_FORM, about, blocks, title=f"Wording of {stored.ref}")

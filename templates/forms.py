@@ -4,13 +4,12 @@ An input's block id is the name of its field, so that an error finds its place.
 """
 
 import json
-from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass, fields, replace
 from datetime import date
-from typing import Any, TypedDict, TypeVar, Unpack
+from typing import Annotated, Any, NamedTuple, Self, TypedDict, Unpack, get_args
 
 from slack_sdk.models.blocks import (
-    Block,
     CheckboxesElement,
     ContextBlock,
     DatePickerElement,
@@ -30,6 +29,7 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.countries import COUNTRIES
+from templates.messages import Content, blocks_of
 from templates.options import (
     COUNTRIES_BY_CONTINENT,
     LANGUAGES_BY_PLACE,
@@ -43,7 +43,6 @@ from templates.options import (
 )
 from templates.text import plain, prefilled
 
-T = TypeVar("T")
 VALUE = "value"
 SEARCH = "Choose, or type to search"
 _CHOSEN = (
@@ -52,7 +51,6 @@ _CHOSEN = (
 )
 # Where a form remembers what it has filled without asking (``templates.growing``).
 FILLED = "filled"
-_LETTERS = {"nonce": "n", "channel": "c", "record_id": "i", "version": "v"}
 
 
 class More(TypedDict, total=False):
@@ -62,18 +60,49 @@ class More(TypedDict, total=False):
     required: bool
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class About:
-    """What a form is about; travels in the view's ``private_metadata``.
+class Under(NamedTuple):
+    """The letter under which a form remembers a field: 3,000 characters fit."""
+
+    letter: str
+
+
+@dataclass(frozen=True, kw_only=True)
+class Remembered:
+    """What a form is about; travels in the view's ``private_metadata``."""
+
+    @classmethod
+    def read(cls, view: Mapping[str, Any]) -> Self:
+        """Read it from a form; what that does not know has its default."""
+        meta = unpacked(view)
+        known = {name: meta.get(letter) for name, letter in cls._letters().items()}
+        return cls(**{name: said for name, said in known.items() if said is not None})
+
+    def meta(self) -> dict[str, Any]:
+        """Return it as a form remembers it."""
+        return written(self, self._letters())
+
+    @classmethod
+    def _letters(cls) -> dict[str, str]:
+        return {
+            each.name: said.letter
+            for each in fields(cls)
+            for said in get_args(each.type)
+            if isinstance(said, Under)
+        }
+
+
+@dataclass(frozen=True, kw_only=True)
+class About(Remembered):
+    """What most forms are about: one record.
 
     ``nonce`` makes a repeated submission the same record; ``version`` is the one that
     was opened, ``record_id`` is 0 while there is none.
     """
 
-    nonce: str = ""
-    channel: str | None = None
-    record_id: int = 0
-    version: int = 1
+    nonce: Annotated[str, Under("n")] = ""
+    channel: Annotated[str | None, Under("c")] = None
+    record_id: Annotated[int, Under("i")] = 0
+    version: Annotated[int, Under("v")] = 1
 
     def of(self, record: Any) -> "About":
         """Return the same about a record, in the version that is shown."""
@@ -82,41 +111,23 @@ class About:
 
 def modal(
     callback_id: str,
-    about: About,
-    blocks: Sequence[Block],
-    *,
+    about: Remembered | Mapping[str, Any],
+    *content: Content,
     title: str,
-    submit: str,
-) -> View:
-    """Return a form that remembers what it is about."""
-    meta = written(about, _LETTERS)
-    return dialog(callback_id, meta, blocks, title=plain(title, 24), submit=submit)
-
-
-def dialog(
-    callback_id: str,
-    meta: Mapping[str, Any],
-    blocks: Sequence[Block],
-    *,
-    title: str,
-    submit: str,
+    submit: str = "Save",
     close: str = "Cancel",
 ) -> View:
-    """Return a form that remembers ``meta``."""
+    """Return a form that remembers what it is about."""
+    meta = about.meta() if isinstance(about, Remembered) else about
     return View(
         type="modal",
         callback_id=callback_id,
-        title=title,
+        title=plain(title, 24),
         submit=submit,
         close=close,
         private_metadata=packed(meta),
-        blocks=blocks,
+        blocks=blocks_of(content),
     )
-
-
-def read_about(view: Mapping[str, Any]) -> About:
-    """Read what a form is about."""
-    return read_as(About, _LETTERS, view)
 
 
 def packed(meta: Mapping[str, Any]) -> str:
@@ -133,13 +144,6 @@ def unpacked(view: Mapping[str, Any]) -> dict[str, Any]:
 def written(about: Any, letters: Mapping[str, str]) -> dict[str, Any]:
     """Return fields of a record by the letters under which a form remembers them."""
     return {letter: getattr(about, name) for name, letter in letters.items()}
-
-
-def read_as(kind: type[T], letters: Mapping[str, str], view: Mapping[str, Any]) -> T:
-    """Read such a record again; what the form does not know has its default."""
-    meta = unpacked(view)
-    known = {name: meta.get(letter) for name, letter in letters.items()}
-    return kind(**{name: value for name, value in known.items() if value is not None})
 
 
 def read_typed(view: Mapping[str, Any]) -> dict[str, Any]:

@@ -11,19 +11,14 @@ from datetime import date
 from itertools import dropwhile, starmap, takewhile
 from typing import Any
 
-from slack_sdk.models.blocks import (
-    InputBlock,
-    MarkdownTextObject,
-    PlainTextInputElement,
-    SectionBlock,
-)
+from slack_sdk.models.blocks import InputBlock, PlainTextInputElement
 from slack_sdk.models.blocks.basic_components import DispatchActionConfig
 from slack_sdk.models.views import View
 
 from bot.domain.records import Asks, inputs
 from templates import forms
 from templates.documents.words import long_date
-from templates.messages import button, row
+from templates.messages import button, row, section
 from templates.text import cut, mrkdwn, size
 
 MORE = "form_more"
@@ -100,13 +95,8 @@ def offering(view: View, typed: Mapping[str, Any]) -> View:
     )
     text = f"You closed this form before you sent it: {cut(said, _ALL_SAID)}"
     again = button("Take it back", f"{AGAIN}:{view.callback_id}")
-    offer = SectionBlock(
-        block_id=_OFFER,
-        text=MarkdownTextObject(text=text, verbatim=True),
-        accessory=again,
-    )
     shown = copy.copy(view)
-    shown.blocks = [offer, *(view.blocks or ())]
+    shown.blocks = [section(text, again, block_id=_OFFER), *(view.blocks or ())]
     return shown
 
 

@@ -1,6 +1,6 @@
 """A meeting while it is held: its thread, notes and their form, the skeleton."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
@@ -23,12 +23,13 @@ from templates.messages import (
     SECTION_LIMIT,
     Post,
     Sure,
+    blocks_of,
     button,
+    packed,
     paragraph,
-    row,
-    section,
+    some,
 )
-from templates.text import cut, mrkdwn, size
+from templates.text import cut, mrkdwn
 
 NOTE = "meeting_note"
 NOTE_CHANGE = "meeting_note_change"
@@ -60,6 +61,10 @@ _END = Sure(
     "End it",
     "Not yet",
 )
+_MEANWHILE = (
+    ":warning: Somebody else changed this note meanwhile. Theirs reads: {} Saving now "
+    "keeps yours."
+)
 _NO_POINT = "none"
 _NOTES = 8
 _LINE = 300
@@ -70,7 +75,7 @@ _TITLE = 200
 
 def head(record: Record) -> Post:
     """Open the thread under which a meeting is held, with all that it needs."""
-    meeting, value = record.meeting, str(record.meeting.number)
+    meeting, value = record.meeting, record.meeting.number
     if meeting.status is MeetingStatus.HELD:
         text = f"*{name_of(meeting)}* is over. Its notes are in this thread."
         return paragraph(text, *_after(meeting))
@@ -78,7 +83,9 @@ def head(record: Record) -> Post:
         f"*{name_of(meeting)}* has begun. Notes, decisions and actions go into "
         "this thread; the minutes are made of them."
     )
-    buttons = row(
+    return Post.of(
+        text,
+        "\n".join(_agenda(meeting)),
         button("Note", NOTE, value),
         button("Decision", DECISION, value),
         button("Action", ACTION, value),
@@ -86,12 +93,10 @@ def head(record: Record) -> Post:
         button("Attendance", MARK, value),
         button("End the meeting", END, value, sure=_END),
     )
-    said = filter(None, (text, "\n".join(_agenda(meeting))))
-    return Post(text=text, blocks=[*map(section, said), *buttons])
 
 
 def _after(meeting: Meeting) -> list[ButtonElement]:
-    value = str(meeting.number)
+    value = meeting.number
     return [button("Minutes", MINUTES, value), button("Add a note", NOTE, value)]
 
 
@@ -102,23 +107,21 @@ def noted_in_thread(noted: Noted) -> Post:
     lead = f":memo: _{mrkdwn(cut(about, _TITLE))}_\n" if about else ":memo: "
     body = mrkdwn(note.text)
     change = button("Change", NOTE_CHANGE, str(note.id))
-    blocks = [section(lead + cut(body, SECTION_LIMIT - 300)), *row(change)]
-    return Post(text=cut(f":memo: {body}", _SHORT), blocks=blocks)
+    said = lead + cut(body, SECTION_LIMIT - 300)
+    return Post.of(said, change, text=cut(f":memo: {body}", _SHORT))
 
 
 def skeleton(record: Record) -> Post:
     """Say what is known at the end of a meeting; the minutes are made of it."""
     meeting = record.meeting
     text = f"*{name_of(meeting)}* is over. This is the skeleton of its minutes."
-    notes = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes[:_NOTES]]
-    if len(record.notes) > _NOTES:
-        notes.append(f"_and {len(record.notes) - _NOTES} more in the minutes_")
+    notes = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes]
     parts = {
         "Agenda": [*_agenda(meeting)],
         "Decisions": [*map(decision_line, record.decisions)],
         "Actions": [*map(_action, record.actions)],
         "Done since the last meeting": [*map(_done, record.read_out)],
-        "Notes": notes,
+        "Notes": some(notes, _NOTES, "_and {} more in the minutes_"),
     }
     lines = [text, "", *_present(record.present), ""]
     for heading, found in parts.items():
@@ -127,20 +130,7 @@ def skeleton(record: Record) -> Post:
         e.lower() for e in ("Decisions", "Actions", "Notes") if not parts[e]
     ]:
         lines.append(f"_None recorded: {', '.join(missing)}._")
-    blocks = [*map(section, packed(lines)[:40]), *row(*_after(meeting))]
-    return Post(text=text, blocks=blocks)
-
-
-def packed(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
-    """Join lines into texts that each fit into a section; a longer line is cut."""
-    texts = [""]
-    for line in lines:
-        longer = f"{texts[-1]}\n{line}" if texts[-1] else line
-        if size(longer) > limit:
-            texts.append(cut(line, limit))
-        else:
-            texts[-1] = longer
-    return [text.strip() for text in texts if text.strip()]
+    return Post(text=text, blocks=blocks_of(packed(lines)[:40], _after(meeting)))
 
 
 def started(meeting: Meeting) -> Post:
@@ -182,26 +172,21 @@ def note_form(
     """Ask for a note; ``typed`` was not saved, because somebody else was first."""
     known = typed or stored or Note(text="")
     hint = "The minutes name nobody unless you write a name here."
-    blocks = [
-        forms.text(
-            "text",
-            "What was said",
-            known.text,
-            limit=MAX_NOTE,
-            lines=True,
-            required=True,
-            hint=hint,
-        ),
-        *about_point(meeting, known.agenda_item_id),
-    ]
+    text = forms.text(
+        "text",
+        "What was said",
+        known.text,
+        limit=MAX_NOTE,
+        lines=True,
+        required=True,
+        hint=hint,
+    )
+    warning = None
     if stored and typed:
-        now = mrkdwn(cut(stored.text, _SHOWN))
-        said = (
-            f":warning: Somebody else changed this note meanwhile. Theirs reads: {now}"
-        )
-        blocks.insert(0, forms.note(f"{said} Saving now keeps yours."))
+        warning = forms.note(_MEANWHILE.format(mrkdwn(cut(stored.text, _SHOWN))))
+    point = about_point(meeting, known.agenda_item_id)
     name, title = CHANGE_FORM if stored else NEW_FORM, f"Note in {meeting.ref}"
-    return forms.modal(name, about, blocks, title=title, submit="Save")
+    return forms.modal(name, about, warning, text, point, title=title)
 
 
 def about_point(meeting: Meeting, item_id: int | None) -> list[Block]:

@@ -10,7 +10,7 @@ from bot.domain.clusters import Cluster
 from bot.domain.mailboxes import Mailbox, Mailing
 from templates import forms
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, button, paragraph, section
 from templates.text import mrkdwn
 
 OWN, OTHER, STOP = "mail_own", "mail_other", "mail_stop"
@@ -25,24 +25,21 @@ _SURE = Sure("Take them out?", "They leave the group.", "Take out", "Keep")
 
 def shown(found: Mailing) -> Post:
     """Say who gets e-mails, with what can be done about it."""
-    group = str(found.sig_id)
-    blocks: list[Block] = [section(_WHAT)]
+    group, rows = found.sig_id, []
     for each in filter(None, (found.own, *(found.others or ())[:_MOST])):
         is_own, person = each is found.own, each.member.person
-        value = f"{group}:{person.id}"
-        stop = button("Stop", STOP, value, sure=None if is_own else _SURE)
-        blocks.append(
+        stop = button("Stop", STOP, group, person.id, sure=None if is_own else _SURE)
+        rows.append(
             section(_line(each, "You" if is_own else person.display_name), stop)
         )
     own = button("Another address" if found.own else "Send them to me", OWN, group)
     other = button("Add somebody without Slack", OTHER, group)
-    blocks += row(own) if found.others is None else row(own, other)
-    return Post(text=_WHAT, blocks=blocks)
+    return Post.of(_WHAT, rows, own, None if found.others is None else other)
 
 
 def own_form(about: About) -> View:
     """Ask for one's own address."""
-    return forms.modal(OWN, about, [_address()], title="By e-mail", submit="Send")
+    return forms.modal(OWN, about, _address(), title="By e-mail", submit="Send")
 
 
 def other_form(about: About, clusters: Sequence[Cluster]) -> View:

@@ -1,13 +1,14 @@
 """What every message has: a text for screen readers, and blocks."""
 
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Self
 
 from slack_sdk.models.blocks import (
     ActionsBlock,
     Block,
+    BlockElement,
     ButtonElement,
     ConfirmObject,
     MarkdownTextObject,
@@ -16,7 +17,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from templates.text import cut, cut_bytes, mrkdwn
+from templates.text import cut, cut_bytes, mrkdwn, size
 
 SECTION_LIMIT = 3000
 # What ``chat.update`` takes as text, in UTF-8; a new message may be longer.
@@ -25,6 +26,8 @@ _SHORT = 600
 _VIEW_BLOCKS = 100
 # The modal that shows an answer where there is no channel to show it in.
 ANSWER = "answer"
+# What a message or a form shows; ``blocks_of`` says what becomes of each.
+Content = str | Block | ButtonElement | Iterable["Content"] | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -36,6 +39,11 @@ class Post:
 
     text: str
     blocks: Sequence[Block] = field(default_factory=tuple)
+
+    @classmethod
+    def of(cls, head: str, *content: Content, text: str | None = None) -> Self:
+        """Return a message; its ``text`` is its ``head``, unless one is given."""
+        return cls(text=head if text is None else text, blocks=blocks_of(head, content))
 
     @property
     def is_short(self) -> bool:
@@ -71,6 +79,14 @@ def as_view(post: Post, meta: str) -> View:
     )
 
 
+def showing(title: str, *content: Content, meta: str | None = None) -> View:
+    """Return a modal that asks nothing."""
+    blocks = blocks_of(content)[:_VIEW_BLOCKS]
+    return View(
+        type="modal", title=title, close="Close", private_metadata=meta, blocks=blocks
+    )
+
+
 class Sure(NamedTuple):
     """What is asked before a button does something; plain text needs no escaping."""
 
@@ -84,13 +100,15 @@ class Sure(NamedTuple):
 def button(
     text: str,
     action_id: str,
-    value: str | None = None,
-    *,
+    *carried: object,
     sure: Sure | None = None,
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button; ``sure`` is asked before it does anything."""
-    asked = None
+    """Return a button that carries these, with colons between them.
+
+    ``sure`` is asked before it does anything.
+    """
+    asked, value = None, ":".join(map(str, carried)) or None
     if sure is not None:
         asked = ConfirmObject(
             title=sure.title,
@@ -110,15 +128,64 @@ def row(*buttons: ButtonElement, block_id: str | None = None) -> list[Block]:
     return [ActionsBlock(block_id=block_id, elements=elements)] if elements else []
 
 
-def section(text: str, beside: ButtonElement | None = None) -> SectionBlock:
+def section(
+    text: str, beside: BlockElement | None = None, *, block_id: str | None = None
+) -> SectionBlock:
     """Return a section whose text is never parsed for links and pings."""
     said = MarkdownTextObject(text=cut(text, SECTION_LIMIT), verbatim=True)
-    return SectionBlock(text=said, accessory=beside)
+    return SectionBlock(block_id=block_id, text=said, accessory=beside)
+
+
+def blocks_of(*content: Content) -> list[Block]:
+    """Return it as blocks: mrkdwn is a section, buttons that follow each other a row.
+
+    Lists are taken apart, and what is empty is left out.
+    """
+    made: list[Block] = []
+    buttons: list[ButtonElement] = []
+    for each in _apart(content):
+        if isinstance(each, ButtonElement):
+            buttons.append(each)
+        else:
+            made += [*row(*buttons), section(each) if isinstance(each, str) else each]
+            buttons = []
+    return made + row(*buttons)
+
+
+def _apart(content: Iterable[Content]) -> Iterator[str | Block | ButtonElement]:
+    for each in content:
+        if isinstance(each, str | Block | ButtonElement):
+            yield from [each] if each else []
+        elif each is not None:
+            yield from _apart(each)
+
+
+def packed(lines: Iterable[str], limit: int = SECTION_LIMIT) -> list[str]:
+    """Join lines into texts that each fit into a section; a longer line is cut."""
+    texts = [""]
+    for line in lines:
+        longer = f"{texts[-1]}\n{line}" if texts[-1] else line
+        if size(longer) > limit:
+            texts.append(cut(line, limit))
+        else:
+            texts[-1] = longer
+    return [text.strip() for text in texts if text.strip()]
+
+
+def spoken(*lines: str, limit: int = 3500) -> str:
+    """Return lines as the text of a message, which is all that screen readers read."""
+    return cut("\n".join(lines), limit)
+
+
+def some(lines: Sequence[str], most: int, more: str = "and {} more") -> list[str]:
+    """Return the first of many, and then how many more there are."""
+    left = [more.format(len(lines) - most)] if len(lines) > most else []
+    return [*lines[:most], *left]
 
 
 def paragraph(text: str, *buttons: ButtonElement) -> Post:
     """Return mrkdwn, what others wrote in it already escaped, as a message."""
-    return Post(text=text, blocks=[section(text), *row(*buttons)])
+    return Post.of(text, buttons)
 
 
 def sentence(text: str) -> Post:
@@ -152,5 +219,5 @@ def with_problem(view: Mapping[str, Any], text: str) -> dict[str, Any]:
     """
     kept = {name: view[name] for name in _TAKEN if view.get(name)}
     blocks = [block for block in view["blocks"] if block["block_id"] != PROBLEM]
-    note = section(f":warning: {mrkdwn(text)}").to_dict() | {"block_id": PROBLEM}
+    note = section(f":warning: {mrkdwn(text)}", block_id=PROBLEM).to_dict()
     return kept | {"blocks": [note, *blocks]}

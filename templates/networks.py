@@ -10,7 +10,7 @@ from bot.domain.registers import Edited, Shelf
 from bot.domain.registers.networks import NetworkCard
 from templates import forms, registers
 from templates.forms import About
-from templates.messages import Post, button, section
+from templates.messages import Post, button
 from templates.registers import titled
 from templates.text import cut, mrkdwn
 
@@ -23,7 +23,7 @@ _STEP = 200
 
 def listing(found: Shelf[NetworkCard], offset: int = 0) -> Post:
     """List the networks, a page at a time: first those that wait for a word of us."""
-    head = registers.counted("network", len(found.cards), offset)
+    head = registers.counted("network", found.cards, offset)
     if silent := sum(each.is_silent for each in found.cards):
         head += f"\n:hourglass: No contact for 90 days or more: {silent}."
     rows = [(each.record.id, _line(each)) for each in found.cards]
@@ -34,7 +34,7 @@ def listing(found: Shelf[NetworkCard], offset: int = 0) -> Post:
 
 def card(shown: NetworkCard, said: str = "") -> Post:
     """Show one network with what can be done about it; ``said`` comes first."""
-    network, value = shown.record, str(shown.record.id)
+    network, value = shown.record, shown.record.id
     facts = (
         NetworkKind.said(network.kind),
         Relation.said(network.relation),
@@ -69,13 +69,15 @@ def details(about: About, edited: Edited[Network], liaison: str | None) -> View:
 
 def contact(about: About, edited: Edited[Network], day: date | str) -> View:
     """Return the form that notes a contact, for today at first."""
-    blocks: list[Block] = [
-        *_meanwhile(edited),
-        section(f"When did somebody of the group speak with *{titled(edited.shown)}*?"),
+    return forms.modal(
+        CONTACT,
+        about,
+        _meanwhile(edited),
+        f"When did somebody of the group speak with *{titled(edited.shown)}*?",
         forms.day("day", "Day", day, required=True),
-        *registers.inputs(edited.shown, "next_step"),
-    ]
-    return forms.modal(CONTACT, about, blocks, title="Note a contact", submit="Save")
+        registers.inputs(edited.shown, "next_step"),
+        title="Note a contact",
+    )
 
 
 def _line(card: NetworkCard) -> str:

@@ -1,11 +1,10 @@
 """Notices about the bot's own work."""
 
 from collections import Counter
-from dataclasses import replace
 
 from bot.domain.outbox import Absence, Message
 from templates.documents.words import count
-from templates.messages import Post, paragraph, section, sentence
+from templates.messages import Post, blocks_of, paragraph, sentence
 from templates.text import mrkdwn
 from templates.times import reader_time
 
@@ -172,7 +171,5 @@ def marked_late(post: Post, *, late: bool) -> Post:
     """Say that a message comes late, where it does."""
     if not late:
         return post
-    note = "_(posted late)_"
-    return replace(
-        post, text=f"{post.text} (posted late)", blocks=[*post.blocks, section(note)]
-    )
+    blocks = blocks_of(post.blocks, "_(posted late)_")
+    return Post(text=f"{post.text} (posted late)", blocks=blocks)

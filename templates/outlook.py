@@ -8,7 +8,7 @@ from bot.domain.actions import Shown
 from bot.domain.outlook import Outlook
 from templates.documents.canvas import canvas_text
 from templates.documents.words import long_date
-from templates.messages import Post, paragraph
+from templates.messages import Post, paragraph, some
 from templates.text import markdown_inline
 
 _MOST = 20
@@ -29,9 +29,7 @@ _WHY_NOT = {
 
 def parts(found: Outlook) -> Mapping[str, Sequence[str]]:
     """Return plain lines by their heading; they name no person, and nobody as late."""
-    actions = [_action(each) for each in found.actions[:_MOST]]
-    if len(found.actions) > _MOST:
-        actions.append(f"and {len(found.actions) - _MOST} more")
+    actions = some([*map(_action, found.actions)], _MOST)
     paper = []
     if edition := found.edition:
         state = "published" if edition.is_published else "a draft"

@@ -1,51 +1,52 @@
 """Pages of a list: a few rows at a time, with buttons that keep the place."""
 
 from collections.abc import Callable, Sequence
-from typing import TypeVar
+from typing import Generic, TypeVar
 
-from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
-from templates import messages
 from templates.messages import button, section
 
 T = TypeVar("T")
 PAGE = 10
-BEFORE = "page_before"
-AFTER = "page_after"
+_NAMES = ("Earlier", "Later")
+# What a button carries for the place that it leads to.
+Value = Callable[[int], str]
 
 
-def page_of(entries: Sequence[T], offset: int, size: int = PAGE) -> Sequence[T]:
-    """Return the entries of the page that begins there; a list may have shrunk."""
-    return entries[start_of(len(entries), offset, size) :][:size]
+class Page(Generic[T]):
+    """The page of a list that begins at ``offset``, or its last: it may have shrunk."""
 
+    def __init__(self, entries: Sequence[T], offset: int, size: int = PAGE) -> None:
+        self.total, self.size = len(entries), size
+        self.first = min(max(0, offset), max(0, self.total - 1) // size * size)
+        self.entries = entries[self.first : self.first + size]
 
-def start_of(total: int, offset: int, size: int = PAGE) -> int:
-    """Return where the page begins: at an entry that is there."""
-    last = max(0, total - 1) // size * size
-    return min(max(0, offset), last)
+    @property
+    def shown(self) -> str:
+        """Which entries are on it, where there are several pages."""
+        where = f", {self.first + 1} to {self.first + len(self.entries)}"
+        return where if self.total > self.size else ""
 
-
-def shown(total: int, offset: int, size: int = PAGE) -> str:
-    """Return which entries are on the page, where there are several pages."""
-    if total <= size:
-        return ""
-    first = start_of(total, offset, size)
-    return f", {first + 1} to {min(first + size, total)}"
+    def buttons(
+        self, feature: str, value: Value = str, names: tuple[str, str] = _NAMES
+    ) -> list[ButtonElement]:
+        """Return the buttons to the other pages of a feature's list."""
+        return turning(
+            turns(feature), self.first, self.total, value, size=self.size, names=names
+        )
 
 
 def turning(
     actions: tuple[str, str],
     first: int,
     total: int,
+    value: Value = str,
     *,
-    value: Callable[[int], str] = str,
     size: int = PAGE,
-    names: tuple[str, str] = ("Earlier", "Later"),
+    names: tuple[str, str] = _NAMES,
 ) -> list[ButtonElement]:
-    """Return the buttons to the pages before and after that which begins at ``first``.
-
-    ``value`` tells what a button carries for the place it leads to.
-    """
+    """Return the buttons to the pages around that which begins at ``first``."""
     (before, after), places = actions, []
     if first > 0:
         places.append((names[0], before, max(0, first - size)))
@@ -56,20 +57,7 @@ def turning(
 
 def turns(feature: str) -> tuple[str, str]:
     """Return the action ids of the buttons that turn the pages of a feature's list."""
-    return f"{feature}_{BEFORE}", f"{feature}_{AFTER}"
-
-
-def pager(
-    feature: str, total: int, offset: int, value: Callable[[int], str] = str
-) -> list[Block]:
-    """Return the buttons to the other pages of a feature's list."""
-    first = start_of(total, offset)
-    return messages.row(*turning(turns(feature), first, total, value=value))
-
-
-def pager_of(feature: str, record_id: int, total: int, *, offset: int) -> list[Block]:
-    """Return the same for a list that belongs to one record."""
-    return pager(feature, total, offset, lambda at: f"{record_id}:{at}")
+    return f"{feature}_page_before", f"{feature}_page_after"
 
 
 def read_page(value: str) -> tuple[int, int]:

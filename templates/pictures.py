@@ -18,20 +18,17 @@ def form(about: About, present: Picture | None) -> View:
     """Ask for a picture and its words; ``about`` has the number of the practice."""
     number = about.record_id
     remove = button("Take it out", REMOVE, str(number))
-    blocks = [
-        *([section(f"Now: {mrkdwn(present.alt)}", remove)] if present else []),
+    alt = "One sentence for those who cannot see it."
+    return forms.modal(
+        FORM,
+        about,
+        section(f"Now: {mrkdwn(present.alt)}", remove) if present else None,
         uploads.ask(FILE, "Picture", ENDINGS, hint=_RIGHTS, required=True),
         forms.text(
-            ALT,
-            "What does it show?",
-            None,
-            limit=ALT_LIMIT,
-            hint="One sentence for those who cannot see it.",
-            required=True,
+            ALT, "What does it show?", None, limit=ALT_LIMIT, hint=alt, required=True
         ),
-    ]
-    title = f"Picture of P-{number}" if number else "Logo of the group"
-    return forms.modal(FORM, about, blocks, title=title, submit="Save")
+        title=f"Picture of P-{number}" if number else "Logo of the group",
+    )
 
 
 def kept(number: int) -> Post:

@@ -14,7 +14,7 @@ from templates import fields, forms, pages
 from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
-from templates.messages import Post, Sure, button, row, section
+from templates.messages import Post, Sure, button, row, spoken
 from templates.text import cut, link, mrkdwn
 
 _MEANWHILE = (
@@ -23,7 +23,6 @@ _MEANWHILE = (
 )
 _SHOWN = 250
 _ALL_SHOWN = 2500
-_TEXT = 3500
 
 
 def inputs(record: Any, *names: str) -> list[InputBlock]:
@@ -66,14 +65,14 @@ def address(url: str | None) -> str:
 def shelf(noun: str, found: Shelf[Card[Any]], offset: int) -> Post:
     """List the records of a register that has nothing particular."""
     rows = [(each.record.id, _line(each.record)) for each in found.cards]
-    head = counted(noun, len(rows), offset)
+    head = counted(noun, rows, offset)
     return listing(noun, head, rows, offset=offset, may_add=found.may_manage)
 
 
-def counted(noun: str, total: int, offset: int) -> str:
+def counted(noun: str, records: Sequence[object], offset: int) -> str:
     """Say how many records there are, and which of them are on the page."""
-    many = f"*{count(total, noun)}*{pages.shown(total, offset)}"
-    return many if total else f"No {noun}s yet."
+    many = f"*{count(len(records), noun)}*{pages.Page(records, offset).shown}"
+    return many if records else f"No {noun}s yet."
 
 
 def one(noun: str, found: Card[Any], said: str) -> Post:
@@ -102,7 +101,7 @@ def form(
     """Return their form, or one that ``asks`` in another way."""
     title = noun.capitalize() if about.record_id else f"Add a {noun}"
     blocks = asks or [*meanwhile(noun, edited), *inputs(edited.shown)]
-    view = forms.modal(f"{noun}_details", about, blocks, title=title, submit="Save")
+    view = forms.modal(f"{noun}_details", about, blocks, title=title)
     return Growing(view, type(edited.stored))
 
 
@@ -131,12 +130,14 @@ def listing(
     noun: str, head: str, rows: Sequence[tuple[int, str]], *, offset: int, may_add: bool
 ) -> Post:
     """Return a page of a list; ``rows`` are the ids and lines of all records."""
-    page = pages.page_of(rows, offset)
-    blocks: list[Block] = [section(head)]
-    blocks += [pages.row(line, f"{noun}s_show", record_id) for record_id, line in page]
-    blocks += pages.pager(f"{noun}s", len(rows), offset)
-    add = button(f"Add a {noun}", f"{noun}s_add")
-    return post((head, *(line for _, line in page)), blocks, [add] if may_add else [])
+    page = pages.Page(rows, offset)
+    return Post.of(
+        head,
+        [pages.row(line, f"{noun}s_show", which) for which, line in page.entries],
+        row(*page.buttons(f"{noun}s")),
+        button(f"Add a {noun}", f"{noun}s_add") if may_add else None,
+        text=spoken(head, *(line for _, line in page.entries)),
+    )
 
 
 def card(
@@ -148,14 +149,5 @@ def card(
 ) -> Post:
     """Return a record: what it is called, a small line, what else it says, advice."""
     lines = [f"*{name}:* {value}" for name, value in parts if value]
-    blocks: list[Block] = [section(head), forms.note(meta)]
-    blocks += [section("\n".join(lines))] if lines else []
-    blocks += map(forms.note, remarks)
-    return post((head, *lines), blocks, buttons)
-
-
-def post(
-    lines: Iterable[str], blocks: Sequence[Block], buttons: Sequence[ButtonElement]
-) -> Post:
-    """Return a message with buttons below, and its lines for screen readers."""
-    return Post(text=cut("\n".join(lines), _TEXT), blocks=[*blocks, *row(*buttons)])
+    said = forms.note(meta), "\n".join(lines), map(forms.note, remarks)
+    return Post.of(head, said, buttons, text=spoken(head, *lines))

@@ -10,7 +10,7 @@ from templates import charts
 from templates.charts import Panel, Series
 from templates.documents.words import count, country, long_date
 from templates.files import NOT_MADE, File, Files, Sending, Upload, spreadsheet
-from templates.messages import SECTION_LIMIT, Post, section
+from templates.messages import SECTION_LIMIT, Post, spoken
 from templates.text import cut, mrkdwn
 
 __all__ = ["File", "Upload"]
@@ -53,9 +53,7 @@ _TERMINAL = _Style(str, "{}", "{}")
 def summary(report: YearReport) -> Post:
     """Show the figures as lines that read well on a phone too."""
     texts = [cut(text, SECTION_LIMIT) for text in _texts(report, _SLACK, most=_ROWS)]
-    return Post(
-        text=cut("\n".join(texts), _TEXT), blocks=[section(text) for text in texts]
-    )
+    return Post.of(*texts, text=spoken(*texts, limit=_TEXT))
 
 
 def plain_text(report: YearReport) -> str:

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator, Sequence
 
 from bot.domain.returned import Change, Returned
-from templates.messages import Post, button, paragraph
+from templates.messages import Post, button, paragraph, some
 from templates.text import cut, mrkdwn
 
 TAKE = "table_take"
@@ -40,9 +40,8 @@ def _lines(found: Returned) -> Iterator[str]:
     elif not found.changes:
         yield NOTHING
     else:
-        yield from (f"• {_said(each)}" for each in found.changes[:_MOST])
-        if len(found.changes) > _MOST:
-            yield f"… and {len(found.changes) - _MOST} more."
+        lines = [f"• {_said(each)}" for each in found.changes]
+        yield from some(lines, _MOST, "… and {} more.")
     yield from found.notes[:_MOST]
 
 

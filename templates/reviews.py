@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any
 
 from slack_sdk.models.blocks import Block, ButtonElement
@@ -21,7 +22,7 @@ from bot.domain.practices.reviews import (
     Verdict,
 )
 from templates import forms
-from templates.messages import Post, paragraph, row, section
+from templates.messages import Content, Post, paragraph, row, section, showing, spoken
 from templates.practices import buttons, words
 from templates.practices.buttons import button
 from templates.practices.words import named
@@ -144,8 +145,7 @@ def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
         said = f"*{each.ref}* {cut(mrkdwn(each.content.title), _TITLE)}{again}"
         rows.append(section(said, button("Review", buttons.REVIEW, each)))
     lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
-    text = cut("\n".join((head, *map(mrkdwn, lines))), _SECTION)
-    return Post(text=text, blocks=[section(head), *rows])
+    return Post.of(head, rows, text=spoken(head, *map(mrkdwn, lines), limit=_SECTION))
 
 
 def thanks(practice: Practice, review: Review) -> Post:
@@ -165,21 +165,18 @@ def said_view(
     practice: Practice, reviews: Sequence[Review], clusters: Mapping[int, Cluster]
 ) -> View:
     """Show those who decide what reviewers said; clusters are named, not people."""
-    blocks: list[Block] = [section(words.headed(practice))]
-    if not reviews:
-        blocks.append(section("Nobody was asked to review this text."))
-    for review in reviews:
-        blocks += _said(review, clusters)
-    return View(type="modal", title=practice.ref, close="Close", blocks=blocks[:100])
+    said = [_said(review, clusters) for review in reviews]
+    nobody = "Nobody was asked to review this text."
+    return showing(practice.ref, words.headed(practice), said or nobody)
 
 
-def _said(review: Review, clusters: Mapping[int, Cluster]) -> list[Block]:
+def _said(review: Review, clusters: Mapping[int, Cluster]) -> Content:
     cluster = clusters.get(review.cluster_id or 0)
     who = mrkdwn(cluster.name) if cluster else "Somebody without a cluster"
     if review.kind is ReviewKind.REFEREE:
         who += " (third opinion)"
     if review.verdict is None:
-        return [section(f"*{who}* has not answered yet.")]
+        return f"*{who}* has not answered yet."
     opinion = review.opinion
     kind = f" as {opinion.label.word}" if opinion.label else ""
     answers = "\n".join(
@@ -187,12 +184,11 @@ def _said(review: Review, clusters: Mapping[int, Cluster]) -> list[Block]:
         for criterion in Criterion
         if criterion in opinion.answers
     )
-    blocks = [section(f"*{who}* {_SAID[review.verdict]}{kind}.\n{answers}")]
-    for name, text in opinion.remarks.items():
-        blocks.append(section(f"*{words.field(name)}*: {mrkdwn(text)}"))
-    if opinion.comment:
-        blocks.append(section(f"_Comment_: {mrkdwn(opinion.comment)}"))
-    return list(blocks)
+    return (
+        f"*{who}* {_SAID[review.verdict]}{kind}.\n{answers}",
+        [f"*{words.field(k)}*: {mrkdwn(text)}" for k, text in opinion.remarks.items()],
+        opinion.comment and f"_Comment_: {mrkdwn(opinion.comment)}",
+    )
 
 
 def _buttons(practice: Practice) -> list[ButtonElement]:
@@ -274,7 +270,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         ),
     ]
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
-    return forms.dialog(STEP_1, meta, blocks, title=title, submit="Go on")
+    return forms.modal(STEP_1, meta, blocks, title=title, submit="Go on")
 
 
 def step_2(practice: Practice, review: Review) -> View:
@@ -283,24 +279,12 @@ def step_2(practice: Practice, review: Review) -> View:
         f"{words.headed(practice)}\nThe author's form opens "
         "at these fields, with your words beside them."
     )
-    blocks: list[Block] = [
-        section(note),
-        *(
-            forms.text(
-                name,
-                words.field(name),
-                review.opinion.remarks[name],
-                limit=MAX_REMARK,
-                lines=True,
-                hint="For example: since when? Which year is the figure from?",
-                required=True,
-            )
-            for name in REMARKABLE
-            if name in review.opinion.remarks
-        ),
-    ]
+    hint = "For example: since when? Which year is the figure from?"
+    ask = partial(forms.text, limit=MAX_REMARK, lines=True, hint=hint, required=True)
+    said = review.opinion.remarks
+    asks = [ask(e, words.field(e), said[e]) for e in REMARKABLE if e in said]
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
-    return forms.dialog(STEP_2, meta, blocks, title=title, submit="Ask for changes")
+    return forms.modal(STEP_2, meta, note, asks, title=title, submit="Ask for changes")
 
 
 def not_needed(practice: Practice, opinion: Opinion) -> View:
@@ -311,13 +295,9 @@ def not_needed(practice: Practice, opinion: Opinion) -> View:
     )
     said = {words.field(name): text for name, text in opinion.remarks.items()}
     said["Your comment"] = opinion.comment
-    typed = [words.Part(name, text) for name, text in said.items() if text]
-    blocks: list[Block] = [section(text)]
-    if typed:
-        blocks.append(section("What you wrote, should you want to keep it:"))
-    for part in typed:
-        blocks += part.blocks()
-    return View(type="modal", title=practice.ref, close="Close", blocks=blocks)
+    typed = [words.Part(name, text).blocks() for name, text in said.items() if text]
+    lead = "What you wrote, should you want to keep it:" if typed else ""
+    return showing(practice.ref, text, lead, typed)
 
 
 def read_answers(view: Mapping[str, Any]) -> Answers:

@@ -11,7 +11,7 @@ from bot.domain.rsvps import REPRESENTED_LIMIT, Guest, Replies, account_of
 from templates import forms, pages
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Content, Post, button, paragraph, section, spoken
 from templates.text import cut, mrkdwn
 
 YES = "rsvp_yes"
@@ -27,13 +27,12 @@ _WORDS = {
     Rsvp.REPRESENTED: ("Somebody else goes", "{} goes for you", "{} goes for them"),
 }
 _LIST = 600
-_TEXT = 3500
 _LINE = 400
 
 
 def buttons(meeting: Meeting) -> ActionsBlock:
     """Return the buttons with which everybody answers for themselves."""
-    value = str(meeting.id)
+    value = meeting.id
     each = [button(_WORDS[said][0], action, value) for action, said in ANSWERS.items()]
     return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=each)
 
@@ -113,7 +112,7 @@ def who(about: About, replies: Replies) -> View:
             "the group see it.",
         ),
     ]
-    return forms.modal(WHO, about, blocks, title="Somebody else goes", submit="Save")
+    return forms.modal(WHO, about, blocks, title="Somebody else goes")
 
 
 def answered(replies: Replies) -> Post:
@@ -134,11 +133,10 @@ def people(replies: Replies, *, offset: int = 0) -> Post:
     title = f"*Answers to {meeting.ref} {mrkdwn(meeting.title)}*"
     if not guests:
         return paragraph(f"{title}\nNobody has answered yet.")
-    head = f"{title}{pages.shown(len(guests), offset)}"
-    lines = [_line(each) for each in pages.page_of(guests, offset)]
-    blocks: list[Block] = [section(head), section("\n".join(lines))]
-    blocks += pages.pager_of(FEATURE, meeting.id, len(guests), offset=offset)
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+    page = pages.Page(guests, offset)
+    head, lines = title + page.shown, "\n".join(map(_line, page.entries))
+    turning = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
+    return Post.of(head, lines, turning, text=spoken(head, lines))
 
 
 def _shown(said: str, replies: Replies) -> Post:
@@ -150,11 +148,10 @@ def _shown(said: str, replies: Replies) -> Post:
         parts += _expected(replies.forecast, replies.names)
     if replies.others:
         parts.append(f"And {replies.others} who speak for no cluster.")
-    rest: list[Block] = [buttons(meeting)] if replies.is_open else []
+    rest: list[Content] = [buttons(meeting)] if replies.is_open else []
     if replies.may_see_people and replies.guests:
-        rest += row(button("Who answered what", PEOPLE, f"{meeting.id}:0"))
-    text = "\n".join(parts)
-    return Post(text=cut(text, _TEXT), blocks=[section(text), *rest])
+        rest.append(button("Who answered what", PEOPLE, meeting.id, 0))
+    return Post.of("\n".join(parts), rest, text=spoken(*parts))
 
 
 def _line(guest: Guest) -> str:

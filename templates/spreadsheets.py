@@ -10,7 +10,7 @@ from bot.domain.spreadsheets.columns import FIELDS, KEPT, Kind
 from bot.domain.spreadsheets.finding import Outcome, Table
 from templates import forms
 from templates.documents.words import count
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Post, blocks_of, button, paragraph, some
 from templates.text import cut, mrkdwn, plain
 
 TAKE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
@@ -41,9 +41,8 @@ def preview(report: Report, source: Mapping[str, Any]) -> Post:
     """Show it, with buttons to save it or to read it as something else."""
     texts = []
     for head, lines in [*_parts(report)][:_PARTS]:
-        more = [f"and {len(lines) - _LINES} more"] if len(lines) > _LINES else []
         limit = _LINE * _LINES // min(len(lines), _LINES)
-        shown = (f"• {cut(mrkdwn(each), limit)}" for each in (*lines[:_LINES], *more))
+        shown = (f"• {cut(mrkdwn(each), limit)}" for each in some(lines, _LINES))
         texts.append("\n".join([f"*{mrkdwn(head)}*", *shown]))
     rows = count(report.taken, "row")
     save = button(f"Save {rows}", TAKE, forms.packed(source), style="primary")
@@ -62,10 +61,8 @@ def preview(report: Report, source: Mapping[str, Any]) -> Post:
         ]
     else:
         hint += " To change its columns, share a table by itself."
-    return Post(
-        text="\n".join(texts),
-        blocks=[*map(section, texts), forms.note(hint), *row(*buttons)],
-    )
+    blocks = blocks_of(texts, forms.note(hint), buttons)
+    return Post(text="\n".join(texts), blocks=blocks)
 
 
 def plain_text(report: Report) -> str:
@@ -95,7 +92,7 @@ def columns_form(table: Table, source: Mapping[str, Any], channel: str | None) -
         for at, each in enumerate(table.columns)
     ]
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
-    return forms.dialog(COLUMNS, meta, blocks, title="What is what?", submit="Show")
+    return forms.modal(COLUMNS, meta, blocks, title="What is what?", submit="Show")
 
 
 def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:

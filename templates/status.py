@@ -10,10 +10,10 @@ from bot.domain.meetings import Meeting
 from bot.domain.outbox import LogLine, MessageKind, MessageState
 from bot.domain.status import Delivery, ForLeaders, LastEdition, Someone, Status
 from bot.domain.whitepaper import GapKind
-from templates import labels
+from templates import labels, meetings
 from templates.documents import missing_lines
 from templates.documents.words import count, long_date
-from templates.messages import SECTION_LIMIT, Post, button, section
+from templates.messages import SECTION_LIMIT, Post, button, section, some
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS, reader_time
 
@@ -57,7 +57,6 @@ _REMEDIES = (
 
 BUTTON = "status_delivery_log"
 _LOG_LINE = 280
-_DAY, _HOUR = 24 * 60, 60
 _WHAT: Mapping[MessageKind, str] = {
     MessageKind.MEETING_ANNOUNCED: "announcement",
     MessageKind.MEETING_REMINDER: "reminder",
@@ -110,8 +109,8 @@ def log(delivery: Delivery, lines: Sequence[LogLine]) -> Post:
     )
     shown = [f"*The last {len(lines)}, newest first*", *map(_line, lines)]
     rest = "\n".join(shown) if lines else "Nothing was due in the last 30 days."
-    parts = [head, cut(rest, SECTION_LIMIT)]
-    return Post(text="\n".join(parts), blocks=[section(part) for part in parts])
+    rest = cut(rest, SECTION_LIMIT)
+    return Post.of(head, rest, text=f"{head}\n{rest}")
 
 
 def tally(numbers: Mapping[str, int]) -> str:
@@ -184,7 +183,7 @@ def _paper(status: Status) -> Iterator[str]:
         yield f"*White paper:* {edition}; nothing is missing."
         return
     yield f"*White paper:* {edition}; {count(len(missing), 'hole')} now:"
-    yield from _capped([f"• {cut(mrkdwn(line), _LINE)}" for line in missing])
+    yield from some([f"• {cut(mrkdwn(line), _LINE)}" for line in missing], _SHOWN)
     kinds = {gap.kind for gap in status.missing}
     for answered, advice in _REMEDIES:
         if kinds & answered:
@@ -261,7 +260,7 @@ def _delivery(delivery: Delivery) -> Iterator[str]:
 
 
 def _people(people: Sequence[Someone]) -> str:
-    return ", ".join(_capped([_person(each) for each in people]))
+    return ", ".join(some([_person(each) for each in people], _SHOWN))
 
 
 def _person(someone: Someone) -> str:
@@ -272,12 +271,7 @@ def _person(someone: Someone) -> str:
 
 
 def _names(names: Iterable[str]) -> str:
-    return ", ".join(_capped([cut(mrkdwn(name), 80) for name in names]))
-
-
-def _capped(lines: Sequence[str]) -> list[str]:
-    left = [f"and {len(lines) - _SHOWN} more"] if lines[_SHOWN:] else []
-    return [*lines[:_SHOWN], *left]
+    return ", ".join(some([cut(mrkdwn(name), 80) for name in names], _SHOWN))
 
 
 def _line(found: LogLine) -> str:
@@ -286,18 +280,10 @@ def _line(found: LogLine) -> str:
     if found.about:
         what += f" of {found.about}"
     if found.minutes is not None:
-        what += f" ({_length(found.minutes)} before)"
+        what += f" ({meetings.before(found.minutes)} before)"
     where = "to one person" if found.is_private else "to the channel"
     said = f"{what} {where}, due {reader_time(found.due_at)}: {_became(found)}"
     return f"• {cut(said, _LOG_LINE)}"
-
-
-def _length(minutes: int) -> str:
-    if minutes % _DAY == 0:
-        return count(minutes // _DAY, "day")
-    if minutes % _HOUR == 0:
-        return count(minutes // _HOUR, "hour")
-    return count(minutes, "minute")
 
 
 def _became(found: LogLine) -> str:

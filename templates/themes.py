@@ -11,7 +11,7 @@ from bot.domain.registers.themes import FIRST, ThemeCard, ThemeUse, current_plac
 from templates import forms, pages, registers
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, button, paragraph, spoken
 from templates.text import cut, mrkdwn
 
 WORDS = "theme_words"
@@ -29,7 +29,7 @@ _MEANWHILE = (
 def listing(found: Shelf[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
     total, gone = len(found.cards), sum(bool(each.successor) for each in found.cards)
-    head = f"*{count(total - gone, 'theme')}*{pages.shown(total, offset)}"
+    head = f"*{count(total - gone, 'theme')}*{pages.Page(found.cards, offset).shown}"
     if gone:
         head += f", and {gone} merged at the end"
     rows = [(each.record.id, _line(each)) for each in found.cards]
@@ -48,7 +48,7 @@ def card(shown: ThemeCard, said: str = "") -> Post:
     text = "\n".join(line for line in lines if line)
     slug = f"short name {mrkdwn(theme.slug)}; it stays when the name changes"
     buttons = _buttons(shown) if shown.may_manage else []
-    return registers.post([text], [section(text), forms.note(slug)], buttons)
+    return Post.of(text, forms.note(slug), buttons, text=spoken(text))
 
 
 def merged(shown: ThemeCard) -> Post:
@@ -81,7 +81,7 @@ def form(about: About, edited: Edited[Theme], themes: Sequence[Theme]) -> View:
         hint = "Lists and the chapters of the paper follow this order."
         blocks.append(forms.menu("after", "Its place", places, after, hint=hint))
     title = "Theme" if about.record_id else "Add a theme"
-    return forms.modal(WORDS, about, blocks, title=title, submit="Save")
+    return forms.modal(WORDS, about, blocks, title=title)
 
 
 def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
@@ -92,11 +92,8 @@ def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
         f"*{mrkdwn(theme.label)}* goes up in another theme. {_used(shown.use)} "
         "All of that moves; its old name keeps working in links and files."
     )
-    blocks: list[Block] = [
-        section(said),
-        forms.menu("into", "Into which theme?", others, None, required=True),
-    ]
-    return forms.modal(MERGE, about, blocks, title="Merge a theme", submit="Merge")
+    into = forms.menu("into", "Into which theme?", others, None, required=True)
+    return forms.modal(MERGE, about, said, into, title="Merge a theme", submit="Merge")
 
 
 def _line(shown: ThemeCard) -> str:

@@ -4,7 +4,7 @@ from bot.domain.actions import ActionStatus
 from bot.domain.actions.states import Notice, Verb, Worked
 from templates.actions import words
 from templates.documents.words import long_date
-from templates.messages import Post, row, section
+from templates.messages import Post
 from templates.text import cut, mrkdwn
 
 _SHORT = 300
@@ -89,8 +89,7 @@ def _answered(worked: Worked, said: str, *, may_undo: bool = False) -> Post:
     if ways and shown.action.status is ActionStatus.DONE and not shown.action.evidence:
         ways.append(words.button(words.EVIDENCE, shown))
     ways.append(words.button(words.SHOW, shown))
-    text = f"{said}\n{words.line(shown, worked.today)}"
-    return Post(text=said, blocks=[section(text), *row(*ways)])
+    return Post.of(f"{said}\n{words.line(shown, worked.today)}", ways, text=said)
 
 
 def notice(found: Notice) -> Post:
@@ -117,4 +116,4 @@ def notice(found: Notice) -> Post:
     details = words.line(shown, found.today)
     is_over = found.verb in {Verb.TAKEN_AWAY, Verb.SPONSORED}
     rest = words.row(shown, words.SHOW) if is_over else words.buttons(shown)
-    return Post(text=f"{text} {title}", blocks=[section(f"{text}\n{details}"), *rest])
+    return Post.of(f"{text}\n{details}", rest, text=f"{text} {title}")

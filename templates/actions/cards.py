@@ -1,11 +1,9 @@
 """Action items as one person sees them: one in full, those of a thing, and lists."""
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
+from dataclasses import dataclass
 from datetime import date
 from functools import partial
-
-from slack_sdk.models.blocks import Block
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
 from bot.domain.actions.listing import Filter, Listing, OpenWork, Which, read_filter
@@ -14,7 +12,16 @@ from bot.domain.references import Kind, label
 from templates import forms, pages
 from templates.actions import words
 from templates.documents.words import long_date, sentence_case
-from templates.messages import SECTION_LIMIT, Post, paragraph, read_value, section
+from templates.messages import (
+    SECTION_LIMIT,
+    Post,
+    blocks_of,
+    paragraph,
+    read_value,
+    section,
+    some,
+    spoken,
+)
 from templates.text import cut, link, mrkdwn
 
 _DETAIL = 1200
@@ -36,19 +43,16 @@ _LISTS = {
 def story(told: Story) -> Post:
     """Show everything about an action item, and what can be done about it."""
     shown, action = told.shown, told.shown.action
-    texts = (
+    first = [words.DONE, words.SNOOZE] if told.may_work and action.is_open else []
+    first += [words.TAKE] if action.needs_owner else []
+    return Post.of(
         "\n".join(filter(None, _facts(shown, told.today))),
         mrkdwn(cut(action.detail, _DETAIL)),
         "\n↳ ".join(_chain(told)),
+        words.row(shown, *first),
+        words.row(shown, *words.MORE[action.status]) if told.may_work else None,
+        text=f"{action.ref} ({words.state(action)}): {_title(action.title)}",
     )
-    blocks: list[Block] = [section(each) for each in texts if each]
-    first = [words.DONE, words.SNOOZE] if told.may_work and action.is_open else []
-    first += [words.TAKE] if action.needs_owner else []
-    blocks += words.row(shown, *first)
-    if told.may_work:
-        blocks += words.row(shown, *words.MORE[action.status])
-    text = f"{action.ref} ({words.state(action)}): {_title(action.title)}"
-    return Post(text=text, blocks=blocks)
 
 
 def _title(text: str) -> str:
@@ -125,16 +129,15 @@ def with_actions(post: Post, found: Around) -> Post:
         "*Decisions*": decided,
         "*Actions*": [_line(each, found) for each in found.actions],
     }
-    texts = [_few(heading, lines) for heading, lines in parts.items() if lines]
+    texts = [
+        "\n".join([heading, *some(lines, _MOST, "• and {} more")])
+        for heading, lines in parts.items()
+        if lines
+    ]
     if not texts:
         return post
-    spoken = cut("\n".join([post.text, *texts]), _SPOKEN)
-    return replace(post, text=spoken, blocks=[*post.blocks, *map(section, texts)])
-
-
-def _few(heading: str, lines: Sequence[str]) -> str:
-    left = [f"• and {len(lines) - _MOST} more"] if lines[_MOST:] else []
-    return "\n".join([heading, *lines[:_MOST], *left])
+    text = spoken(post.text, *texts, limit=_SPOKEN)
+    return Post(text=text, blocks=blocks_of(post.blocks, texts))
 
 
 def _line(shown: Shown, found: Around) -> str:
@@ -164,14 +167,14 @@ def listing(found: Listing, *, offset: int = 0) -> Post:
         if found.chosen.which is Which.ALL:
             hint = "`/action @somebody send the list by 3 December` records one."
         return paragraph(f"{title}: none. {hint}")
-    text = f"*{title}: {total}*{pages.shown(total, offset)}"
-    blocks: list[Block] = [section(text + _missing(found.work))]
+    page, rows = pages.Page(found.found, offset), []
+    text = f"*{title}: {total}*{page.shown}"
     is_alone = found.chosen.is_mine and all(len(e.people) == 1 for e in found.found)
-    for each in pages.page_of(found.found, offset):
+    for each in page.entries:
         said = words.line(each, found.today, with_owner=not is_alone)
-        blocks.append(section(said, words.button(words.SHOW, each)))
-    blocks += pages.pager("action", total, offset, partial(_place, found))
-    return Post(text=text, blocks=blocks)
+        rows.append(section(said, words.button(words.SHOW, each)))
+    turning = page.buttons("action", partial(_place, found))
+    return Post.of(text + _missing(found.work), rows, turning, text=text)
 
 
 def _heading(found: Listing) -> str:

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any
 
 from slack_sdk.models.blocks import Block, InputBlock
@@ -13,7 +14,6 @@ from bot.domain.clusters import Cluster
 from templates import forms
 from templates.actions import words
 from templates.documents.words import sentence_case
-from templates.messages import section
 from templates.text import cut, mrkdwn
 
 SNOOZE = "action_snooze_form"
@@ -79,9 +79,9 @@ def _modal(
     """Return a form that remembers the action item, as it was when it opened."""
     action, owner = shown.action, shown.owner_user_id
     meta = {"g": shown.sig_id, "a": action.number, "v": action.version, "o": owner}
-    head = section(f"*{action.ref}* {mrkdwn(cut(action.title, _TITLE))}")
-    return forms.dialog(
-        callback_id, meta, [head, *asked], title=title, submit=submit, close="Close"
+    head = f"*{action.ref}* {mrkdwn(cut(action.title, _TITLE))}"
+    return forms.modal(
+        callback_id, meta, head, asked, title=title, submit=submit, close="Close"
     )
 
 
@@ -139,11 +139,8 @@ def or_cluster(
     """Return the menu of the clusters that can own it, where there are some."""
     names = {each.key: each.name for each in clusters}
     known = chosen if chosen in names else None
-    return (
-        [forms.menu("cluster", "Or a cluster", names, known, hint=hint)]
-        if names
-        else []
-    )
+    menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
+    return [menu(names, known)] if names else []
 
 
 def due(told: Story) -> View:

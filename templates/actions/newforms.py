@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
-from slack_sdk.models.blocks import Block, InputBlock, UserMultiSelectElement
+from slack_sdk.models.blocks import InputBlock, UserMultiSelectElement
 from slack_sdk.models.views import View
 
 from bot.domain.actions import ActionItem, ActionStatus, Shown
@@ -23,7 +23,7 @@ from templates.actions.forms import or_cluster, read_day
 from templates.documents.words import long_date
 from templates.growing import Growing
 from templates.meetings import day
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, paragraph
 from templates.text import cut, mrkdwn, pieces_of
 
 FORM = "action_new"
@@ -63,15 +63,14 @@ def form(
     draft = offered.draft
     links = {name: said for name in _LINKS if (said := getattr(draft, name))}
     meta = {"n": source, "g": group, "l": links}
-    blocks: list[Block] = [section(f":warning: {problem}")] if problem else []
-    if remark:
-        blocks.append(forms.note(remark))
-    if draft.permalink:
-        said = "The message it comes from is kept with it, as a link."
-        blocks.append(forms.note(said))
-    blocks += _inputs(offered)
-    title, submit = "New action item", "Record it"
-    view = forms.dialog(FORM, meta, blocks, title=title, submit=submit)
+    linked = "The message it comes from is kept with it, as a link."
+    content = (
+        problem and f":warning: {problem}",
+        remark and forms.note(remark),
+        draft.permalink and forms.note(linked),
+        _inputs(offered),
+    )
+    view = forms.modal(FORM, meta, content, title="New action item", submit="Record it")
     return Growing(view, ActionItem)
 
 
@@ -168,8 +167,7 @@ def too_long(typed: str) -> Post:
         "That is too long for an action. Nothing is recorded; here is what you wrote. "
         "Say in one sentence what is to be done, and keep the rest in a document."
     )
-    pieces: list[Block] = [section(mrkdwn(each)) for each in pieces_of(typed)]
-    return Post(text=text, blocks=[section(text), *pieces[:_MOST_PIECES]])
+    return Post.of(text, map(mrkdwn, pieces_of(typed)[:_MOST_PIECES]))
 
 
 def _said(shown: Shown) -> str:

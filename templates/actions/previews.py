@@ -19,7 +19,7 @@ from templates.actions.forms import read_day
 from templates.actions.newforms import Kept
 from templates.home.answers import asking_group
 from templates.meetings import day
-from templates.messages import Post, paragraph, read_value, row, section
+from templates.messages import Post, paragraph, read_value, row, showing
 from templates.messages import button as made
 from templates.text import cut, mrkdwn, size
 
@@ -60,6 +60,7 @@ ONLY_A_DAY = "This message does not say what is to be done. Please write it."
 _META = 2950
 _LINE = 600
 _NAMED = 20
+_SAVE_AS = "Save as action item"
 
 
 def preview(proposal: Proposal, *, source: str, group: int) -> Post:
@@ -74,12 +75,10 @@ def preview(proposal: Proposal, *, source: str, group: int) -> Post:
         title = mrkdwn(cut(proposal.meeting.title, _SHORT))
         lines.append(f"*Belongs to:* {proposal.meeting.ref}, {title}")
     warnings = [f":warning: {each}" for each in _warnings(proposal)]
-    text = "\n".join([*lines, *warnings])
-    blocks: list[Block] = [section(text)]
-    if proposal.when is not None:
-        blocks.append(forms.note(f"Your today is {day(proposal.today)}."))
-    return Post(
-        text=text, blocks=[*blocks, *_buttons(proposal, source=source, group=group)]
+    return Post.of(
+        "\n".join([*lines, *warnings]),
+        forms.note(f"Your today is {day(proposal.today)}.") if proposal.when else None,
+        _buttons(proposal, source=source, group=group),
     )
 
 
@@ -221,25 +220,21 @@ class Waiting:
 
 def saving() -> View:
     """Show that the message is being read: Slack's three seconds are short."""
-    return _modal(section("Reading the message…"))
+    return showing(_SAVE_AS, "Reading the message…")
 
 
 def not_saved(sentence: str) -> View:
     """Say why there is no form."""
-    return _modal(section(f":warning: {mrkdwn(sentence)}"))
-
-
-def _modal(*blocks: Block) -> View:
-    return View(type="modal", title="Save as action item", close="Close", blocks=blocks)
+    return showing(_SAVE_AS, f":warning: {mrkdwn(sentence)}")
 
 
 def known(found: Story) -> View:
     """Show the action item that the message is already."""
     ref = found.shown.action.ref
-    head = section(f"This message is *{ref}* already. Nothing new was saved.")
+    head = f"This message is *{ref}* already. Nothing new was saved."
     shown = [each for each in cards.story(found).blocks if each.type == "section"]
-    foot = section(f"`/action show {ref}` has its buttons.")
-    return _modal(head, *shown, foot)
+    foot = f"`/action show {ref}` has its buttons."
+    return showing(_SAVE_AS, head, *shown, foot)
 
 
 def problem_of(found: Collected) -> str:

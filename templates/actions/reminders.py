@@ -1,7 +1,4 @@
-"""Reminders of action items; none says "tomorrow", for it may come late.
-
-Words such as "tomorrow" are not used: a reminder may come late.
-"""
+"""Reminders of action items; none says "tomorrow", for it may come late."""
 
 from collections.abc import Iterator
 
@@ -17,10 +14,21 @@ from templates import polls as poll_words
 from templates import recommendations
 from templates.actions import words
 from templates.documents.words import count, long_date
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, row, section
+from templates.messages import (
+    SECTION_LIMIT,
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+    row,
+    section,
+    some,
+    spoken,
+)
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
 from templates.recommendations import forms as recommendation_words
+from templates.status import tally
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -55,44 +63,42 @@ def reminder(found: Nudge) -> Post:
         said = _OVER.get(action.status, "This has changed since I reminded you.")
         head = f"{said} ({group})"
         line = words.line(found.shown, found.today, with_owner=False)
-    text = f"{head}\n{line}"
-    return Post(text=text, blocks=[section(text), *words.buttons(found.shown)])
+    return Post.of(f"{head}\n{line}", words.buttons(found.shown))
 
 
 def digest(found: Digest) -> Post:
     """Tell somebody everything that waits for them in a group, once a week."""
     name = mrkdwn(cut(found.sig.name, _NAME))
     if found.is_empty:
-        text = f"*{name}:* nothing waits for you any more. Thank you!"
-        return paragraph(text)
+        return paragraph(f"*{name}:* nothing waits for you any more. Thank you!")
     head = f":calendar: *This week in {name}: what waits for you*"
-    blocks: list[Block] = [section(head)]
-    for action in found.actions:
-        said = words.line(action, found.today, with_owner=False)
-        blocks += [section(said), *words.buttons(action)]
     channel = found.sig.channel_id
     where = f"<#{channel}>" if channel else "the group's channel"
-    if found.more:
-        blocks.append(section(f"… and {found.more} more: `/action mine` in {where}"))
-    blocks += [*_reviews(found), *_rounds(found)]
-    blocks += map(call_cards.waiting, found.calls[:SHOWN_OTHERS])
-    for lines in _polls(found, where), _meeting(found.meeting, where), _sections(found):
-        if text := "\n".join(f"• {line}" for line in lines):
-            blocks.append(section(text))
-    blocks += row(*_settings(found.sig, PAUSE, STOP))
-    return Post(text=f"{head}\n{_counted(found)}", blocks=blocks)
+    lists = _polls(found, where), _meeting(found.meeting, where), _sections(found)
+    return Post.of(
+        head,
+        (
+            (words.line(each, found.today, with_owner=False), words.buttons(each))
+            for each in found.actions
+        ),
+        f"… and {found.more} more: `/action mine` in {where}" if found.more else "",
+        _reviews(found),
+        _rounds(found),
+        map(call_cards.waiting, found.calls[:SHOWN_OTHERS]),
+        ("\n".join(f"• {line}" for line in lines) for lines in lists),
+        _settings(found.sig, PAUSE, STOP),
+        text=f"{head}\n{_counted(found)}",
+    )
 
 
 def with_open_work(post: Post, work: OpenWork) -> Post:
     """Add to a reminder of a meeting what the group has to do: titles, no names."""
     if not work.actions:
         return post
-    lines = [f"*Open actions:* {_numbers(work)}."]
-    lines += [f"• {_title(each)}" for each in work.actions[:_TITLES]]
-    if more := len(work.actions[_TITLES:]):
-        lines.append(f"… and {more} more: `/action list`")
-    text = cut("\n".join(lines), SECTION_LIMIT)
-    return Post(text=f"{post.text}\n{text}", blocks=[*post.blocks, section(text)])
+    titles = [f"• {_title(each)}" for each in work.actions]
+    lines = some(titles, _TITLES, "… and {} more: `/action list`")
+    text = spoken(f"*Open actions:* {_numbers(work)}.", *lines, limit=SECTION_LIMIT)
+    return Post(text=f"{post.text}\n{text}", blocks=blocks_of(post.blocks, text))
 
 
 def setting(found: Setting) -> Post:
@@ -188,7 +194,7 @@ def _numbers(work: OpenWork) -> str:
         "without an owner": work.without_owner,
         "without a date": work.without_date,
     }
-    found = ", ".join(f"{number} {what}" for what, number in lacks.items() if number)
+    found = tally(lacks)
     return f"{len(work.actions)} ({found})" if found else str(len(work.actions))
 
 
@@ -227,12 +233,9 @@ def to_assign(found: Raised) -> Post:
 
 
 def _raised(text: str, found: Raised, *action_ids: str) -> Post:
-    blocks: list[Block] = [section(text)]
-    for each in found.actions[:_MOST]:
-        blocks += [
-            section(words.line(each, found.today)),
-            *words.row(each, *action_ids),
-        ]
-    if (left := len(found.actions) - _MOST) > 0:
-        blocks.append(section(f"And {left} more: `/action list`."))
-    return Post(text=text, blocks=blocks)
+    rows = (
+        (words.line(each, found.today), words.row(each, *action_ids))
+        for each in found.actions[:_MOST]
+    )
+    left = len(found.actions) - _MOST
+    return Post.of(text, rows, f"And {left} more: `/action list`." if left > 0 else "")

@@ -122,8 +122,8 @@ MORE = {
 
 def button(action_id: str, shown: Shown, *, text: str = "") -> ButtonElement:
     """Return one button about an action item: it carries its group and its number."""
-    value = f"{shown.sig_id}:{shown.action.number}"
-    return messages.button(text or _WORDS[action_id], action_id, value)
+    said = text or _WORDS[action_id]
+    return messages.button(said, action_id, shown.sig_id, shown.action.number)
 
 
 def row(shown: Shown, *action_ids: str) -> list[Block]:

@@ -1,12 +1,10 @@
 """Meetings in people's calendars: the button, what is said of files, the address."""
 
-from collections.abc import Sequence
-
-from slack_sdk.models.blocks import ActionsBlock, Block, ButtonElement
+from slack_sdk.models.blocks import ActionsBlock
 
 from bot.domain.calendars import Feed, Given
-from bot.domain.meetings import Meeting, MeetingStatus
-from templates.messages import Post, Sure, button, paragraph, row, section
+from bot.domain.meetings import Meeting
+from templates.messages import Post, Sure, button, paragraph
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
@@ -92,9 +90,8 @@ def feed(found: Feed, public_url: str) -> Post:
         return paragraph(text, new, off)
     address = f"{public_url}/calendar/{found.secret}.ics"
     text = f"Your calendar of all meetings of *{group}*:\n`{address}`"
-    blocks = [*map(section, (text, _HOW, _KEEP)), *row(new, off)]
     # A notification must not show the secret on a locked screen.
-    return Post(text=f"Your calendar of {group}", blocks=blocks)
+    return Post.of(text, _HOW, _KEEP, new, off, text=f"Your calendar of {group}")
 
 
 def read_feed(value: str) -> tuple[int, str]:

@@ -16,7 +16,7 @@ from templates import forms
 from templates.documents.words import count, long_date
 from templates.forms import About
 from templates.growing import Growing
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Content, Post, Sure, button, paragraph, row, section
 from templates.text import mrkdwn
 
 INVITE = "guests_invite"
@@ -55,15 +55,15 @@ def listed(found: Guests) -> Post:
         text = f"*{count(total, 'guest')}* of {group} invited by e-mail"
     else:
         text = f"Nobody is invited by e-mail to {group} yet."
-    blocks: list[Block] = [section(text)]
+    rows: list[Content] = []
     for guest in found.guests[:_SHOWN]:
-        value = f"{found.sig.id}:{guest.person_id}"
-        end = button("End the invitation", END, value, sure=_END)
-        blocks += section(_line(guest)), *row(end, block_id=f"guest_{guest.person_id}")
-    if total > _SHOWN:
-        blocks.append(section(f"_{total - _SHOWN} more are not shown here._"))
-    invite = button("Invite by e-mail", INVITE, str(found.sig.id), style="primary")
-    return Post(text=text, blocks=[*blocks, *row(invite)])
+        end = button(
+            "End the invitation", END, found.sig.id, guest.person_id, sure=_END
+        )
+        rows += _line(guest), row(end, block_id=f"guest_{guest.person_id}")
+    more = f"_{total - _SHOWN} more are not shown here._" if total > _SHOWN else ""
+    invite = button("Invite by e-mail", INVITE, found.sig.id, style="primary")
+    return Post.of(text, rows, more, invite)
 
 
 def form(about: About, offered: InvitationForm) -> View:

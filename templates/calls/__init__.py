@@ -7,8 +7,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 from bot.domain.calls import Standing, Wording
 from templates import pages
 from templates.documents.words import count, long_date
-from templates.holding import packed
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Content, Post, Sure, button, packed, paragraph, section
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS
 
@@ -73,30 +72,29 @@ def announcement(found: Standing) -> Post:
 def result(found: Standing) -> Post:
     """Tell the channel what came in."""
     head = f"*What came in:* {named(found)}\n{taking_part(found)}"
-    return Post(text=head, blocks=[section(head), *_said(found)])
+    return Post.of(head, _said(found))
 
 
 def card(found: Standing) -> Post:
     """Show a call to one reader; what came in is for all once it is over."""
     head = f"{named(found)}\n{standing(found)}"
-    blocks: list[Block] = [section(head)]
+    said: Content = f"Your cluster: {_own(found)}" if found.own else ""
     if found.may_lead or not found.is_open or found.call.is_for_practices:
-        blocks += _said(found)
-    elif found.own is not None:
-        blocks.append(section(f"Your cluster: {_own(found)}"))
-    return Post(text=head, blocks=[*blocks, *row(*_buttons(found))])
+        said = _said(found)
+    return Post.of(head, said, _buttons(found))
 
 
 def listing(known: Sequence[Standing], *, offset: int = 0) -> Post:
     """List the calls, a page at a time."""
     if not known:
         return paragraph("Nothing was asked yet. The chair asks with `/sig ask`.")
-    head = f"*{count(len(known), 'question')}*{pages.shown(len(known), offset)}"
-    blocks: list[Block] = [section(head)]
-    for each in pages.page_of(known, offset):
-        shown = button("Show", SHOW, value(each))
-        blocks.append(section(f"{named(each)}\n{standing(each)}", shown))
-    return Post(text=head, blocks=[*blocks, *pages.pager(FEATURE, len(known), offset)])
+    page = pages.Page(known, offset)
+    rows = [
+        section(f"{named(each)}\n{standing(each)}", button("Show", SHOW, value(each)))
+        for each in page.entries
+    ]
+    head = f"*{count(page.total, 'question')}*{page.shown}"
+    return Post.of(head, rows, page.buttons(FEATURE))
 
 
 def sent(found: Standing) -> Post:
@@ -180,16 +178,14 @@ def _own(found: Standing) -> str:
     return f"“{cut(mrkdwn(text), _QUESTION)}”" if text else NOTHING_SAID.lower()
 
 
-def _said(found: Standing) -> list[Block]:
+def _said(found: Standing) -> list[str]:
     """Return the answers: counted where clusters could say the same, else listed."""
     lines = [_line(found, each) for each in found.wordings if each.is_short]
     listed = [_line(found, each) for each in found.wordings if not each.is_short]
     if lines and listed:
         lines.append("*In more words*")
-    texts = packed(
-        _brought(found) if found.call.is_for_practices else [*lines, *listed]
-    )
-    return [section(each) for each in texts[:_BLOCKS]]
+    said = _brought(found) if found.call.is_for_practices else [*lines, *listed]
+    return packed(said)[:_BLOCKS]
 
 
 def _brought(found: Standing) -> Iterator[str]:

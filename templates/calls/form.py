@@ -1,9 +1,8 @@
 """The forms of calls: the question, what will be sent, an answer, another last day."""
 
-from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Annotated
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
@@ -13,8 +12,8 @@ from bot.domain.calls import NAMED, PRACTICES, QUESTION, Beginning, Draft, Stand
 from bot.domain.registers.typed import Values
 from templates import calls, forms
 from templates.documents.words import long_date
-from templates.holding import packed
-from templates.messages import section
+from templates.forms import Remembered, Under
+from templates.messages import packed, section
 from templates.text import cut, mrkdwn
 
 NEW = "call_new"
@@ -30,41 +29,28 @@ _NOTE = (
     "Nobody is written to at night. Whoever is silent is reminded once. The channel "
     "sees how many have answered and, in the end, what came in."
 )
-_LETTERS = {
-    "sig_id": "g",
-    "nonce": "n",
-    "call_id": "i",
-    "kind": "k",
-    "text": "t",
-    "until": "d",
-}
 _NAME = 150
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
+    """What a form is about.
 
     ``nonce`` makes a repeated submission the same call. ``kind``, ``text`` and
     ``until`` are what was typed, where that is only shown.
     """
 
-    sig_id: int = 0
-    nonce: str = ""
-    call_id: int = 0
-    kind: str = ""
-    text: str = ""
-    until: str = ""
+    sig_id: Annotated[int, Under("g")] = 0
+    nonce: Annotated[str, Under("n")] = ""
+    call_id: Annotated[int, Under("i")] = 0
+    kind: Annotated[str, Under("k")] = ""
+    text: Annotated[str, Under("t")] = ""
+    until: Annotated[str, Under("d")] = ""
 
     @property
     def values(self) -> Values:
         """What was typed, as the form had it."""
         return {"kind": self.kind, "text": self.text, "until": self.until}
-
-
-def read(view: Mapping[str, Any]) -> Form:
-    """Read what a form is about."""
-    return forms.read_as(Form, _LETTERS, view)
 
 
 def new(about: Form, begun: Beginning) -> View:
@@ -82,7 +68,7 @@ def new(about: Form, begun: Beginning) -> View:
         ),
         _until(begun.until),
     ]
-    return _modal(NEW, about, blocks, title="Ask all clusters", submit="Go on")
+    return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Go on")
 
 
 def preview(about: Form, draft: Draft) -> View:
@@ -95,16 +81,11 @@ def preview(about: Form, draft: Draft) -> View:
     head = f"One private message each, to answer until {until}:"
     asks = "Practices about " if draft.call.is_for_practices else ""
     lines = [f">{asks}{mrkdwn(draft.call.text)}", head, *asked]
-    blocks: list[Block] = [section(each) for each in packed(lines)]
-    if lost:
-        names = ", ".join(mrkdwn(cut(name, _NAME)) for name in lost)
-        said = f":warning: *I can write to nobody of:* {names}. See `/sig members`."
-        blocks.append(section(said))
-    blocks.append(forms.note(_NOTE))
-    meta = forms.written(about, _LETTERS)
-    return forms.dialog(
-        SEND, meta, blocks, title="This will be sent", submit="Send", close="Back"
-    )
+    names = ", ".join(mrkdwn(cut(name, _NAME)) for name in lost)
+    warning = f":warning: *I can write to nobody of:* {names}. See `/sig members`."
+    shown = packed(lines), warning if lost else "", forms.note(_NOTE)
+    title = "This will be sent"
+    return forms.modal(SEND, about, shown, title=title, submit="Send", close="Back")
 
 
 def answer(about: Form, found: Standing) -> View:
@@ -126,21 +107,14 @@ def answer(about: Form, found: Standing) -> View:
             f"it until {calls.until(found)}; the last one counts."
         ),
     ]
-    return _modal(SAY, about, blocks, title="Your answer", submit="Send")
+    return forms.modal(SAY, about, blocks, title="Your answer", submit="Send")
 
 
 def more_time(about: Form, found: Standing) -> View:
     """Return the form for another last day."""
-    blocks = [section(calls.named(found)), _until(found.last_day)]
-    return _modal(MORE_TIME, about, blocks, title="Give more time", submit="Save")
+    shown = calls.named(found), _until(found.last_day)
+    return forms.modal(MORE_TIME, about, shown, title="Give more time")
 
 
 def _until(day: date) -> Block:
     return forms.day("until", "Until", day, required=True)
-
-
-def _modal(
-    callback_id: str, about: Form, blocks: list[Block], *, title: str, submit: str
-) -> View:
-    meta = forms.written(about, _LETTERS)
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)

@@ -20,7 +20,7 @@ from bot.domain.whitepaper.document import (
 )
 from templates import labels
 
-_MONTHS = (
+MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
     *("August", "September", "October", "November", "December"),
 )
@@ -139,16 +139,16 @@ def language(code: str) -> str:
 
 def long_date(day: date) -> str:
     """Return a date in words: 15 November 2021."""
-    return f"{day.day} {_MONTHS[day.month - 1]} {day.year}"
+    return f"{day.day} {MONTHS[day.month - 1]} {day.year}"
 
 
 def partial_date(text: str) -> str:
     """Return an ISO 8601 date of any precision in words: 2021, March 2021."""
     match [*map(int, filter(str.isdecimal, text.split("-")))]:
         case [year, month, day]:
-            return f"{day} {_MONTHS[month - 1]} {year}"
+            return f"{day} {MONTHS[month - 1]} {year}"
         case [year, month]:
-            return f"{_MONTHS[month - 1]} {year}"
+            return f"{MONTHS[month - 1]} {year}"
     return text
 
 

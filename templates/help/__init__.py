@@ -6,7 +6,7 @@ from difflib import get_close_matches
 from bot.domain.permissions import TABLE, Permission, Role
 from templates.help.lines import ACTION, DECISION, MEETING, SIG, Line
 from templates.help.paper import PRACTICE, WHITEPAPER
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, section
+from templates.messages import Post, blocks_of, button, packed, paragraph
 from templates.text import mrkdwn
 
 # The pages under docs/ show the same lines.
@@ -61,9 +61,7 @@ def show(
     lines = list(map(_said, shown))
     if rest := _words_without(command, shown):
         lines.append(f"_Other roles also have: {', '.join(rest)}._")
-    return Post(
-        text="\n".join(lines), blocks=[section(each) for each in _packed(lines)]
-    )
+    return Post(text="\n".join(lines), blocks=blocks_of(packed(lines)))
 
 
 def nearest(command: str, word: str) -> str | None:
@@ -97,15 +95,3 @@ def _words_without(command: str, shown: Sequence[Line]) -> list[str]:
     """Name the words of the command of which no line is shown."""
     there = {line.example.split()[1] for line in shown if " " in line.example}
     return [f"`{word}`" for word in subcommands(command) if word not in there]
-
-
-def _packed(lines: Sequence[str]) -> list[str]:
-    """Join lines into texts that each fit into a section."""
-    texts = [""]
-    for line in lines:
-        longer = f"{texts[-1]}\n{line}".lstrip("\n")
-        if len(longer) > SECTION_LIMIT:
-            texts.append(line)
-        else:
-            texts[-1] = longer
-    return texts

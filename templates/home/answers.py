@@ -11,7 +11,7 @@ from templates import forms
 from templates import help as helps
 from templates.home import buttons
 from templates.home.buttons import first_steps
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Post, button, paragraph
 from templates.text import cut, mrkdwn, plain
 from templates.wishes import Wish
 
@@ -110,8 +110,7 @@ def hello(sig: Sig, *, with_commands: bool = False) -> Post:
     for command in helps.COMMANDS:
         words = ", ".join(helps.subcommands(command))
         lines.append(f"• `{command}`: {cut(words, _ASKED)}")
-    blocks = [section(text), *row(*found), section("\n".join(lines))]
-    return Post(text=text, blocks=blocks)
+    return Post.of(text, found, "\n".join(lines))
 
 
 def understood(sig: Sig, wishes: Sequence[Wish]) -> Post:
@@ -175,7 +174,7 @@ def asking_group(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> V
     asks = forms.menu(
         "group", "Which group is it for?", names, None, placeholder=None, required=True
     )
-    return forms.dialog(form, meta, [asks], title="Which group?", submit="Go on")
+    return forms.modal(form, meta, [asks], title="Which group?", submit="Go on")
 
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:

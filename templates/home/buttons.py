@@ -53,7 +53,7 @@ def button(
     It carries the group: where it stands no channel says which one it is.
     """
     carried = json.dumps({"g": sig_id, "a": about}, separators=(",", ":"))
-    return ButtonElement(text=text, action_id=action_id, value=carried, style=style)
+    return messages.button(text, action_id, carried, style=style)
 
 
 def start(sig_id: int, about: str = "") -> ButtonElement:

@@ -11,8 +11,6 @@ from slack_sdk.models.blocks import (
     Block,
     DividerBlock,
     HeaderBlock,
-    MarkdownTextObject,
-    SectionBlock,
     StaticSelectElement,
 )
 from slack_sdk.models.views import View
@@ -27,7 +25,7 @@ from templates.forms import note
 from templates.home import buttons, short
 from templates.home.buttons import first_steps
 from templates.meetings import cards
-from templates.messages import button, row, section
+from templates.messages import blocks_of, button, row, section
 from templates.text import cut, mrkdwn, plain
 
 CALLBACK = "home"
@@ -57,10 +55,9 @@ _STATES = {
 def view(screen: Screen, *, notice: str = "") -> View:
     """Return Home; ``notice`` is what the last press came to, escaped mrkdwn."""
     sig = screen.sig
-    blocks = [*_blocks(screen, sig)] if sig else [section(_NOWHERE)]
+    blocks = blocks_of(_blocks(screen, sig) if sig else _NOWHERE)
     if notice:
-        text = MarkdownTextObject(text=cut(notice, _SAID), verbatim=True)
-        blocks = [SectionBlock(block_id=NOTICE, text=text), DividerBlock(), *blocks]
+        blocks[:0] = section(cut(notice, _SAID), block_id=NOTICE), DividerBlock()
     # It tells a button on Home which group it is about.
     meta = forms.packed({"g": sig.id, "c": sig.channel_id} if sig else {})
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
@@ -90,8 +87,8 @@ def _choice(groups: Sequence[Sig], chosen: Sig) -> Block:
         options=list(offered.values()),
         initial_option=offered.get(chosen.id),
     )
-    text = MarkdownTextObject(text="You are in several groups. Show me:", verbatim=True)
-    return SectionBlock(block_id="home_groups", text=text, accessory=menu)
+    text = "You are in several groups. Show me:"
+    return section(text, menu, block_id="home_groups")
 
 
 def _rest(home: Home) -> Iterator[Block]:

@@ -9,7 +9,7 @@ from bot.domain.matching import Offer, OfferKind, Standing
 from bot.domain.matching.pairs import Direct, Request, Together
 from bot.domain.references import Kind, label
 from templates.documents.words import long_date
-from templates.messages import Post, button, row, section
+from templates.messages import Post, button, some
 from templates.text import cut, mrkdwn
 
 # A need or offer has 300 characters; escaped, the worst of them has five times that.
@@ -87,10 +87,9 @@ def on_practice(offers: Sequence[Offer]) -> str:
     lines = [
         f"• {cluster(offer)} {VERBS[offer.kind]}: {cut(mrkdwn(offer.text), _LINE)} "
         f"(until {long_date(offer.until)})"
-        for offer in offers[:_LINES]
+        for offer in offers
     ]
-    if len(offers) > _LINES:
-        lines.append(f"… and {len(offers) - _LINES} more: `/sig offer list`")
+    lines = some(lines, _LINES, "… and {} more: `/sig offer list`")
     return "\n".join(("*Needs and offers*", *lines))
 
 
@@ -107,8 +106,8 @@ def request(asked: Request) -> Post:
     their_words = f"{cluster(other)} {VERBS[other.kind]}"
     theirs = f"*{their_words}* ({facts(other)}):\n{quoted(other)}"
     said = _ANSWERS[asked.standing]
-    blocks = [section(f"{own_words}\n{theirs}"), section(said), *row(*_buttons(asked))]
-    return Post(text=f"{said} {their_words}:\n{quoted(other)}", blocks=blocks)
+    text = f"{said} {their_words}:\n{quoted(other)}"
+    return Post.of(f"{own_words}\n{theirs}", said, _buttons(asked), text=text)
 
 
 def together(both: Together) -> Post:
@@ -121,7 +120,7 @@ def together(both: Together) -> Post:
         "Over to you: this conversation is yours, I do not take part in it."
     )
     short = f"You both agreed to be introduced: {cluster(need)} and {cluster(offer)}."
-    return Post(text=short, blocks=[section(text)])
+    return Post.of(text, text=short)
 
 
 def direct(told: Direct) -> Post:
@@ -145,7 +144,7 @@ def direct(told: Direct) -> Post:
                 " Slack told me that one of the two accounts cannot be reached; if you "
                 "hear nothing, ask in the group's channel."
             )
-    return Post(text=said, blocks=[section(said), section(f"{what}\n{theirs}")])
+    return Post.of(said, f"{what}\n{theirs}")
 
 
 def _buttons(asked: Request) -> list[ButtonElement]:

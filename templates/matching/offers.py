@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any
+from typing import Annotated, Any
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
@@ -15,9 +15,10 @@ from bot.domain.practices import Practice
 from bot.domain.references import Kind, label
 from templates import forms, pages
 from templates.documents.words import long_date
+from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.matching import asking
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Post, blocks_of, button, paragraph, row, section
 from templates.options import MOST, option
 from templates.text import mrkdwn
 
@@ -37,23 +38,14 @@ _UNTIL_HINT = "Its last day; after it, it is closed by itself. At most two years
 _PRACTICE_HINT = (
     "A practice of your cluster, or one that is accepted and open to everybody."
 )
-_LETTERS = {
-    "nonce": "n",
-    "sig_id": "g",
-    "offer_id": "o",
-    "version": "v",
-    "confirmed": "w",
-}
 NEW = "offer_new"
 EDIT = "offer_edit"
 CLOSE = "offer_close"
 REOPEN = "offer_reopen"
 SHOW: Mapping[Shown, str] = {shown: f"offer_show_{shown}" for shown in Shown}
-BEFORE = "offer_page_before"
-AFTER = "offer_page_after"
+BEFORE, AFTER = pages.turns("offer")
+MATCHES = "match"
 INTRODUCE = "match_introduce"
-MATCH_BEFORE = "match_page_before"
-MATCH_AFTER = "match_page_after"
 PAGE = 6
 MATCH_PAGE = 4
 _NAMES: Mapping[Shown, str] = {
@@ -70,20 +62,20 @@ _HEADS: Mapping[Shown, str] = {
 }
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
+    """What a form is about.
 
     ``nonce`` makes a repeated submission the same offer; ``offer_id`` is set when one
     is changed, ``version`` is the one that was opened. ``confirmed`` is the
     fingerprint of a text whose contact details were asked about.
     """
 
-    nonce: str = ""
-    sig_id: int = 0
-    offer_id: int | None = None
-    version: int = 1
-    confirmed: str = ""
+    nonce: Annotated[str, Under("n")] = ""
+    sig_id: Annotated[int, Under("g")] = 0
+    offer_id: Annotated[int | None, Under("o")] = None
+    version: Annotated[int, Under("v")] = 1
+    confirmed: Annotated[str, Under("w")] = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -140,10 +132,8 @@ def view(
             meaning=_PRINTED,
         ),
     ]
-    meta = forms.written(form, _LETTERS)
     title = "Change it" if form.offer_id else "Need or offer"
-    shown = forms.dialog(OFFER_FORM, meta, blocks, title=title, submit="Save")
-    return Growing(shown, Offer)
+    return Growing(forms.modal(OFFER_FORM, form, blocks, title=title), Offer)
 
 
 def filled_with(offer: Offer) -> Filled:
@@ -160,11 +150,6 @@ def filled_with(offer: Offer) -> Filled:
         ),
         practice=label(Kind.PRACTICE, number) if number else "",
     )
-
-
-def read_form(submitted: Mapping[str, Any]) -> Form:
-    """Read what the view is about."""
-    return forms.read_as(Form, _LETTERS, submitted)
 
 
 def read_filled(submitted: Mapping[str, Any]) -> Filled:
@@ -221,25 +206,15 @@ class Place:
 
 def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
     """List needs and offers, a page at a time; ``said`` is what just happened."""
-    offset = pages.start_of(len(lines), place.offset, PAGE)
-    here = Place(shown=place.shown, offset=offset)
-    page = lines[offset : offset + PAGE]
-    head = f"*{_HEADS[place.shown]}:* {_counted(len(lines), offset, len(page))}"
+    page = pages.Page(lines, place.offset, PAGE)
+    here = Place(shown=place.shown, offset=page.first)
+    head = f"*{_HEADS[place.shown]}:* {_counted(page)}"
     if not lines:
         head += " Type `/sig offer` to state one."
-    blocks: list[Block] = [section(said)] if said else []
-    blocks += [section(head), *_filters(place.shown)]
-    for line in page:
-        blocks += _row(line, here)
-    turning = pages.turning(
-        (BEFORE, AFTER),
-        offset,
-        len(lines),
-        value=lambda at: f"{here.shown}:{at}",
-        size=PAGE,
-    )
-    blocks += row(*turning)
-    return Post(text=f"{said} {head}".strip(), blocks=blocks)
+    rows = [_row(line, here) for line in page.entries]
+    turning = row(*page.buttons("offer", lambda at: f"{here.shown}:{at}"))
+    shown = _filters(place.shown), rows, turning
+    return Post.of(said, head, shown, text=f"{said} {head}".strip())
 
 
 def saved(offer: Offer) -> Post:
@@ -254,13 +229,13 @@ def saved(offer: Offer) -> Post:
         f"{printed} `/sig match` shows what fits."
     )
     place = _value(offer.id, Place())
-    buttons = [
+    return Post.of(
+        text,
+        asking.statement(offer),
         button("Edit", EDIT, place),
         button("Close", CLOSE, place),
-        button("All of ours", SHOW[Shown.OURS], f"{Shown.OURS}:0"),
-    ]
-    blocks = [section(text), section(asking.statement(offer)), *row(*buttons)]
-    return Post(text=text, blocks=blocks)
+        button("All of ours", SHOW[Shown.OURS], Shown.OURS, 0),
+    )
 
 
 def closed(offer: Offer) -> str:
@@ -282,16 +257,11 @@ def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
             "offers with `/sig offer`: I compare all clusters each time you ask."
         ).strip()
         return paragraph(text)
-    offset = pages.start_of(len(found), offset, MATCH_PAGE)
-    page = found[offset : offset + MATCH_PAGE]
-    head = f"*Needs and offers that fit:* {_counted(len(found), offset, len(page))}"
-    blocks: list[Block] = [section(said)] if said else []
-    blocks.append(section(head))
-    for match in page:
-        blocks += _pair(match, offset)
-    actions = (MATCH_BEFORE, MATCH_AFTER)
-    blocks += row(*pages.turning(actions, offset, len(found), size=MATCH_PAGE))
-    return Post(text=f"{said} {head}".strip(), blocks=blocks)
+    page = pages.Page(found, offset, MATCH_PAGE)
+    head = f"*Needs and offers that fit:* {_counted(page)}"
+    rows = [_pair(match, page.first) for match in page.entries]
+    text = f"{said} {head}".strip()
+    return Post.of(said, head, rows, page.buttons(MATCHES), text=text)
 
 
 def asked(match: Match) -> str:
@@ -319,12 +289,10 @@ def _value(offer_id: int, place: Place) -> str:
     return f"{offer_id}:{place.shown}:{place.offset}"
 
 
-def _counted(total: int, offset: int, shown: int) -> str:
-    if total == 0:
-        return "none yet."
-    if shown == total:
-        return f"{total}."
-    return f"{total}, here {offset + 1} to {offset + shown}."
+def _counted(page: pages.Page[Any]) -> str:
+    if len(page.entries) == page.total:
+        return f"{page.total or 'none yet'}."
+    return f"{page.total}, here {page.first + 1} to {page.first + len(page.entries)}."
 
 
 def _filters(shown: Shown) -> list[Block]:
@@ -352,7 +320,7 @@ def _row(line: Listed, place: Place) -> list[Block]:
         buttons.append(button("Close", CLOSE, value))
     if line.may_change and not line.is_open:
         buttons.append(button("Re-open", REOPEN, value))
-    return [section(text), *row(*buttons)]
+    return blocks_of(text, buttons)
 
 
 def _pair(match: Match, offset: int) -> list[Block]:
@@ -360,7 +328,7 @@ def _pair(match: Match, offset: int) -> list[Block]:
     text = f"{asking.statement(need)}\n{asking.statement(offer)}"
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
-        return [section(text), *row(button("Introduce them", INTRODUCE, value))]
+        return blocks_of(text, button("Introduce them", INTRODUCE, value))
     # A no looks like an answer that is still to come.
     is_done = match.introduction is not None and match.introduction.is_agreed
     done = (

@@ -9,17 +9,13 @@ from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
 from bot.domain.meetings.schedules import Mode
 from bot.domain.public_holidays import Holiday
 from bot.domain.zones import in_words, same_day
-from templates.documents.words import count, long_date
+from templates.documents.words import MONTHS, count, long_date
 from templates.text import cut, link, mrkdwn
 from templates.times import WEEKDAYS, reader_time
 
 _TITLE = 600
 _HOLIDAYS = 400
 _HOUR = 60
-MONTHS = (
-    *("January", "February", "March", "April", "May", "June", "July"),
-    *("August", "September", "October", "November", "December"),
-)
 _NTH = {1: "first", 2: "second", 3: "third", 4: "fourth", 5: "fifth", -1: "last"}
 
 

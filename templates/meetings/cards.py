@@ -2,8 +2,6 @@
 
 from collections.abc import Iterable
 
-from slack_sdk.models.blocks import Block
-
 from bot.domain.agendas import listed
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.views import Listed, Shown, Which
@@ -11,7 +9,7 @@ from bot.domain.zones import is_known
 from templates import calendars, meetings, pages, rsvps
 from templates.documents.words import count
 from templates.forms import note
-from templates.messages import Post, button, row, section
+from templates.messages import Content, Post, button
 from templates.text import cut, mrkdwn
 
 MOVE = "meeting_move"
@@ -19,7 +17,7 @@ CANCEL = "meeting_cancel"
 REOPEN = "meeting_reopen"
 SHOW = "meeting_show"
 NEW = "meeting_new"
-PAGES = ("meeting_page_before", "meeting_page_after")
+PAGES = pages.turns("meeting")
 FILTERS = {which: f"meeting_list_{which}" for which in Which}
 _HEADS = {
     Which.COMING: "Meetings to come",
@@ -37,19 +35,20 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
     time stands once. Under it are the buttons with which people answer, while there is
     time.
     """
-    meeting, value = shown.meeting, str(shown.meeting.number)
+    meeting, number = shown.meeting, shown.meeting.number
     said = "\n".join(filter(None, (lead, *_lines(shown, reader))))
-    blocks: list[Block] = [section(said)]
-    if facts := " · ".join(_facts(shown)):
-        blocks.append(note(facts))
+    facts = " · ".join(_facts(shown))
+    rest: list[Content] = [facts and note(facts)]
     if meeting.is_coming and not shown.is_over:
-        blocks += [rsvps.buttons(meeting), calendars.block(meeting)]
+        rest += rsvps.buttons(meeting), calendars.block(meeting)
     if shown.may_change and meeting.is_coming:
-        move = button("Move or change", MOVE, value)
-        blocks += row(move, button("Cancel it", CANCEL, value))
+        rest += (
+            button("Move or change", MOVE, number),
+            button("Cancel it", CANCEL, number),
+        )
     elif shown.may_change and meeting.is_cancelled and not shown.is_over:
-        blocks += row(button("Re-open", REOPEN, value))
-    return Post(text=cut(said, _TEXT), blocks=blocks)
+        rest.append(button("Re-open", REOPEN, number))
+    return Post.of(said, rest, text=cut(said, _TEXT))
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
@@ -60,20 +59,19 @@ def summary(meeting: Meeting, *, reader: str | None = None) -> str:
 
 def listing(found: Listed, *, offset: int = 0, reader: str | None = None) -> Post:
     """Return one page of the list; ``reader`` is the zone of who reads it."""
-    total, which = len(found.meetings), found.which
-    head = f"*{_HEADS[which]}:* {total}{pages.shown(total, offset)}"
-    lines = [
-        pages.row(_line(each, reader), SHOW, each.number)
-        for each in pages.page_of(found.meetings, offset)
-    ] or [section(_nothing(found))]
-    first, names = pages.start_of(total, offset), ("Back", "More")
-    buttons = pages.turning(
-        PAGES, first, total, value=lambda at: f"{which}:{at}", names=names
+    page, which = pages.Page(found.meetings, offset), found.which
+    return Post.of(
+        f"*{_HEADS[which]}:* {page.total}{page.shown}",
+        [pages.row(_line(each, reader), SHOW, each.number) for each in page.entries],
+        "" if page.total else _nothing(found),
+        page.buttons("meeting", lambda at: f"{which}:{at}", ("Back", "More")),
+        [
+            button(each.word, FILTERS[each], each, 0)
+            for each in Which
+            if each is not which
+        ],
+        button("Schedule", NEW, "new", style="primary") if found.may_schedule else None,
     )
-    buttons += [button(e.word, FILTERS[e], f"{e}:0") for e in Which if e is not which]
-    if found.may_schedule:
-        buttons.append(button("Schedule", NEW, "new", style="primary"))
-    return Post(text=head, blocks=[section(head), *lines, *row(*buttons)])
 
 
 def read_place(value: str) -> tuple[Which, int]:

@@ -18,6 +18,7 @@ from bot.domain.meetings.views import Changed, Versions
 from bot.domain.records import Worded
 from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
 from templates import forms, meetings
+from templates.documents.words import MONTHS
 from templates.growing import Growing
 from templates.meetings import cards
 from templates.messages import section
@@ -55,7 +56,7 @@ class Form:
     scope: Scope = Scope.THIS
     typed: Values = field(default_factory=dict)
 
-    def remembered(self, kept: Collection[str] = ()) -> dict[str, Any]:
+    def meta(self, kept: Collection[str] = ()) -> dict[str, Any]:
         """Return it as a view remembers it; of what was typed only what is ``kept``."""
         # Nothing chosen in a menu of several says something, an empty text does not.
         typed = {
@@ -82,10 +83,8 @@ def read(view: Mapping[str, Any]) -> Form:
 
 def schedule(about: Form) -> View:
     """Return the form for a new meeting or series."""
-    blocks, title = [*_details(about.typed), *_rule(about.typed)], "Schedule a meeting"
-    view = forms.dialog(
-        SCHEDULE, about.remembered(), blocks, title=title, submit="Preview"
-    )
+    asks, title = (_details(about.typed), _rule(about.typed)), "Schedule a meeting"
+    view = forms.modal(SCHEDULE, about.meta(), asks, title=title, submit="Preview")
     return Growing(view, Meeting, Series)
 
 
@@ -97,8 +96,8 @@ def rule(about: Form) -> View:
         "they are."
     )
     blocks = [section(said), *_details(about.typed), *_rule(about.typed)]
-    meta = about.remembered(["reason", "ahead"])
-    view = forms.dialog(RULE, meta, blocks, title="Change the series", submit="Preview")
+    meta = about.meta(["reason", "ahead"])
+    view = forms.modal(RULE, meta, blocks, title="Change the series", submit="Preview")
     return Growing(view, Meeting, Series)
 
 
@@ -110,24 +109,20 @@ def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
     blocks = [*_stale(changed, reader), *_scope(about, changed, [*Scope])]
     blocks += [*_details(about.typed), _reason(about.typed, required=False)]
     title = f"Change {changed.meeting.ref}"
-    view = forms.dialog(CHANGE, about.remembered(), blocks, title=title, submit="Save")
+    view = forms.modal(CHANGE, about.meta(), blocks, title=title)
     return Growing(view, Meeting)
 
 
 def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> View:
     """Return the form in which a meeting is cancelled, or all from it on."""
-    blocks = [
-        *_stale(changed, reader),
-        section(cards.summary(changed.meeting, reader=reader)),
-        *_scope(about, changed, [Scope.THIS, Scope.FOLLOWING]),
-        _reason(about.typed, required=True),
-    ]
-    meta, title = about.remembered(), f"Cancel {changed.meeting.ref}"
-    return forms.dialog(
+    return forms.modal(
         CALL_OFF,
-        meta,
-        blocks,
-        title=title,
+        about.meta(),
+        _stale(changed, reader),
+        cards.summary(changed.meeting, reader=reader),
+        _scope(about, changed, [Scope.THIS, Scope.FOLLOWING]),
+        _reason(about.typed, required=True),
+        title=f"Cancel {changed.meeting.ref}",
         submit="Cancel the meeting",
         close="Keep it",
     )
@@ -188,7 +183,7 @@ def _rule(typed: Values) -> list[Block]:
     """Ask how a meeting repeats."""
     known, countries = Typed(typed).raw, public_holidays.countries()
     repeats = known("repeats") or Repeats.ONCE
-    months = {str(number): name for number, name in enumerate(meetings.MONTHS, start=1)}
+    months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
     skipped = [each for each in typed.get("skip_months") or () if each in months]
     continents = {
         name: {code: COUNTRIES.get(code, code) for code in codes if code in countries}

@@ -18,10 +18,9 @@ from bot.domain.meetings.views import (
     Shown,
 )
 from templates import calendars, meetings, rsvps
-from templates import meetings as words
 from templates.documents.words import count, long_date
 from templates.meetings import cards
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, blocks_of, button, paragraph, spoken
 from templates.text import cut, link, mrkdwn
 from templates.times import reader_time
 
@@ -43,10 +42,10 @@ nudge = _card("*Does your cluster come to {}?*")
 
 def overtaken(meeting: Meeting) -> Post:
     """Say in place of an earlier message how the meeting is now."""
-    name = words.named(meeting)
+    name = meetings.named(meeting)
     if meeting.is_cancelled:
         return _post(f"{name} is cancelled; more below.")
-    return _post(f"{name} was changed; more below. It is on", words.when(meeting))
+    return _post(f"{name} was changed; more below. It is on", meetings.when(meeting))
 
 
 def cancelled(shown: Shown) -> Post:
@@ -64,8 +63,8 @@ def series(news: SeriesNews) -> Post:
     """Say that the group meets by a new rule."""
     title, replaced = mrkdwn(news.series.title), news.series.replaces_id
     verb = "meets from now on by another rule" if replaced else "has a new rhythm"
-    said = [f":calendar: *{title}* {verb}: {words.rule(news.series)}."]
-    said += words.remarks(news.series)
+    said = [f":calendar: *{title}* {verb}: {meetings.rule(news.series)}."]
+    said += meetings.remarks(news.series)
     if replaced and (reason := news.meetings[0].note):
         said.append(mrkdwn(reason))
     return _post(*said, *_listed(news.meetings))
@@ -73,7 +72,7 @@ def series(news: SeriesNews) -> Post:
 
 def series_ended(news: SeriesNews) -> Post:
     """Say that a series ends, and what is called off."""
-    said = [f":x: *{mrkdwn(news.series.title)}* ends: {words.rule(news.series)}."]
+    said = [f":x: *{mrkdwn(news.series.title)}* ends: {meetings.rule(news.series)}."]
     if news.called_off:
         reason = mrkdwn(news.called_off[0].cancelled_reason)
         said += [reason] if reason else []
@@ -85,8 +84,8 @@ def question(asked: HolidayQuestion) -> Post:
     """Ask a chair about a meeting on a public holiday."""
     meeting = asked.meeting
     said = (
-        f"{words.named(meeting)}, {words.there(meeting)}, is on a public holiday: "
-        f"{words.holidays(asked.holidays)}. What shall it be?"
+        f"{meetings.named(meeting)}, {meetings.there(meeting)}, is on a public "
+        f"holiday: {meetings.holidays(asked.holidays)}. What shall it be?"
     )
     value = f"{asked.sig_id}:{meeting.number}"
     buttons = [button(each.word, action, value) for action, each in CHOICES.items()]
@@ -96,14 +95,19 @@ def question(asked: HolidayQuestion) -> Post:
 def decided(meeting: Meeting) -> Post:
     """Say how it is now, in place of the question."""
     if meeting.is_cancelled:
-        return _post(f"{words.named(meeting)}, {words.there(meeting)}: cancelled.")
-    return _post(f"{words.named(meeting)}: it is on {words.there(meeting)}.")
+        return _post(
+            f"{meetings.named(meeting)}, {meetings.there(meeting)}: cancelled."
+        )
+    return _post(f"{meetings.named(meeting)}: it is on {meetings.there(meeting)}.")
 
 
 def scheduled(done: Scheduled, *, reader: str | None = None) -> Post:
     """Say to whoever scheduled it that it is saved."""
     if done.series is not None:
-        said = [f"Saved: {words.rule(done.series)}.", *_listed(done.meetings, reader)]
+        said = [
+            f"Saved: {meetings.rule(done.series)}.",
+            *_listed(done.meetings, reader),
+        ]
     elif done.meetings:
         said = ["Saved.", *_listed(done.meetings, reader)]
     else:
@@ -127,7 +131,7 @@ def saved(done: Changed, *, reader: str | None = None) -> Post:
 
 def reshaped(done: Reshaping) -> Post:
     """Say to whoever changed a series what came of it."""
-    said = [f"Saved: {words.rule(done.series)}."]
+    said = [f"Saved: {meetings.rule(done.series)}."]
     if names := ", ".join(meeting.ref for meeting, _ in done.moved):
         said.append(f"Now at their new times: {names}.")
     if names := ", ".join(meeting.ref for meeting in done.kept):
@@ -144,11 +148,11 @@ def ended(done: Changed, *, reader: str | None = None) -> Post:
     return _post("The series ends. Cancelled:", *_listed(done.called_off, reader))
 
 
-def _listed(meetings: Sequence[Meeting], reader: str | None = None) -> list[str]:
+def _listed(found: Sequence[Meeting], reader: str | None = None) -> list[str]:
     """Return a line for each; ``reader`` is the zone of the one person who reads it."""
     return [
-        f"• *{each.ref}* {words.when(each, reader=reader, both='{1} ({0})')}"
-        for each in meetings
+        f"• *{each.ref}* {meetings.when(each, reader=reader, both='{1} ({0})')}"
+        for each in found
     ]
 
 
@@ -178,17 +182,14 @@ def reminder(found: Reminder) -> Post:
         lines = [f"*Reminder:* {name}", _when(meeting), *_where(meeting), *going]
     if found.note:
         lines.append(f":warning: {mrkdwn(found.note)}")
-    text = cut("\n".join(lines), SECTION_LIMIT)
-    return Post(text=text, blocks=[section(text), *blocks])
+    return Post.of(spoken(*lines, limit=SECTION_LIMIT), blocks)
 
 
 def agenda(found: Reminder, posted: Post) -> Post:
     """Let the agenda be the reminder: with the buttons to say whether one comes."""
-    blocks, text = [*posted.blocks], posted.text
-    if found.note:
-        note = f":warning: {mrkdwn(found.note)}"
-        text, blocks = f"{text}\n{note}", [*blocks, section(note)]
-    return Post(text=text, blocks=[*blocks, rsvps.buttons(found.meeting)])
+    note = found.note and f":warning: {mrkdwn(found.note)}"
+    blocks = blocks_of(posted.blocks, note, rsvps.buttons(found.meeting))
+    return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 
 def missing_minutes(found: MissingMinutes) -> Post:

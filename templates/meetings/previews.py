@@ -12,10 +12,10 @@ from bot.domain.meetings.views import Reshaping
 from bot.domain.registers.typed import Typed
 from bot.domain.zones import Moment, Shift, local_times, place_of
 from templates import forms, meetings
-from templates.documents.words import count, sentence_case
+from templates.documents.words import MONTHS, count, sentence_case
 from templates.documents.words import series as in_a_row
 from templates.meetings.form import Form
-from templates.messages import section
+from templates.messages import Content, section, spoken
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS
 
@@ -45,18 +45,19 @@ def schedule(about: Form, preview: Schedule) -> View:
 
 def reshaping(about: Form, preview: Reshaping) -> View:
     """Return what a change of a series comes to; *Back* leads to the form."""
-    blocks: list[Block] = [section(_STALE)] if preview.is_stale else []
-    blocks += _dates(preview.series, preview)
-    if said := "\n".join(_effects(preview)):
-        blocks.append(section(cut(said, _LIST)))
-    return _modal(RULE_PREVIEW, about, [*blocks, _ahead(about, preview.series)])
-
-
-def _modal(callback_id: str, about: Form, blocks: list[Block]) -> View:
-    meta = about.remembered(about.typed)
-    return forms.dialog(
-        callback_id, meta, blocks, title="Preview", submit="Save", close="Back"
+    return _modal(
+        RULE_PREVIEW,
+        about,
+        _STALE if preview.is_stale else "",
+        _dates(preview.series, preview),
+        spoken(*_effects(preview), limit=_LIST),
+        _ahead(about, preview.series),
     )
+
+
+def _modal(callback_id: str, about: Form, *blocks: Content) -> View:
+    meta = about.meta(about.typed)
+    return forms.modal(callback_id, meta, blocks, title="Preview", close="Back")
 
 
 def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Block]:
@@ -117,7 +118,7 @@ def _turn(one: Turn, people: Mapping[str, int]) -> str:
 
 
 def _left_out(one: Turn) -> str:
-    day, month = one.occurs_on, meetings.MONTHS[one.occurs_on.month - 1]
+    day, month = one.occurs_on, MONTHS[one.occurs_on.month - 1]
     if one.fate is Fate.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, this month has no such day."
     if one.fate is Fate.SKIPPED_MONTH:

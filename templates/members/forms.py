@@ -1,8 +1,8 @@
 """Forms about people: the welcome, their places, and the invitation of an external."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import dataclass, replace
+from typing import Annotated, Any
 
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
@@ -21,10 +21,10 @@ from bot.domain.registers.typed import ADDRESS_LIMIT
 from bot.domain.sigs import Person
 from templates import forms, labels, privacy
 from templates.documents.words import long_date
-from templates.forms import More
+from templates.forms import More, Remembered, Under
 from templates.growing import Growing
 from templates.members.messages import meetings_of
-from templates.messages import Post, paragraph, section
+from templates.messages import Content, Post, paragraph, section
 from templates.options import MOST, NOTHING, Words, option
 from templates.text import mrkdwn, size
 
@@ -34,23 +34,22 @@ INVITE = "members_invite_form"
 CLUSTER_FIND = "members_cluster_find"
 _TYPE = "Type a few letters of its name"
 _NONE = {"0": "No cluster"}
-_LETTERS = {"sig_id": "g", "user": "u", "team": "w", "zone": "z", "version": "v"}
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class About:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class About(Remembered):
+    """What a form is about.
 
     ``user`` and ``team`` are the account, where it is chosen; ``version`` is that of
     the place that was seen, 0 for none. ``asked`` is what a newcomer typed or pressed,
     to go on with afterwards: nothing, or empty where it was too long to be kept.
     """
 
-    sig_id: int
-    user: str | None = None
-    team: str | None = None
-    zone: str | None = None
-    version: int = 0
+    sig_id: Annotated[int, Under("g")]
+    user: Annotated[str | None, Under("u")] = None
+    team: Annotated[str | None, Under("w")] = None
+    zone: Annotated[str | None, Under("z")] = None
+    version: Annotated[int, Under("v")] = 0
     asked: Mapping[str, Any] | None = None
 
 
@@ -64,7 +63,7 @@ def who(about: About) -> View:
         hint="Somebody who is not in the group yet comes in that way.",
         required=True,
     )
-    return _modal(WHO, about, [person], title="Change a place", submit="Next")
+    return forms.modal(WHO, about, person, title="Change a place", submit="Next")
 
 
 def change(about: About, *, entry: Entry | None, clusters: Sequence[Cluster]) -> View:
@@ -86,7 +85,7 @@ def change(about: About, *, entry: Entry | None, clusters: Sequence[Cluster]) ->
             hint="Secretariat and observers speak for none.",
         ),
     ]
-    return _modal(CHANGE, about, blocks, title="Change a place", submit="Save")
+    return forms.modal(CHANGE, about, blocks, title="Change a place")
 
 
 def invite(about: About, form: InvitationForm) -> View:
@@ -146,7 +145,7 @@ def invite(about: About, form: InvitationForm) -> View:
     ]
     title = "Invitation" if entry else "Invite an external"
     submit = "Save" if entry else "Invite"
-    view = _modal(INVITE, about, blocks, title=title, submit=submit)
+    view = forms.modal(INVITE, about, blocks, title=title, submit=submit)
     return Growing(view, Terms)
 
 
@@ -204,14 +203,7 @@ def options(
 
 def read_about(view: Mapping[str, Any]) -> About:
     """Read what the view is about."""
-    return forms.read_as(About, _LETTERS | {"asked": "a"}, view)
-
-
-def _modal(
-    callback_id: str, about: About, blocks: Sequence[Block], *, title: str, submit: str
-) -> View:
-    meta = forms.written(about, _LETTERS)
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+    return replace(About.read(view), asked=forms.unpacked(view).get("a"))
 
 
 WELCOME = "members_welcome"
@@ -248,13 +240,13 @@ def view(
     name = mrkdwn(group)
     head = f"*Welcome to the group: {name}.*" if is_new else f"*{name}*"
     question = "" if clusters is None else "One question before you go on."
-    blocks: list[Block] = [section(f"{head} {question}")]
-    if clusters is not None:
-        blocks.append(ask_cluster(clusters))
-    if chairs is not None:
-        blocks.append(privacy.short(about.sig_id))
+    shown = (
+        f"{head} {question}",
+        None if clusters is None else ask_cluster(clusters),
+        None if chairs is None else privacy.short(about.sig_id),
+    )
     title = "Welcome" if is_new else "Before you go on"
-    return _remembering(WELCOME, about, blocks, title, "Join" if is_new else "Go on")
+    return _remembering(WELCOME, about, shown, title, "Join" if is_new else "Go on")
 
 
 def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
@@ -311,12 +303,12 @@ def come_in(cluster: Cluster | None, *, voter: str | None, has_proposed: bool) -
 
 
 def _remembering(
-    callback_id: str, about: About, blocks: Sequence[Block], title: str, submit: str
+    callback_id: str, about: About, blocks: Content, title: str, submit: str
 ) -> View:
     """Return a view; a command too long for what it can remember is dropped."""
     meta = forms.written(about, _REMEMBERED)
     if size(forms.packed(meta)) > _META_LIMIT:
         meta |= {"a": {}}
-    return forms.dialog(
+    return forms.modal(
         callback_id, meta, blocks, title=title, submit=submit, close="Not now"
     )

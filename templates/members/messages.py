@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.clusters import OrganisationKind
 from bot.domain.members import Card, Chairless, Entry, Guest, Member, News, Roster
@@ -10,7 +10,7 @@ from bot.domain.permissions import Role
 from bot.domain.sigs import Membership, ProposalState, Sig
 from templates import labels, pages
 from templates.documents.words import count, country, inside, long_date, look_up
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, button, paragraph, spoken
 from templates.registers import address
 from templates.text import cut, mrkdwn
 
@@ -85,7 +85,7 @@ def invited(about: Guest) -> Post:
     )
     if not place.may_submit:
         return paragraph(text)
-    value = str(sig.id)
+    value = sig.id
     share = button("Share a practice", SHARE, value, style="primary")
     mine = button("My practices", MINE, value)
     return paragraph(text, share, mine)
@@ -168,8 +168,7 @@ def _who(user_id: str | None) -> str:
     return f"<@{user_id}>" if user_id else "somebody"
 
 
-BEFORE = "members_page_before"
-AFTER = "members_page_after"
+BEFORE, AFTER = pages.turns("members")
 CHANGE = "members_change"
 CHANGE_ONE = "members_change_one"
 INVITE = "members_invite"
@@ -180,7 +179,6 @@ LEAVE = "members_leave"
 PAGE = 15
 _NAME = 110
 _KIND = 40
-_TEXT = 3500
 _KINDS = {str(each): each.word for each in OrganisationKind}
 # So many lines of the longest names fit into one section.
 _LINES = 8
@@ -201,13 +199,11 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
     if not entries:
         said = f"I find nobody for “{mrkdwn(only[:60])}”." if only else "Nobody yet."
         return paragraph(f"{said} Type `/sig members` for everybody.")
-    page = pages.page_of(entries, offset, PAGE)
-    many = count(len(entries), "person", "people") + pages.shown(
-        len(entries), offset, PAGE
-    )
+    page = pages.Page(entries, offset, PAGE)
+    many = count(page.total, "person", "people") + page.shown
     head = f"*{many}* in {mrkdwn(sig.name)}. More on one: `/sig members show @name`."
     groups: dict[str, list[str]] = {}
-    for entry in page:
+    for entry in page.entries:
         groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
     parts = [
         "\n".join(lines[start : start + _LINES])
@@ -215,9 +211,12 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         for lines in [[f"*{name}*", *found]]
         for start in range(0, len(lines), _LINES)
     ]
-    text = cut("\n".join((head, *parts)), _TEXT)
-    blocks = [section(head), *map(section, parts)]
-    return Post(text=text, blocks=[*blocks, *_buttons(roster, offset, only)])
+    buttons = page.buttons("members", lambda at: f"{at}:{only}")
+    if roster.may_manage:
+        buttons.append(button("Change a role or cluster", CHANGE, 0))
+    if roster.may_invite:
+        buttons.append(button("Invite an external", INVITE, 0))
+    return Post.of(head, parts, buttons, text=spoken(head, *parts))
 
 
 def card(shown: Card) -> Post:
@@ -352,21 +351,6 @@ def _terms(entry: Entry, kind: str = "") -> list[str]:
     ]
 
 
-def _buttons(roster: Roster, offset: int, only: str) -> list[Block]:
-    buttons = pages.turning(
-        (BEFORE, AFTER),
-        pages.start_of(len(roster.entries), offset, PAGE),
-        len(roster.entries),
-        value=lambda at: f"{at}:{only}",
-        size=PAGE,
-    )
-    if roster.may_manage:
-        buttons.append(button("Change a role or cluster", CHANGE, "0"))
-    if roster.may_invite:
-        buttons.append(button("Invite an external", INVITE, "0"))
-    return row(*buttons)
-
-
 def read_page(value: str) -> tuple[int, str]:
     """Read which page of which people a button is about."""
     offset, _, only = value.partition(":")
@@ -375,16 +359,8 @@ def read_page(value: str) -> tuple[int, str]:
 
 def _remove(entry: Entry) -> ButtonElement:
     """A button that asks first: on a phone it lies under the thumb."""
-    confirm = Sure(
-        title="Take them out?",
-        text=_CONSEQUENCES,
-        yes="Take out",
-        no="Cancel",
-        is_danger=True,
-    )
-    return button(
-        "Take out", REMOVE, str(entry.member.person.id), sure=confirm, style="danger"
-    )
+    sure = Sure("Take them out?", _CONSEQUENCES, "Take out", "Cancel", is_danger=True)
+    return button("Take out", REMOVE, entry.member.person.id, sure=sure, style="danger")
 
 
 def _name(member: Member) -> str:

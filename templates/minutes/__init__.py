@@ -1,6 +1,6 @@
 """Minutes in Slack: to read, in the channel once circulated, and their forms."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 from typing import Any, NamedTuple
 
@@ -24,7 +24,16 @@ from templates.documents.words import count, long_date
 from templates.files import NO_PERMISSION, NOT_MADE, Sending
 from templates.forms import About
 from templates.holding import MINUTES, name_of
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import (
+    Content,
+    Post,
+    Sure,
+    button,
+    paragraph,
+    row,
+    section,
+    some,
+)
 from templates.minutes.document import pieces
 from templates.text import cut, mrkdwn, plain
 
@@ -88,16 +97,13 @@ _PART = "part_"
 def card(record: Record, text: str, *, may_write: bool, may_approve: bool) -> Post:
     """Show the minutes to one person, with what that person can do."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
-    found = pieces(text, _PIECE)
-    blocks: list[Block] = [section(each) for each in (head, *found[:_SHOWN])]
-    if len(found) > _SHOWN:
-        blocks.append(section("_There is more: press Files to read all of it._"))
+    more = "_There is more: press Files to read all of it._"
+    shown: list[Content] = [some(pieces(text, _PIECE), _SHOWN, more)]
     for each in record.corrections[:5] if may_write else ():
-        blocks.append(section(f":pencil: *Proposed:* {mrkdwn(cut(each.text, _SHORT))}"))
-        blocks += row(button("Settled", SETTLE, str(each.id)))
+        shown.append(f":pencil: *Proposed:* {mrkdwn(cut(each.text, _SHORT))}")
+        shown += row(button("Settled", SETTLE, each.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
-    blocks += [*row(*buttons[:5]), *row(*buttons[5:])]
-    return Post(text=head, blocks=blocks)
+    return Post.of(head, shown, row(*buttons[:5]), buttons[5:])
 
 
 def _state(record: Record) -> str:
@@ -157,12 +163,10 @@ def public(shown: tuple[Record, int]) -> Post:
     lead = f"{title}\nPlease read them. {_state(record)}"
     body = "".join(each.body for each in record.versions if each.revision == revision)
     found = pieces(body, _PIECE)
-    said = [lead, *found[:_SHOWN]]
+    last = "_There is more: press Read them._" if len(found) > _SHOWN else ""
     if revision != record.revision:
-        said.append("_A newer text holds now: press Read them._")
-    elif len(found) > _SHOWN:
-        said.append("_There is more: press Read them._")
-    return Post(text=lead, blocks=[*map(section, said), *row(*_answers(record), read)])
+        last = "_A newer text holds now: press Read them._"
+    return Post.of(lead, found[:_SHOWN], last, _answers(record), read)
 
 
 def correction(answer: Answer) -> Post:
@@ -170,24 +174,22 @@ def correction(answer: Answer) -> Post:
     text = f"Somebody proposes a correction to the minutes of M-{answer.meeting}:"
     said = mrkdwn(answer.text)
     note = "Take it in with `/meeting minutes` in the group's channel."
-    blocks = [section(each) for each in (text, said, note)]
-    return Post(text=f"{text} {cut(said, _SHORT)}", blocks=blocks)
+    return Post.of(text, said, note, text=f"{text} {cut(said, _SHORT)}")
 
 
 def versions(record: Record) -> Post:
     """Show the texts there were, the newest first, each to be restored."""
-    text = f"*Versions of the minutes of {record.meeting.ref}*"
-    blocks: list[Block] = [section(text)]
+    meeting, shown = record.meeting, list[Content]()
     for each in record.versions[::-1][:_VERSIONS]:
         when = f", {long_date(each.made_at.date())}" if each.made_at else ""
         why = f": {mrkdwn(each.reason)}" if each.reason else ""
         size = f"{len(each.body)} characters"
-        line = f"*Version {each.revision}*{when}{why} ({size}, {each.sha256[:12]})"
-        blocks.append(section(line))
+        shown += [f"*Version {each.revision}*{when}{why} ({size}, {each.sha256[:12]})"]
         if record.approval is None and each.revision != record.revision:
-            value = f"{record.meeting.number}:{each.revision}"
-            blocks += row(button("Let it hold again", RESTORE, value))
-    return Post(text=text, blocks=blocks)
+            shown += [
+                button("Let it hold again", RESTORE, meeting.number, each.revision)
+            ]
+    return Post.of(f"*Versions of the minutes of {meeting.ref}*", shown)
 
 
 def saved(record: Record) -> Post:
@@ -290,14 +292,13 @@ def file_form(base: Base, lead: str = _WHOLE) -> View:
     label, endings = "The minutes as Markdown", ("md", "markdown", "txt")
     hint = "A .md file. Files gives you the present text."
     file = uploads.ask(FILE, label, endings, hint=hint, required=True)
-    return _form(FILE_FORM, base, [section(lead), file])
+    return _form(FILE_FORM, base, (lead, file))
 
 
-def _form(name: str, base: Base, blocks: Sequence[Block], reason: str = "") -> View:
+def _form(name: str, base: Base, blocks: Content, reason: str = "") -> View:
     meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
     why = forms.text("reason", "What did you change?", reason, limit=MAX_REASON)
-    title = f"Minutes of M-{base.number}"
-    return forms.dialog(name, meta, [*blocks, why], title=title, submit="Save")
+    return forms.modal(name, meta, blocks, why, title=f"Minutes of M-{base.number}")
 
 
 def read_base(view: Mapping[str, Any]) -> Base:
@@ -327,4 +328,4 @@ def correction_form(about: About, meeting: Meeting) -> View:
         "it; your name is not in the minutes.",
     )
     title = f"Minutes of {meeting.ref}"
-    return forms.modal(CORRECTION_FORM, about, [field], title=title, submit="Send")
+    return forms.modal(CORRECTION_FORM, about, field, title=title, submit="Send")

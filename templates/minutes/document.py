@@ -16,14 +16,8 @@ from bot.domain.zones import in_words
 from templates.documents.pages import render_html
 from templates.documents.words import long_date
 from templates.files import File
-from templates.holding import (
-    ITEM_STATES,
-    STATES,
-    kind_word,
-    packed,
-    quorum_line,
-    votes_line,
-)
+from templates.holding import ITEM_STATES, STATES, kind_word, quorum_line, votes_line
+from templates.messages import packed
 from templates.text import markdown_block, markdown_inline, mrkdwn, slug
 
 _LATE = "## Added after this text"

@@ -3,12 +3,13 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from bot.domain.polls import Board, Count, Poll, PollAnswer, PollState, Slot
 from bot.domain.polls.suggesting import unsocial
 from bot.domain.zones import place_of
 from templates import forms, pages
+from templates.documents import words
 from templates.meetings import length
 from templates.messages import (
     SECTION_LIMIT,
@@ -16,8 +17,8 @@ from templates.messages import (
     Sure,
     button,
     paragraph,
-    row,
     section,
+    spoken,
 )
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
@@ -116,7 +117,6 @@ def city(zone: str) -> str:
 
 
 FEATURE = "polls"
-_TEXT = 3500
 _PLACES = "Outside 9:00 to 17:00"
 _CLOSE = Sure(
     "Close the poll now?",
@@ -145,10 +145,9 @@ def card(board: Board) -> Post:
 
 
 def _shown(board: Board, buttons: Iterable[ButtonElement]) -> Post:
-    head = _head(board)
-    slots = [section(_about(board, count)) for count in board.tally.counts]
+    slots = [_about(board, count) for count in board.tally.counts]
     note = forms.note(f"{taking_part(board)} {RULE}")
-    return Post(text=head, blocks=[section(head), *slots, *row(*buttons), note])
+    return Post.of(_head(board), slots, buttons, note)
 
 
 def result(board: Board) -> Post:
@@ -163,11 +162,8 @@ def result(board: Board) -> Post:
         head += " All its times are over: ask for new ones with `/meeting poll`."
     else:
         head += " Choose a time, and the meeting is made and announced."
-    blocks: list[Block] = [section(head)]
-    blocks += [_choice(board, count) for count in board.tally.ranked]
-    blocks += row(*_buttons(board))
-    blocks.append(forms.note(f"{TIE_RULE} {RULE}"))
-    return Post(text=head, blocks=blocks)
+    slots = [_choice(board, count) for count in board.tally.ranked]
+    return Post.of(head, slots, _buttons(board), forms.note(f"{TIE_RULE} {RULE}"))
 
 
 def reminder(board: Board) -> Post:
@@ -214,17 +210,13 @@ def listing(polls: Sequence[Poll], *, sig_id: int, offset: int = 0) -> Post:
         return paragraph(
             "No polls yet. The chair asks for a date with `/meeting poll`."
         )
-    many = "1 poll" if len(polls) == 1 else f"{len(polls)} polls"
-    head = f"*{many}*{pages.shown(len(polls), offset)}"
-    blocks: list[Block] = [section(head)]
-    lines = []
-    for poll in pages.page_of(polls, offset):
+    page, lines, rows = pages.Page(polls, offset), [], []
+    head = f"*{words.count(page.total, 'poll')}*{page.shown}"
+    for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
         lines.append(f"{named(poll)}\n{poll.state.word}{until}")
-        shown = button("Show", SHOW, value(poll, sig_id))
-        blocks.append(section(lines[-1], shown))
-    blocks += pages.pager(FEATURE, len(polls), offset)
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+        rows.append(section(lines[-1], button("Show", SHOW, value(poll, sig_id))))
+    return Post.of(head, rows, page.buttons(FEATURE), text=spoken(head, *lines))
 
 
 def _head(board: Board) -> str:
@@ -306,5 +298,4 @@ def _answer(board: Board) -> Iterator[ButtonElement]:
 
 def _with_buttons(text: str, board: Board) -> Post:
     shown = button("Show the poll", SHOW, value(board.poll, board.sig_id))
-    blocks = [section(text), *row(*_answer(board), shown)]
-    return Post(text=cut(text, _TEXT), blocks=blocks)
+    return Post.of(text, _answer(board), shown, text=spoken(text))

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Annotated, Any
 from zoneinfo import ZoneInfo
 
 from slack_sdk.models.blocks import Block
@@ -12,6 +12,7 @@ from bot.domain.polls import Poll, PollAnswer, Sheet
 from bot.domain.polls.drafting import DURATIONS, MOST_SLOTS, TITLE_LIMIT, Draft
 from bot.domain.registers.typed import ADDRESS_LIMIT, Typed, Values
 from templates import forms, polls
+from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.meetings import length
 from templates.messages import button, row, section
@@ -29,32 +30,23 @@ _MOVED = (
     ":warning: The time zone of this poll was corrected while you answered. Your "
     "answers are below, not saved yet: look at the times again, then press *Save*."
 )
-_LETTERS = {
-    "sig_id": "g",
-    "nonce": "n",
-    "poll_id": "i",
-    "version": "v",
-    "zone": "z",
-    "shown": "s",
-    "generation": "k",
-}
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
+    """What a form is about.
 
     ``nonce`` makes a repeated submission the same poll, ``zone`` is the one in which
     times were shown, ``shown`` and ``generation`` belong to the fields for times.
     """
 
-    sig_id: int = 0
-    nonce: str = ""
-    poll_id: int = 0
-    version: int = 1
-    zone: str = ""
-    shown: int = 0
-    generation: int = 0
+    sig_id: Annotated[int, Under("g")] = 0
+    nonce: Annotated[str, Under("n")] = ""
+    poll_id: Annotated[int, Under("i")] = 0
+    version: Annotated[int, Under("v")] = 1
+    zone: Annotated[str, Under("z")] = ""
+    shown: Annotated[int, Under("s")] = 0
+    generation: Annotated[int, Under("k")] = 0
 
 
 def read(view: Mapping[str, Any]) -> tuple[Form, Values]:
@@ -62,7 +54,7 @@ def read(view: Mapping[str, Any]) -> tuple[Form, Values]:
     values = forms.read_typed(view)
     for number, time in enumerate(values.pop(_TIMES, ()), start=1):
         values[f"day_{number}"], values[f"time_{number}"] = time.split("T")
-    return forms.read_as(Form, _LETTERS, view), values
+    return Form.read(view), values
 
 
 def read_answers(values: Values) -> Mapping[int, str]:
@@ -118,7 +110,7 @@ def ballot(about: Form, sheet: Sheet) -> View:
         asked = forms.radios(name, label, answers, sheet.answers.get(slot.id))
         blocks += [section(polls.when(slot)), asked]
     blocks.append(forms.note(polls.RULE))
-    return _modal(BALLOT, about, blocks, poll.ref)
+    return forms.modal(BALLOT, about, blocks, title=poll.ref)
 
 
 def deadline(about: Form, poll: Poll) -> View:
@@ -130,19 +122,17 @@ def deadline(about: Form, poll: Poll) -> View:
         *_deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(f"What the clocks show in {city}. A closed poll opens again."),
     ]
-    return _modal(NEW_DEADLINE, about, blocks, "Deadline")
+    return forms.modal(NEW_DEADLINE, about, blocks, title="Deadline")
 
 
 def zone(about: Form, poll: Poll) -> View:
     """Return the form for another zone of all times."""
-    blocks = [
-        section(
-            f"{polls.named(poll)}: the times keep what the clocks show, in another "
-            "zone. Answers are kept, and those who answered are told."
-        ),
-        form.zone(poll.zone, hint="Type the name of a large city."),
-    ]
-    return _modal(NEW_ZONE, about, blocks, "Time zone")
+    said = (
+        f"{polls.named(poll)}: the times keep what the clocks show, in another "
+        "zone. Answers are kept, and those who answered are told."
+    )
+    asks = form.zone(poll.zone, hint="Type the name of a large city.")
+    return forms.modal(NEW_ZONE, about, said, asks, title="Time zone")
 
 
 def _details(draft: Draft) -> list[Block]:
@@ -191,11 +181,7 @@ def _fairness(draft: Draft) -> Block:
 
 
 def _asking(about: Form, blocks: list[Block]) -> View:
-    return Growing(_modal(NEW, about, blocks, "Ask for a date", "Ask the group"), Poll)
-
-
-def _modal(
-    callback_id: str, about: Form, blocks: list[Block], title: str, submit: str = "Save"
-) -> View:
-    meta = forms.written(about, _LETTERS)
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+    view = forms.modal(
+        NEW, about, blocks, title="Ask for a date", submit="Ask the group"
+    )
+    return Growing(view, Poll)

@@ -9,7 +9,7 @@ from slack_sdk.models.views import View
 from bot.domain.practices import LIMITS, Practice
 from bot.domain.rich_text import Document, readable
 from templates import forms, messages, uploads
-from templates.messages import row, section
+from templates.messages import row, section, showing
 from templates.practices import buttons
 from templates.practices.buttons import button
 from templates.practices.form import Form, modal
@@ -109,17 +109,12 @@ def saved(draft_title: str, number: int | None = None) -> View:
     if number:
         resume = f"type `/practice edit P-{number}`"
     text = f"{name} is saved. Go on whenever you like: {resume}. Only you can see it."
-    return last("Saved", text)
+    return showing("Saved", text)
 
 
 def discarded() -> View:
     """Return the last view of a draft that was thrown away."""
-    return last("Discarded", "The draft is gone. Nobody else has seen it.")
-
-
-def last(title: str, text: str) -> View:
-    """Return a view that only says something."""
-    return View(type="modal", title=title, close="Close", blocks=[section(text)])
+    return showing("Discarded", "The draft is gone. Nobody else has seen it.")
 
 
 def _row(practice: Practice) -> SectionBlock:
@@ -146,8 +141,10 @@ def reject_form(practice: Practice, *, reason: str = "") -> View:
         hint="Say it kindly, and what would make the difference.",
         required=True,
     )
-    meta, blocks = {"g": practice.sig_id, "i": practice.id}, [section(note), asks]
-    return forms.dialog(REJECT_FORM, meta, blocks, title=title, submit="Do not accept")
+    meta = {"g": practice.sig_id, "i": practice.id}
+    return forms.modal(
+        REJECT_FORM, meta, note, asks, title=title, submit="Do not accept"
+    )
 
 
 def supersede_form(practice: Practice, *, newer: str = "") -> View:
@@ -166,4 +163,4 @@ def supersede_form(practice: Practice, *, newer: str = "") -> View:
     )
     title = f"Replace {practice.ref}"
     meta, blocks = {"g": practice.sig_id, "i": practice.id}, [section(note), asks]
-    return forms.dialog(SUPERSEDE_FORM, meta, blocks, title=title, submit="Replace it")
+    return forms.modal(SUPERSEDE_FORM, meta, blocks, title=title, submit="Replace it")

@@ -68,8 +68,9 @@ def accept(practice: Practice) -> ButtonElement:
 
 def compare(practice: Practice) -> ButtonElement:
     """Return the button that shows what changed."""
-    value = f"{practice.id}::{practice.sig_id}"
-    return messages.button("Show what changed", COMPARE, value)
+    return messages.button(
+        "Show what changed", COMPARE, practice.id, "", practice.sig_id
+    )
 
 
 def withdraw(practice: Practice) -> ButtonElement:

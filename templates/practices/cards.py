@@ -2,7 +2,7 @@
 
 from collections.abc import Collection, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
@@ -23,7 +23,7 @@ from templates import labels
 from templates.documents.words import partial_date
 from templates.forms import note
 from templates.matching.asking import on_practice
-from templates.messages import Post, paragraph, row, section
+from templates.messages import Content, Post, paragraph, section, showing, some, spoken
 from templates.practices import buttons, words
 from templates.practices.buttons import button
 from templates.text import cut, mrkdwn
@@ -84,28 +84,28 @@ def card(
     """
     content = practice.content
     said = [(name, mrkdwn(text)) for name, text, _ in words.parts_of(content)]
-    parts = [section(f"*{name}*\n{cut(text, _PART)}") for name, text in said]
-    actions = row(*_actions(practice, possible))
-    wishes = [section(on_practice(offers))] if offers else []
-    rests = [section(_resting(advice))] if advice else []
-    blocks = [*_head(practice), *parts, *wishes, *rests, *actions]
     # Screen readers read nothing of it but its text.
     lines = [f"{practice.ref} {mrkdwn(content.title)}", _meta(practice)]
     lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in said)]
-    return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks)
+    return Post.of(
+        *_head(practice),
+        [f"*{name}*\n{cut(text, _PART)}" for name, text in said],
+        on_practice(offers) if offers else "",
+        _resting(advice) if advice else "",
+        _actions(practice, possible),
+        text=spoken(*lines, limit=_TEXT),
+    )
 
 
 def _resting(advice: Sequence[Recommendation]) -> str:
     """List the recommendations that rest on a practice, one line each."""
     lines = [
         f"• {each.ref} {cut(mrkdwn(each.title), _TITLE)} ({each.status})"
-        for each in advice[:_RESTING]
+        for each in advice
     ]
-    if len(advice) > _RESTING:
-        lines.append(f"… and {len(advice) - _RESTING} more")
     how = f"`/whitepaper recommend {advice[0].ref}` shows it"
     head = f"*Recommendations that rest on it* ({how})"
-    return "\n".join((head, *lines))
+    return "\n".join((head, *some(lines, _RESTING, "… and {} more")))
 
 
 def _actions(
@@ -134,14 +134,13 @@ def reading_view(
     practice: Practice, *, version: int | None = None, offers: Sequence[Offer] = ()
 ) -> View:
     """Show one practice in full as a modal without inputs."""
-    blocks = _head(practice)
-    if version is not None:
-        blocks.insert(0, section(f"_This is version {version}._"))
-    for part in words.parts_of(practice.content):
-        blocks += part.blocks()
-    if offers:
-        blocks.append(section(on_practice(offers)))
-    return View(type="modal", title=practice.ref, close="Close", blocks=blocks)
+    return showing(
+        practice.ref,
+        "" if version is None else f"_This is version {version}._",
+        _head(practice),
+        [part.blocks() for part in words.parts_of(practice.content)],
+        on_practice(offers) if offers else "",
+    )
 
 
 def mine(practices: Sequence[Practice]) -> Post:
@@ -156,16 +155,14 @@ def mine(practices: Sequence[Practice]) -> Post:
     for each in practices[:_ROWS]:
         said = f"*{each.ref}* {words.title(each, _TITLE)} — {each.status.word}"
         rows.append(section(said, buttons.opening(each)))
-    text = cut("\n".join((head, *lines)), _TEXT)
-    return Post(text=text, blocks=[section(f"*{head}*"), *rows])
+    return Post.of(f"*{head}*", rows, text=spoken(head, *lines, limit=_TEXT))
 
 
-def _head(practice: Practice) -> list[Block]:
+def _head(practice: Practice) -> tuple[str, Content, Content]:
     content = practice.content
     title = f"*{practice.ref} {mrkdwn(content.title)}*\n{mrkdwn(content.summary)}"
     is_idea = practice.status is PracticeStatus.IDEA
-    lacking = [note(_lacking(practice))] if is_idea else []
-    return [section(title), note(_meta(practice)), *lacking]
+    return title, note(_meta(practice)), note(_lacking(practice)) if is_idea else None
 
 
 def _lacking(practice: Practice) -> str:

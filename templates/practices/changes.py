@@ -17,7 +17,7 @@ from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.texts import Piece, PieceKind, differences
 from templates import forms, pages
 from templates.forms import note
-from templates.messages import row, section
+from templates.messages import row, section, showing
 from templates.practices import buttons, words
 from templates.text import cut
 
@@ -61,21 +61,12 @@ def compare_view(
         new = words.value(practice.content, name, themes)
         blocks.append(_field(words.field(name), old, new))
     both = {FIRST: replace(practice, revision=first), SECOND: practice}
-    blocks += row(
-        *(
-            buttons.button(f"Read version {e.revision}", key, e)
-            for key, e in both.items()
-        )
-    )
+    read = (buttons.button(f"Read version {e.revision}", k, e) for k, e in both.items())
     turning = pages.turning((BEFORE, AFTER), offset, len(fields), size=PAGE)
-    meta = {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}
-    return View(
-        type="modal",
-        title=f"{practice.ref}: changes",
-        close="Close",
-        private_metadata=forms.packed(meta),
-        blocks=[*blocks, *row(*turning)],
+    meta = forms.packed(
+        {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}
     )
+    return showing(f"{practice.ref}: changes", blocks, row(*read), turning, meta=meta)
 
 
 def read_words(typed: str) -> tuple[str, int | None]:

@@ -5,15 +5,9 @@ What is typed into the small form of an idea is read here too: the same goes on.
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Annotated, Any
 
-from slack_sdk.models.blocks import (
-    Block,
-    InputBlock,
-    MarkdownTextObject,
-    SectionBlock,
-    StaticSelectElement,
-)
+from slack_sdk.models.blocks import Block, InputBlock, StaticSelectElement
 from slack_sdk.models.blocks.block_elements import InteractiveElement
 from slack_sdk.models.views import View
 
@@ -30,7 +24,7 @@ from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIE
 from bot.domain.rich_text import Document, from_slack
 from bot.domain.rich_text.blocks import Names
 from templates import forms
-from templates.forms import note
+from templates.forms import Remembered, Under, note
 from templates.messages import Sure, button, row, section
 from templates.options import MOST, option
 from templates.practices import buttons, fields, words
@@ -69,17 +63,6 @@ _DETAILS_NOTE = (
 )
 # The author's word, one letter each: it travels with the form from step to step.
 _TICKS = {"r": "has_rights", "p": "may_publish", "n": "names_no_patient"}
-_LETTERS = {
-    "nonce": "n",
-    "sig_id": "g",
-    "practice_id": "i",
-    "number": "p",
-    "revision": "r",
-    "turn": "t",
-    "team": "e",
-    "zone": "z",
-    "call_id": "l",
-}
 _ASKED = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
 RESUME = "practice_resume"
 _LISTED = 1200
@@ -98,9 +81,9 @@ _WARNED = (
 )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
+    """What a form is about.
 
     ``nonce`` makes a repeated submission the same practice; ``practice_id`` and
     ``number`` are set when a submitted practice is edited, ``revision`` is the text
@@ -111,17 +94,17 @@ class Form:
     ``call_id`` is the call for which it is shared.
     """
 
-    nonce: str = ""
-    sig_id: int | None = None
-    practice_id: int | None = None
-    number: int | None = None
-    revision: int = 1
+    nonce: Annotated[str, Under("n")] = ""
+    sig_id: Annotated[int | None, Under("g")] = None
+    practice_id: Annotated[int | None, Under("i")] = None
+    number: Annotated[int | None, Under("p")] = None
+    revision: Annotated[int, Under("r")] = 1
     confirmed: frozenset[str] = frozenset()
     declared: Declaration | None = None
-    turn: int = 0
-    team: str | None = None
-    zone: str | None = None
-    call_id: int | None = None
+    turn: Annotated[int, Under("t")] = 0
+    team: Annotated[str | None, Under("e")] = None
+    zone: Annotated[str | None, Under("z")] = None
+    call_id: Annotated[int | None, Under("l")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -209,7 +192,7 @@ def opened(form: Form, content: PracticeContent, choices: Choices) -> View:
 
 def read_form(view: Mapping[str, Any]) -> Form:
     """Read what the view is about, and what was ticked in a step before."""
-    meta, about = forms.unpacked(view), forms.read_as(Form, _LETTERS, view)
+    meta, about = forms.unpacked(view), Form.read(view)
     declared = None
     if "d" in meta:
         ticks = {tick: sign in meta["d"] for sign, tick in _TICKS.items()}
@@ -262,11 +245,11 @@ def modal(
             element = block.element if isinstance(block, InputBlock) else None
             if isinstance(element, InteractiveElement):
                 element.action_id = f"{forms.VALUE}{form.turn}"
-    meta = forms.written(form, _LETTERS) | {"w": sorted(form.confirmed)}
+    meta = form.meta() | {"w": sorted(form.confirmed)}
     if form.declared is not None:
         given = (sign for sign, tick in _TICKS.items() if getattr(form.declared, tick))
         meta |= {"d": "".join(given), "a": form.declared.printed_name}
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)
 
 
 def _on_top(form: Form, choices: Choices) -> list[Block]:
@@ -306,5 +289,4 @@ def offer_drafts(unfinished: Sequence[Practice]) -> list[Block]:
         action_id=RESUME, placeholder="Go on with…", options=options
     )
     text = f"*You have {many}.* Go on with one, or begin something new below."
-    said = MarkdownTextObject(text=text, verbatim=True)
-    return [SectionBlock(block_id="drafts", text=said, accessory=menu)]
+    return [section(text, menu, block_id="drafts")]

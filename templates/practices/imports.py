@@ -15,10 +15,18 @@ from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads
 from templates.files import Sending
-from templates.messages import Post, button, paragraph, read_value, row, section
+from templates.messages import (
+    Post,
+    button,
+    paragraph,
+    read_value,
+    section,
+    showing,
+    some,
+    spoken,
+)
 from templates.options import MOST
 from templates.practices import buttons, fields, words
-from templates.practices.asides import last
 from templates.text import cut, mrkdwn
 
 IMPORT = "practice_import"
@@ -70,15 +78,15 @@ def view(sig_id: int) -> View:
         f"Word, Excel, or a .md or .csv file of up to {kilobytes} kB. Nothing is saved "
         "before you have seen what is in it."
     )
-    blocks = [
-        section(_HOW),
-        *row(send),
+    return forms.modal(
+        IMPORT,
+        {"g": sig_id},
+        _HOW,
+        send,
         uploads.ask(FILE, "The form, filled in, or any table", _ENDINGS, hint=hint),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
-    ]
-    meta = {"g": sig_id}
-    return forms.dialog(
-        IMPORT, meta, blocks, title="Practice from outside", submit="Read it"
+        title="Practice from outside",
+        submit="Read it",
     )
 
 
@@ -127,8 +135,7 @@ def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
     lines = [f"• {words.title(each, _TITLE)}" for each in practices]
     go_on = partial(buttons.button, "Continue", buttons.CONTINUE)
     rows = [section(words.title(each, _TITLE), go_on(each)) for each in practices]
-    text = cut("\n".join((head, *lines)), _SHOWN)
-    return Post(text=text, blocks=[section(head), *rows])
+    return Post.of(head, rows, text=spoken(head, *lines, limit=_SHOWN))
 
 
 def for_sponsor(practice: Practice) -> Post:
@@ -180,9 +187,8 @@ def counted(reading: Reading) -> str:
 
 
 def _problems(reading: Reading) -> list[str]:
-    shown = [f"• {mrkdwn(str(each))}" for each in reading.problems[:_PROBLEMS]]
-    more = len(reading.problems) - len(shown)
-    return [*shown, f"… and {more} more."] if more > 0 else shown
+    lines = [f"• {mrkdwn(str(each))}" for each in reading.problems]
+    return some(lines, _PROBLEMS, "… and {} more.")
 
 
 def _line(each: Outside) -> str:
@@ -216,12 +222,12 @@ class Asked:
 
 def saving() -> View:
     """Show that the message is being read: Slack's three seconds are short."""
-    return last("Save as practice", "Saving the message as your draft…")
+    return showing("Save as practice", "Saving the message as your draft…")
 
 
 def not_saved(sentence: str) -> View:
     """Say why there is no draft."""
-    return last("Save as practice", f":warning: {mrkdwn(sentence)}")
+    return showing("Save as practice", f":warning: {mrkdwn(sentence)}")
 
 
 def which_group(
@@ -244,7 +250,7 @@ def which_group(
             block.optional = True
             blocks.append(block)
     meta = {"n": nonce, "l": links}
-    return forms.dialog(WHICH, meta, blocks, title="Propose a practice", submit="Go on")
+    return forms.modal(WHICH, meta, blocks, title="Propose a practice", submit="Go on")
 
 
 def read_asked(view: Mapping[str, Any]) -> Asked:

@@ -17,12 +17,11 @@ from bot.domain.text import normalise, normalise_line
 from templates import pages
 from templates.help import nearest
 from templates.labels import country
-from templates.messages import Post, button, paragraph, read_value, row, section
+from templates.messages import Post, button, paragraph, read_value, section, spoken
 from templates.practices import buttons, words
 from templates.text import cut, mrkdwn
 
-BEFORE = "practice_page_before"
-AFTER = "practice_page_after"
+BEFORE, AFTER = pages.turns("practice")
 _TITLE = 300
 _THEMES = 200
 _TEXT = 4000
@@ -61,19 +60,16 @@ def listing(
     if not practices:
         rest = f" `/practice list` shows all {total} that you can read." * bool(total)
         return paragraph(f"*0 practices*: {asked}.{rest}")
-    page = pages.page_of(practices, offset)
+    page = pages.Page(practices, offset)
     among = f" of {total}: {asked}" if asked else ""
-    head = f"*{words.many(count)}*{among}{pages.shown(count, offset)}."
-    turning = pages.turning(
-        (BEFORE, AFTER),
-        pages.start_of(count, offset),
-        count,
-        value=lambda at: json.dumps({"f": filters.text, "o": at}, ensure_ascii=False),
+    head = f"*{words.many(count)}*{among}{page.shown}."
+    rows = [_row(each, themes) for each in page.entries]
+    turning = page.buttons(
+        "practice",
+        lambda at: json.dumps({"f": filters.text, "o": at}, ensure_ascii=False),
     )
-    return Post(
-        text=cut("\n".join((head, *map(_line, page))), _TEXT),
-        blocks=[section(head), *(_row(each, themes) for each in page), *row(*turning)],
-    )
+    text = spoken(head, *map(_line, page.entries), limit=_TEXT)
+    return Post.of(head, rows, turning, text=text)
 
 
 def read_place(value: str) -> tuple[str, int]:
@@ -136,8 +132,7 @@ def found(page: Found) -> Post:
     lines = (f"*{e.practice.ref}* {_title(e.practice)}" for e in page.hits)
     actions, value = (FOUND_BEFORE, FOUND_AFTER), partial(_kept, page.query.text)
     turning = pages.turning(actions, page.offset, page.total, value=value, size=PAGE)
-    blocks = [section(head), *rows, *row(*turning)]
-    return Post(text="\n".join((head, *lines)), blocks=blocks)
+    return Post.of(head, rows, turning, text="\n".join((head, *lines)))
 
 
 def _not_found(typed: str) -> Post:

@@ -122,7 +122,7 @@ def shared(
         buttons.withdraw(practice),
     ]
     if asks_cluster:
-        action, value = messages.CHOOSE_CLUSTER, str(practice.sig_id)
+        action, value = messages.CHOOSE_CLUSTER, practice.sig_id
         found.insert(0, button("Add my cluster", action, value))
     return paragraph(f"{greeting}\n{text}".strip(), *found)
 

@@ -13,7 +13,7 @@ from templates import forms
 from templates.documents.words import count
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, blocks_of, button, paragraph, section
 from templates.privacy import words
 from templates.privacy.words import Parts
 from templates.text import mrkdwn
@@ -82,7 +82,7 @@ def choices_form(about: About, found: Choices) -> View:
         forms.note(f"{words.ELSEWHERE} E-mails: `/sig mail`. Texts: `/practice mine`."),
     ]
     meta = {"c": about.channel, "g": about.record_id, "offered": [*offered]}
-    return forms.dialog(CHOOSE, meta, blocks, title="Correct and choose", submit="Save")
+    return forms.modal(CHOOSE, meta, blocks, title="Correct and choose")
 
 
 def read_choices(view: Mapping[str, Any]) -> Mapping[Consent, bool]:
@@ -104,7 +104,7 @@ def other_form(about: About, people: Sequence[Person]) -> View:
         forms.text("names", "Other spellings", None, limit=200, hint=hint),
     ]
     meta = {"c": about.channel, "g": about.record_id}
-    return forms.dialog(OTHER, meta, blocks, title="Delete somebody", submit="Preview")
+    return forms.modal(OTHER, meta, blocks, title="Delete somebody", submit="Preview")
 
 
 def preview(parts: Parts, sig_id: int, person: Person, names: Sequence[str]) -> Post:
@@ -126,4 +126,4 @@ def swept(total: int) -> Post:
 def _post(parts: Parts, *buttons: ButtonElement, last: str = "") -> Post:
     said = [f"*{head}:* {mrkdwn(text)}" for head, text in parts.items()]
     said += [last] if last else []
-    return Post(text="\n".join(said), blocks=[*map(section, said), *row(*buttons)])
+    return Post(text="\n".join(said), blocks=blocks_of(said, buttons))

@@ -10,7 +10,7 @@ from templates import pages
 from templates.documents import words
 from templates.documents.words import count
 from templates.forms import packed
-from templates.messages import Post, Sure, button, paragraph, read_value, row, section
+from templates.messages import Post, Sure, button, paragraph, read_value, row, spoken
 from templates.recommendations.forms import LINE, TEXT, changed, gist, heading
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
@@ -45,25 +45,24 @@ def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
         return paragraph(
             "There is no recommendation yet. Propose one: `/whitepaper recommend`"
         )
-    many = count(len(found), "recommendation")
-    head = f"*{many}*{pages.shown(len(found), offset)}"
-    page = pages.page_of(found, offset)
-    rows = [pages.row(_line(e), SHOW, e.proposed.recommendation.number) for e in page]
-    blocks = [section(head), *rows, *pages.pager(FEATURE, len(found), offset)]
-    return Post(text=cut("\n".join((head, *map(_line, page))), TEXT), blocks=blocks)
+    page = pages.Page(found, offset)
+    head = f"*{count(page.total, 'recommendation')}*{page.shown}"
+    lines = {each.proposed.recommendation.number: _line(each) for each in page.entries}
+    rows = [pages.row(line, SHOW, number) for number, line in lines.items()]
+    text = spoken(head, *lines.values(), limit=TEXT)
+    return Post.of(head, rows, page.buttons(FEATURE), text=text)
 
 
 def card(found: Standing) -> Post:
     """Show one recommendation with what it rests on, and what the reader can do."""
-    proposed = found.proposed
-    head = heading(proposed)
-    blocks: list[Block] = [section("\n".join([head, *_facts(found)]))]
-    if proposed.round is not None:
-        blocks.append(section("\n".join(_voices(found))))
-    if found.may_answer:
-        blocks += _answers(proposed)
-    blocks += row(*_steps(found))
-    return Post(text=head, blocks=blocks)
+    proposed, head = found.proposed, heading(found.proposed)
+    return Post.of(
+        "\n".join([head, *_facts(found)]),
+        "\n".join(_voices(found)) if proposed.round else "",
+        _answers(proposed) if found.may_answer else None,
+        _steps(found),
+        text=head,
+    )
 
 
 def question(found: Standing) -> Post:
@@ -71,7 +70,7 @@ def question(found: Standing) -> Post:
     proposed = found.proposed
     head = f"*What does your cluster say?* {heading(proposed)}"
     lines = [head, *gist(proposed), _until(found), _RULES]
-    return Post(text=head, blocks=[section("\n".join(lines)), *_answers(proposed)])
+    return Post.of("\n".join(lines), _answers(proposed), text=head)
 
 
 def reminder(found: Standing) -> Post:
@@ -79,7 +78,7 @@ def reminder(found: Standing) -> Post:
     head = f"*Two days left:* {heading(found.proposed)}"
     said = count(len(found.tally.said), "cluster")
     text = f"{head}\n{said} answered so far. {_until(found)} {_RULES}"
-    return Post(text=head, blocks=[section(text), *_answers(found.proposed)])
+    return Post.of(text, _answers(found.proposed), text=head)
 
 
 def ended(found: Standing) -> Post:
@@ -121,7 +120,7 @@ def answered(found: Outcome) -> Post:
     now, mine = found.standing, found.standing.mine
     if not found.is_done:
         text = f":warning: {changed(found, since='you were asked')} {_ANEW}"
-        return Post(text=text, blocks=[section(text), *card(now).blocks])
+        return Post.of(text, card(now).blocks)
     said = _SAID[mine.stance] if mine else "said nothing"
     name = mrkdwn(now.names.get(mine.cluster, "Your cluster")) if mine else ""
     text = f"Noted: {name} {said} ({now.proposed.ref}). {_until(now)}"
@@ -135,7 +134,7 @@ def proposed(found: Standing) -> Post:
         after = "Ask the clusters when its words are ready."
     else:
         after = "The chair asks the clusters about it when its words are ready."
-    return Post(text=head, blocks=[section(f"{head} {after}"), *card(found).blocks])
+    return Post.of(f"{head} {after}", card(found).blocks, text=head)
 
 
 def open_button(proposed: Proposed) -> ButtonElement:

@@ -1,6 +1,5 @@
 """The forms about a recommendation: its words, a round, an objection, a ruling."""
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
@@ -108,8 +107,9 @@ def words_form(
         ),
         fields.ask(FIELDS["horizon"], given.horizon, words=words.HORIZONS),
     ]
-    view = forms.modal(WORDS, about, blocks, title="Recommendation", submit="Save")
-    return Growing(_remembering(view, sig_id, proposed), Recommendation)
+    meta = _meta(about, sig_id, proposed)
+    view = forms.modal(WORDS, meta, blocks, title="Recommendation")
+    return Growing(view, Recommendation)
 
 
 def words_again(view: Mapping[str, Any], found: Outcome) -> dict[str, Any]:
@@ -158,8 +158,8 @@ def step_form(
             blocks.append(
                 forms.text("other", label, other, limit=20, hint="R-4", required=True)
             )
-    view = forms.modal(name, about, blocks, title=title, submit=submit)
-    return _remembering(view, proposed.sig_id, proposed)
+    meta = _meta(about, proposed.sig_id, proposed)
+    return forms.modal(name, meta, blocks, title=title, submit=submit)
 
 
 def _reason(label: str, form: Typed) -> Block:
@@ -174,10 +174,6 @@ def read_seen(view: Mapping[str, Any]) -> str:
     return str(forms.unpacked(view).get("m") or "")
 
 
-def _remembering(view: View, sig_id: int, proposed: Proposed | None = None) -> View:
+def _meta(about: About, sig_id: int, proposed: Proposed | None) -> dict[str, Any]:
     """Let a form remember its group, and what somebody reads while they fill it in."""
-    kept = json.loads(view.private_metadata or "{}") | {"g": sig_id}
-    if proposed is not None:
-        kept["m"] = mark(proposed)
-    view.private_metadata = forms.packed(kept)
-    return view
+    return about.meta() | {"g": sig_id} | ({"m": mark(proposed)} if proposed else {})

@@ -1,9 +1,9 @@
 """The set-up form: its steps in one modal, and each of them alone as settings."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any
+from typing import Annotated, Any
 
 from slack_sdk.models.blocks import (
     Block,
@@ -30,7 +30,8 @@ from bot.domain.setup import (
 from bot.domain.sigs import USUAL_CLUSTERS
 from templates import fields, forms, labels
 from templates.documents.words import long_date
-from templates.messages import button, row, section
+from templates.forms import Remembered, Under
+from templates.messages import Content, button, row, section
 from templates.options import COUNTRIES_BY_CONTINENT, LANGUAGES_BY_PLACE, Groups, option
 from templates.text import mrkdwn, size
 
@@ -210,8 +211,8 @@ def _times(said: Mapping[str, str], holidays: Iterable[str]) -> str:
     )
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
     """One step of a form; ``step`` counts from 1.
 
     ``typed`` is what was typed in all steps of the wizard, or in this one of the
@@ -219,11 +220,11 @@ class Form:
     workspace.
     """
 
-    channel: str
+    channel: Annotated[str, Under("c")] = ""
     step: int = 1
     typed: Typed = field(default_factory=dict)
-    version: int | None = None
-    is_shared: bool = False
+    version: Annotated[int | None, Under("v")] = None
+    is_shared: Annotated[bool, Under("s")] = False
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -262,32 +263,19 @@ def wizard(form: Form) -> View:
 
 def settings(form: Form, *, warning: str = "") -> View:
     """Return a step alone, to change what is saved; the warning stands on top."""
-    blocks: list[Block] = [section(warning)] if warning else []
-    blocks += asking(form.fields, form.typed, is_new=False)
-    blocks += row(button("Back", OVERVIEW), block_id="back")
-    return _modal(
-        SETTINGS[form.step - 1],
-        replace(form, typed={}),
-        blocks,
-        title="Settings",
-        submit="Save",
-    )
+    asks = asking(form.fields, form.typed, is_new=False)
+    shown = warning, asks, row(button("Back", OVERVIEW), block_id="back")
+    name, alone = SETTINGS[form.step - 1], replace(form, typed={})
+    return _modal(name, alone, shown, title="Settings", submit="Save")
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
     """Read a form with what was typed in this step and, in the wizard, before it."""
-    meta = forms.unpacked(view)
     callback_id = str(view.get("callback_id"))
     known = WIZARD if callback_id in WIZARD else SETTINGS
     step = known.index(callback_id) + 1 if callback_id in known else 1
-    typed = _tuples(forms.read_typed(view))
-    return Form(
-        channel=str(meta.get("c")),
-        step=step,
-        typed=_tuples(meta.get("t") or {}) | typed,
-        version=meta.get("v"),
-        is_shared=bool(meta.get("s")),
-    )
+    typed = (forms.unpacked(view).get("t") or {}) | forms.read_typed(view)
+    return replace(Form.read(view), step=step, typed=_tuples(typed))
 
 
 def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
@@ -298,18 +286,13 @@ def _tuples(typed: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
 
 
 def _modal(
-    callback_id: str, form: Form, blocks: Sequence[Block], *, title: str, submit: str
+    callback_id: str, form: Form, blocks: Content, *, title: str, submit: str
 ) -> View:
-    meta = {
-        "c": form.channel,
-        "v": form.version,
-        "s": form.is_shared,
-        "t": {**form.typed},
-    }
+    meta = form.meta() | {"t": {**form.typed}}
     if size(forms.packed(meta)) > _CARRIED:
         message = (
             "This is more than the form can carry. Shorten it here; once the group is "
             "set up, its settings take a longer text."
         )
         raise InvalidInputError({"objectives": message})
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

@@ -4,12 +4,11 @@ import json
 from collections.abc import Sequence
 from datetime import date
 
-from slack_sdk.models.blocks import Block, SectionBlock
 from slack_sdk.models.views import View
 
 from bot.domain.setup import FIELDS, Typed, typed_of
 from bot.domain.sigs import Sig
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Post, button, paragraph, row, section, showing
 from templates.sigs.form import SHARED, summary
 from templates.text import mrkdwn
 
@@ -47,14 +46,12 @@ def overview(
 ) -> View:
     """Show the settings of a group, each part with a button to change it."""
     texts = summary(typed_of(sig), objectives_since=objectives_since)
-    blocks: list[Block] = [section(note)] if note else []
-    blocks += [
-        _part(text, step=step if can_change else None)
+    parts = [
+        section(text, button("Change", CHANGE, step), block_id=f"part_{step}")
         for step, text in enumerate(texts, start=1)
     ]
-    if sig.is_shared:
-        blocks.append(section(SHARED))
-    return _view(sig, blocks, title="Settings")
+    shown = note, parts if can_change else texts, SHARED if sig.is_shared else ""
+    return showing("Settings", shown, meta=json.dumps({"c": sig.channel_id}))
 
 
 def taken(sig: Sig, typed: Typed, *, may_change: bool) -> View:
@@ -71,13 +68,9 @@ def taken(sig: Sig, typed: Typed, *, may_change: bool) -> View:
     )
     shown = overview(sig, note=said, can_change=may_change)
     different = any(typed.get(each) != typed_of(sig)[each] for each in FIELDS)
-    kept: list[Block] = []
-    if different:
-        kept = [
-            section("*What you typed* was not saved. Here it is, to copy:"),
-            *(section(text) for text in summary(typed)),
-        ]
-    return _view(sig, [*shown.blocks, *kept], title="Set up already")
+    kept = ["*What you typed* was not saved. Here it is, to copy:", *summary(typed)]
+    both = shown.blocks, kept if different else None
+    return showing("Set up already", both, meta=shown.private_metadata)
 
 
 def changed_meanwhile(sig: Sig, step: int) -> str:
@@ -92,13 +85,12 @@ def changed_meanwhile(sig: Sig, step: int) -> str:
 def offer(sigs: Sequence[Sig], *, may_found: bool) -> Post:
     """Offer groups without a usable channel, and a new one to those who may."""
     text = "Shall this channel be the home of a group that has none I can post in?"
-    blocks: list[Block] = [section(text)]
-    for sig in sigs[:_MAX_OFFERS]:
-        move = button("Move it here", MOVE, str(sig.id))
-        blocks.append(section(f"*{mrkdwn(sig.name)}*", move))
-    if may_found:
-        blocks += row(button("Set up a new group", FOUND), block_id="new")
-    return Post(text=text, blocks=blocks)
+    rows = [
+        section(f"*{mrkdwn(sig.name)}*", button("Move it here", MOVE, sig.id))
+        for sig in sigs[:_MAX_OFFERS]
+    ]
+    new = row(button("Set up a new group", FOUND), block_id="new")
+    return Post.of(text, rows, new if may_found else None)
 
 
 def offer_chair(sig: Sig) -> Post:
@@ -132,23 +124,6 @@ def took_over(sig: Sig) -> Post:
     return paragraph(
         f"You are chair of *{mrkdwn(sig.name)}* now. `/sig setup` shows its settings, "
         "`/sig members` its people."
-    )
-
-
-def _part(text: str, *, step: int | None) -> SectionBlock:
-    change = None if step is None else button("Change", CHANGE, str(step))
-    shown = section(text, change)
-    shown.block_id = f"part_{step}" if step else None
-    return shown
-
-
-def _view(sig: Sig, blocks: Sequence[Block], *, title: str) -> View:
-    return View(
-        type="modal",
-        title=title,
-        close="Close",
-        private_metadata=json.dumps({"c": sig.channel_id}),
-        blocks=blocks,
     )
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from typing import Any
+from typing import Annotated, Any
 
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
@@ -19,8 +19,9 @@ from bot.domain.successions.plans import (
     tidied,
 )
 from templates import forms
+from templates.forms import Remembered, Under
 from templates.growing import Growing
-from templates.messages import SECTION_LIMIT, button, row, section
+from templates.messages import SECTION_LIMIT, Content, button, row
 from templates.options import Groups
 from templates.successions.messages import KINDS, consequences, headline
 from templates.text import size
@@ -43,7 +44,6 @@ _CHANGED = (
     ":warning: Something changed in the group while you were reading, and nothing has "
     "been done. Please look again."
 )
-_LETTERS = {"nonce": "n", "sig_id": "g", "digest": "d"}
 _PLANNED = {
     "kind": "k",
     "predecessors": "p",
@@ -57,16 +57,16 @@ _PLANNED = {
 }
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Form:
-    """What a form is about; travels in the view's ``private_metadata``.
+@dataclass(frozen=True, kw_only=True)
+class Form(Remembered):
+    """What a form is about.
 
     ``digest`` is that of the preview which is shown.
     """
 
-    nonce: str = ""
-    sig_id: int = 0
-    digest: str = ""
+    nonce: Annotated[str, Under("n")] = ""
+    sig_id: Annotated[int, Under("g")] = 0
+    digest: Annotated[str, Under("d")] = ""
     plan: Plan = field(default_factory=Plan)
 
 
@@ -140,25 +140,22 @@ def _by_country(clusters: Iterable[Cluster]) -> Groups:
 def step_2(form: Form, preview: Preview, *, is_changed: bool = False) -> View:
     """Return the second step: what it would mean, and what has to be decided."""
     form = replace(form, digest=preview.digest)
-    blocks: list[Block] = [
-        *([section(_CHANGED)] if is_changed else []),
-        section(f"*2 of 2.* {headline(preview)}"),
-        *_lines([f"• {line}" for line in consequences(preview)]),
-        *_heir(form.plan, preview),
-        *_actions(form.plan, preview.stock.actions),
+    lines = [f"• {line}" for line in consequences(preview)]
+    together = "\n".join(lines)
+    hint = f"For `/sig merge list`, not for the channel. Up to {MAX_NOTE} characters."
+    shown = (
+        _CHANGED if is_changed else "",
+        f"*2 of 2.* {headline(preview)}",
+        together if size(together) <= SECTION_LIMIT else lines,
+        _heir(form.plan, preview),
+        _actions(form.plan, preview.stock.actions),
         forms.text(
-            "note",
-            "Note",
-            form.plan.note,
-            limit=MAX_NOTE,
-            lines=True,
-            hint=f"For `/sig merge list`, not for the channel. Up to {MAX_NOTE} "
-            "characters.",
+            "note", "Note", form.plan.note, limit=MAX_NOTE, lines=True, hint=hint
         ),
-        *row(button("Back", BACK), block_id="succession_actions"),
-    ]
+        row(button("Back", BACK), block_id="succession_actions"),
+    )
     name, _ = KINDS[preview.kind]
-    return _modal(STEP_2, form, blocks, title=name, submit=_SUBMIT[preview.kind])
+    return _modal(STEP_2, form, shown, title=name, submit=_SUBMIT[preview.kind])
 
 
 def _heir(plan: Plan, preview: Preview) -> list[Block]:
@@ -193,13 +190,6 @@ def _boxes(place: int, actions: Sequence[OpenAction], plan: Plan) -> InputBlock:
     )
 
 
-def _lines(lines: Sequence[str]) -> list[Block]:
-    """Return lines in one section where they fit, else in one each."""
-    together = "\n".join(lines)
-    fits = size(together) <= SECTION_LIMIT
-    return [section(together)] if fits else [section(line) for line in lines]
-
-
 _SUBMIT: Mapping[SuccessionKind, str] = {
     SuccessionKind.MERGER: "Merge",
     SuccessionKind.SPLIT: "Split",
@@ -229,7 +219,7 @@ def read(view: Mapping[str, Any]) -> Form:
         left=frozenset(said["left"] or ()),
         heir=None if heir in {None, _NOBODY} else int(heir),
     )
-    return replace(forms.read_as(Form, _LETTERS, view), plan=tidied(plan))
+    return replace(Form.read(view), plan=tidied(plan))
 
 
 def _unticked(view: Mapping[str, Any], typed: Mapping[str, Any]) -> set[int]:
@@ -243,9 +233,9 @@ def _unticked(view: Mapping[str, Any], typed: Mapping[str, Any]) -> set[int]:
 
 
 def _modal(
-    callback_id: str, form: Form, blocks: Sequence[Block], *, title: str, submit: str
+    callback_id: str, form: Form, blocks: Content, *, title: str, submit: str
 ) -> View:
     plan, day = form.plan, form.plan.effective_on
-    meta = forms.written(form, _LETTERS) | forms.written(plan, _PLANNED)
+    meta = form.meta() | forms.written(plan, _PLANNED)
     meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
-    return forms.dialog(callback_id, meta, blocks, title=title, submit=submit)
+    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.successions import Listed, Page, Succession, SuccessionKind
 from bot.domain.successions.plans import Preview
 from templates import pages
 from templates.documents.words import count, long_date, series
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, button, paragraph, section, some, spoken
 from templates.text import cut, mrkdwn
 
 KINDS: Mapping[SuccessionKind, tuple[str, str]] = {
@@ -37,8 +37,7 @@ _PAST: Mapping[SuccessionKind, str] = {
 }
 _SHOWN = 12
 UNDO = "succession_undo"
-BEFORE = "succession_page_before"
-AFTER = "succession_page_after"
+BEFORE, AFTER = pages.turns("succession")
 PAGE = 8
 USAGE = (
     "`/sig merge` opens the form; `/sig merge list` shows what became of clusters and "
@@ -53,7 +52,6 @@ _VOTES = {
     "tell the chair or the secretariat for which cluster you speak now.",
 }
 _NOTE = 400
-_TEXT = 3500
 
 
 def headline(preview: Preview) -> str:
@@ -74,10 +72,7 @@ def happened(succession: Succession) -> str:
 
 def names(found: Sequence[str]) -> str:
     """Return names as a series, escaped; very many are counted."""
-    shown = [mrkdwn(name) for name in found[:_SHOWN]]
-    if len(found) > _SHOWN:
-        shown.append(f"{len(found) - _SHOWN} others")
-    return series(shown)
+    return series(some([*map(mrkdwn, found)], _SHOWN, "{} others"))
 
 
 def consequences(preview: Preview) -> Iterator[str]:
@@ -193,10 +188,10 @@ def listing(page: Page, *, sig_id: int) -> Post:
     if page.total > len(page.items):
         first = page.offset + 1
         head += f", {first} to {page.offset + len(page.items)} of {page.total}"
-    blocks: list[Block] = [section(head)]
+    rows = []
     for item, line in zip(page.items, lines, strict=True):
         undo = _undo_button(item.succession, sig_id) if item.can_undo else None
-        blocks.append(section(line, undo))
+        rows.append(section(line, undo))
     turning = pages.turning(
         (BEFORE, AFTER),
         page.offset,
@@ -205,8 +200,7 @@ def listing(page: Page, *, sig_id: int) -> Post:
         size=PAGE,
         names=("Newer", "Older"),
     )
-    blocks += row(*turning)
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+    return Post.of(head, rows, turning, text=spoken(head, *lines))
 
 
 def _line(item: Listed) -> str:

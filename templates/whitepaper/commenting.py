@@ -26,7 +26,17 @@ from bot.domain.whitepaper.sections import Kept
 from templates import forms, pages
 from templates.documents.words import count, long_date
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import (
+    Content,
+    Post,
+    Sure,
+    blocks_of,
+    button,
+    paragraph,
+    row,
+    section,
+    spoken,
+)
 from templates.text import cut, mrkdwn, plain
 from templates.times import reader_time
 from templates.whitepaper.outlining import COMMENTS, title_of
@@ -63,7 +73,6 @@ _MEANWHILE = (
     "stay, and press *Save* again."
 )
 _SHOWN = 1200
-_TEXT = 3500
 
 
 def overview(found: Overview) -> Post:
@@ -72,10 +81,7 @@ def overview(found: Overview) -> Post:
     lines += [f"• {_open_until(each)}" for each in found.windows]
     if not found.windows:
         lines.append("No time for comments is open. What you say is welcome anyway.")
-    blocks: list[Block] = [section("\n".join(lines))]
-    if found.may_open:
-        ends = (_end(each) for each in found.windows[:1])
-        blocks += row(button("Ask for comments", OPEN), *ends)
+    ends = map(_end, found.windows[:1])
     rows = [
         pages.row(
             f"{title_of(kept)}: {many}" + (f" ({left} open)" if left else ""),
@@ -85,10 +91,12 @@ def overview(found: Overview) -> Post:
         for kept, many, left in found.sections
         if many
     ]
-    blocks += rows or [
-        section("Nobody has commented yet: `/whitepaper comment SECTION`")
-    ]
-    return Post(text=cut("\n".join(lines), _TEXT), blocks=blocks[:50])
+    blocks = blocks_of(
+        "\n".join(lines),
+        (button("Ask for comments", OPEN), ends) if found.may_open else None,
+        rows or "Nobody has commented yet: `/whitepaper comment SECTION`",
+    )
+    return Post(text=spoken(*lines), blocks=blocks[:50])
 
 
 def _end(window: Window) -> ButtonElement:
@@ -112,21 +120,17 @@ def board(found: Board, *, offset: int = 0) -> Post:
         head += f"\nOpen until {reader_time(found.window.closes_at)}."
     if found.is_late:
         head += f"\n{_LATE}"
-    blocks: list[Block] = [section(head)]
-    if not found.said:
-        blocks.append(section("There is none yet that you can see."))
-    for each in found.said[offset : offset + pages.PAGE]:
-        blocks.append(section(_comment(each)))
+    page = pages.Page(found.said, offset)
+    shown: list[Content] = [] if found.said else ["There is none yet that you can see."]
+    for each in page.entries:
+        shown.append(_comment(each))
         if found.may_answer:
-            blocks += row(button("Answer", ANSWER, str(each.comment.id)))
-    total = len(found.said)
-    blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
+            shown += row(button("Answer", ANSWER, each.comment.id))
+    shown += row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
     if found.may_comment:
-        ours = [button("Our cluster's position", POSITION, str(part.id))]
-        blocks += row(
-            button("Comment", SAY, str(part.id)), *(ours if found.has_cluster else ())
-        )
-    return Post(text=cut(head, _TEXT), blocks=blocks)
+        ours = button("Our cluster's position", POSITION, part.id)
+        shown += button("Comment", SAY, part.id), ours if found.has_cluster else None
+    return Post.of(head, shown, text=spoken(head))
 
 
 def _comment(said: Said) -> str:
@@ -149,9 +153,8 @@ def _comment(said: Said) -> str:
 
 def form(about: About, kept: Kept, *, is_late: bool) -> View:
     """Return the form of a comment."""
-    texts = [title_of(kept), _LATE] if is_late else [title_of(kept)]
-    blocks = [*map(section, texts), *_fields("", "")]
-    return forms.modal(NEW, about, blocks, title="Comment", submit="Send")
+    shown = title_of(kept), _LATE if is_late else "", _fields("", "")
+    return forms.modal(NEW, about, shown, title="Comment", submit="Send")
 
 
 def _fields(text: str, proposal: str) -> list[Block]:
@@ -179,9 +182,9 @@ def position(about: About, found: Position) -> View:
     }
     chosen = [str(each) for each in shown.consolidates if str(each) in words]
     label = "Comments of your colleagues that it takes up"
-    blocks = [*map(section, texts), *_fields(shown.text, shown.proposal)]
-    blocks += forms.many("consolidates", label, words, chosen)
-    return forms.modal(OURS, about, blocks, title="Position", submit="Save")
+    asks = _fields(shown.text, shown.proposal)
+    taken_up = forms.many("consolidates", label, words, chosen)
+    return forms.modal(OURS, about, texts, asks, taken_up, title="Position")
 
 
 def _gist(comment: Comment) -> str:
@@ -206,7 +209,7 @@ def answer(about: About, kept: Kept, said: Said) -> View:
             hint="Whoever made the comment reads it, in private.",
         ),
     ]
-    return forms.modal(REPLY, about, blocks, title="Answer", submit="Save")
+    return forms.modal(REPLY, about, blocks, title="Answer")
 
 
 def window(about: About, sections: Sequence[Kept], *, until: date) -> View:

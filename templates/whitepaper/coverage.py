@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Document, Picture
@@ -16,7 +15,7 @@ from templates.documents.pictures import descriptions
 from templates.documents.words import count, series
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, paragraph, section
+from templates.messages import SECTION_LIMIT, Post, paragraph, some, spoken
 from templates.text import cut, mrkdwn
 
 _ROWS = 40
@@ -60,7 +59,7 @@ def coverage(document: Document) -> Post:
         if descriptions(document)
         else "There is nothing to draw yet. Share a practice: `/practice`",
     ]
-    return Post(text=cut("\n".join(texts), _TEXT), blocks=[*map(section, texts)])
+    return Post.of(*texts, text=spoken(*texts, limit=_TEXT))
 
 
 def files(pictures: tuple[Picture, ...]) -> list[File]:
@@ -77,9 +76,7 @@ def files(pictures: tuple[Picture, ...]) -> list[File]:
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:
-    shown = lines[:_ROWS]
-    if len(lines) > _ROWS:
-        shown.append(f"• and {len(lines) - _ROWS} more; the paper has all of them")
+    shown = some(lines, _ROWS, "• and {} more; the paper has all of them")
     for start in range(0, len(shown), _TOGETHER):
         text = "\n".join(shown[start : start + _TOGETHER])
         yield cut(text if start else f"*{title}*\n{text}", SECTION_LIMIT)
@@ -129,15 +126,16 @@ def roles(about: About, found: Crediting) -> View:
     words = {str(role): role.word for role in CreditRole}
     chosen = found.roles if found.refused is None else found.refused
     hint = "Leave it empty for none."
-    blocks: list[Block] = [
-        section(f"{who} in the group, as I count it: {counted}.\n{_HOW}"),
-        *forms.many(ROLES, "Roles", words, map(str, chosen), hint=hint),
-    ]
-    if found.refused is not None:
-        blocks.insert(0, section(_NEWER.format(_listed(found.roles) or "no role")))
+    shown = (
+        ""
+        if found.refused is None
+        else _NEWER.format(_listed(found.roles) or "no role"),
+        f"{who} in the group, as I count it: {counted}.\n{_HOW}",
+        forms.many(ROLES, "Roles", words, map(str, chosen), hint=hint),
+    )
     # The version that a form remembers begins with 1.
     about = replace(about, version=found.version + 1)
-    return forms.modal(CREDIT, about, blocks, title="Roles in the paper", submit="Save")
+    return forms.modal(CREDIT, about, shown, title="Roles in the paper")
 
 
 def credited(found: Crediting) -> Post:

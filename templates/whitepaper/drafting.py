@@ -2,8 +2,6 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import Block
-
 from bot.domain.whitepaper import Edition, EditionState, Snapshot
 from bot.domain.whitepaper.editions import Format, Publication
 from templates.documents import Draft
@@ -12,7 +10,7 @@ from templates.documents.pages import Written
 from templates.documents.typesetter import Replacement
 from templates.documents.words import count
 from templates.files import File, Upload
-from templates.messages import Post, paragraph, section
+from templates.messages import Post, paragraph, some
 from templates.text import mrkdwn
 
 _SHOWN = 8
@@ -62,19 +60,18 @@ def drafted(draft: Draft, upload: Upload, summary: str) -> Post:
         f"\n*What changed:* {mrkdwn(summary)} All of it: `/whitepaper diff`"
         f"{_AFTER_UPLOAD[upload]}"
     )
-    return Post(text=text, blocks=[section(text), *still_missing(draft.missing)])
+    return Post.of(text, still_missing(draft.missing))
 
 
-def still_missing(missing: Sequence[str]) -> list[Block]:
+def still_missing(missing: Sequence[str]) -> str:
     """List the first things that the paper lacks, if it lacks any."""
     lines = ["*Still missing*", *bullets([mrkdwn(line) for line in missing])]
-    return [section("\n".join(lines))] if missing else []
+    return "\n".join(lines) if missing else ""
 
 
 def bullets(lines: Sequence[str]) -> list[str]:
     """Return the first lines of mrkdwn as a list, and how many more there are."""
-    more = [f"and {len(lines) - _SHOWN} more"] if len(lines) > _SHOWN else []
-    return [f"• {line}" for line in (*lines[:_SHOWN], *more)]
+    return [f"• {line}" for line in some(lines, _SHOWN)]
 
 
 def not_drafted(sentence: str) -> Post:
@@ -183,7 +180,6 @@ def _name(edition: Edition, form: Format) -> str:
 def _replaced(replaced: tuple[Replacement, ...]) -> str:
     if not replaced:
         return ""
-    shown = [f"{each.character} as {each.words}" for each in replaced[:_SHOWN]]
-    signs, more = count(len(replaced), "sign"), len(replaced) - _SHOWN
-    listed = mrkdwn("; ".join(shown)) + (f"; and {more} more" if more > 0 else "")
+    shown = some([f"{each.character} as {each.words}" for each in replaced], _SHOWN)
+    signs, listed = count(len(replaced), "sign"), mrkdwn("; ".join(shown))
     return f"\nThe PDF's fonts do not have {signs}, printed in other words: {listed}."

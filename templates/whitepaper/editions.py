@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission, who_may
@@ -16,7 +15,7 @@ from templates.documents.differences import marked, render_differences
 from templates.documents.words import count, inside, long_date
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, section
+from templates.messages import Post, Sure, button, paragraph, section
 from templates.text import cut, mrkdwn
 from templates.whitepaper.drafting import still_missing
 from templates.whitepaper.outlining import STATES
@@ -40,17 +39,13 @@ def history(editions: Sequence[Edition], *, offset: int = 0) -> Post:
         who = inside(who_may(Permission.DRAFT_WHITEPAPER))
         text = f"There is no edition yet. `/whitepaper draft` makes one: {who} can."
         return paragraph(text)
-    many = count(len(editions), "edition")
-    head = f"*The white paper so far*: {many}{pages.shown(len(editions), offset)}"
-    page = pages.page_of(editions, offset)
-    blocks: list[Block] = [section(head)]
-    blocks += [section(_edition(each)) for each in page]
-    blocks += pages.pager(FEATURE, len(editions), offset)
+    page = pages.Page(editions, offset)
+    head = f"*The white paper so far*: {count(page.total, 'edition')}{page.shown}"
     how = (
         "What changed between two: `/whitepaper diff 0.1 0.2`. "
         "As a file: `/whitepaper export pdf 0.2`."
     )
-    return Post(text=head, blocks=[*blocks, section(how)])
+    return Post.of(head, map(_edition, page.entries), page.buttons(FEATURE), how)
 
 
 def comparison(changes: Changes, *, has_file: bool) -> Post:
@@ -58,11 +53,9 @@ def comparison(changes: Changes, *, has_file: bool) -> Post:
     head = f"*From edition {changes.old} to {changes.new}*: {mrkdwn(changes.summary)}"
     if has_file:
         head += " The whole comparison comes to you as a page."
-    blocks: list[Block] = [section(head)]
-    blocks += [section(_change(each)) for each in changes.changes[:_SHOWN]]
-    if (more := len(changes.changes) - _SHOWN) > 0:
-        blocks.append(section(f"_and {count(more, 'more part')} in the page_"))
-    return Post(text=head, blocks=blocks)
+    more = len(changes.changes) - _SHOWN
+    rest = f"_and {count(more, 'more part')} in the page_" if more > 0 else ""
+    return Post.of(head, map(_change, changes.changes[:_SHOWN]), rest)
 
 
 def comparison_file(changes: Changes, title: str) -> File:
@@ -89,16 +82,17 @@ def sending(changes: Changes) -> Sending:
 def status(found: Readiness) -> Post:
     """Say how far the paper is: editions, sections, holes, what to do next."""
     lines = [_newest(found.newest), *_waiting(found)]
-    blocks: list[Block] = [section("\n".join(lines))]
-    rows = [
-        _section(each, found) for each in found.sections if each.section.is_protected
-    ]
-    blocks += [
-        section("\n".join(rows[start : start + _SHOWN * 2]))
-        for start in range(0, len(rows), _SHOWN * 2)
-    ]
-    blocks += [*still_missing(missing_lines(found.gaps)), section(_next(found))]
-    return Post(text=lines[0], blocks=blocks)
+    rows = [_section(e, found) for e in found.sections if e.section.is_protected]
+    return Post.of(
+        "\n".join(lines),
+        [
+            "\n".join(rows[at : at + _SHOWN * 2])
+            for at in range(0, len(rows), _SHOWN * 2)
+        ],
+        still_missing(missing_lines(found.gaps)),
+        _next(found),
+        text=lines[0],
+    )
 
 
 def to_publish(found: Readiness, sig_id: int) -> Post:
@@ -119,20 +113,12 @@ def to_publish(found: Readiness, sig_id: int) -> Post:
         "It prints what may be printed today: accepted, public and agreed by its "
         "author. Copies cannot be recalled."
     )
+    title = f"Publish edition {found.version}?"
+    sure = Sure(title, "The group's channel gets it at once.", "Publish", "Not yet")
+    said = "Publish" if is_clean else "Publish all the same"
     value = forms.packed({"g": sig_id})
-    publish = button(
-        "Publish" if is_clean else "Publish all the same",
-        PUBLISH,
-        value,
-        style="primary",
-        sure=Sure(
-            f"Publish edition {found.version}?",
-            "The group's channel gets it at once.",
-            "Publish",
-            "Not yet",
-        ),
-    )
-    return Post(text=head, blocks=[section("\n".join(lines)), *row(publish)])
+    publish = button(said, PUBLISH, value, style="primary", sure=sure)
+    return Post.of("\n".join(lines), publish, text=head)
 
 
 def assembling(version: str) -> Post:

@@ -1,6 +1,5 @@
 """Taking an edited draft back: the form, what would change, which text to choose."""
 
-import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
@@ -15,7 +14,15 @@ from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms, uploads
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import Post, button, paragraph, read_value, row, section
+from templates.messages import (
+    Content,
+    Post,
+    button,
+    paragraph,
+    read_value,
+    row,
+    section,
+)
 from templates.text import cut, mrkdwn
 from templates.whitepaper.drafting import bullets
 
@@ -81,7 +88,7 @@ def view(*, channel: str | None, sig_id: int) -> View:
     endings = ("docx", "md", "markdown", "txt")
     file = uploads.ask(FILE, "The edited draft", endings, hint=hint, required=True)
     meta, blocks = {"c": channel, "g": sig_id}, [section(_HOW), file]
-    return forms.dialog(IMPORT, meta, blocks, title="Edited draft", submit="Read it")
+    return forms.modal(IMPORT, meta, blocks, title="Edited draft", submit="Read it")
 
 
 def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
@@ -122,11 +129,8 @@ def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
             " What stood outside of the marks is in the section *Unplaced text* now; "
             "move it where it belongs: `/whitepaper edit unplaced`."
         )
-    blocks: list[Block] = [section(text)]
-    if plan.generated:
-        keep = _button(_AS_COMMENTS, REMARK, asked)
-        blocks += [section(_NOT_TAKEN), *row(keep)]
-    return Post(text=text, blocks=[*blocks, *_choices(conflicts, asked.sig_id)])
+    keep = (_NOT_TAKEN, _button(_AS_COMMENTS, REMARK, asked)) if plan.generated else ()
+    return Post.of(text, keep, _choices(conflicts, asked.sig_id))
 
 
 def remarked(titles: Sequence[str], left: int) -> Post:
@@ -152,7 +156,7 @@ def waiting(conflicts: Sequence[Conflict], sig_id: int) -> Post:
     if not conflicts:
         return paragraph("No section waits for a choice between two texts.")
     text = f"*{count(len(conflicts), 'section waits', 'sections wait')} for a choice*"
-    return Post(text=text, blocks=[section(text), *_choices(conflicts, sig_id)])
+    return Post.of(text, _choices(conflicts, sig_id))
 
 
 def settle_form(
@@ -165,10 +169,9 @@ def settle_form(
     """
     conflict, current, is_there = choice.conflict, choice.current, bool(choice.kept)
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
-    blocks: list[Block] = [section(_why(conflict, is_there=is_there))]
-    if typed is not None:
-        blocks.insert(0, section(_CHANGED))
-    blocks.append(section(f"```{_difference(current, conflict.edited)}```"))
+    blocks: list[Content] = ["" if typed is None else _CHANGED]
+    blocks.append(_why(conflict, is_there=is_there))
+    blocks.append(f"```{_difference(current, conflict.edited)}```")
     words: dict[str, str] = {Pick.STORED: "What is in Slack (-)"}
     if is_there:
         words[Pick.FROM_FILE] = "What is in the file (+)"
@@ -187,15 +190,13 @@ def settle_form(
             )
         )
     about = About(channel=channel, record_id=conflict.id, version=choice.revision)
-    form = forms.modal(SETTLE_FORM, about, blocks, title="Which text?", submit="Save")
-    meta = json.loads(form.private_metadata or "{}") | {"g": sig_id}
-    form.private_metadata = forms.packed(meta)
-    return form
+    meta = about.meta() | {"g": sig_id}
+    return forms.modal(SETTLE_FORM, meta, blocks, title="Which text?")
 
 
 def read_chosen(view: Mapping[str, Any]) -> Chosen:
     """Read which text somebody chose."""
-    about, typed = forms.read_about(view), forms.read_typed(view)
+    about, typed = About.read(view), forms.read_typed(view)
     return Chosen(
         conflict_id=about.record_id,
         pick=Pick(str(typed.get(CHOICE))),

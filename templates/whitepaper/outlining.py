@@ -11,8 +11,8 @@ from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, next_states
 from templates import forms, pages
 from templates.documents.words import count, long_date
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, section
-from templates.text import cut, mrkdwn
+from templates.messages import Post, Sure, button, paragraph, row, spoken
+from templates.text import mrkdwn
 
 FEATURE = "outline"
 SHOW = "outline_show"
@@ -66,29 +66,24 @@ _LOST = (
     ":warning: Whoever had this section is not in the group any more. Please choose "
     "who writes it now."
 )
-_TEXT = 3500
 _ROWS = 40
 
 
 def listing(found: Outline, *, offset: int = 0) -> Post:
     """List the sections, a page at a time, and what chairs can do with the whole."""
-    cards = found.cards
-    many = count(len(cards), "section")
-    head = f"*Outline of the white paper*: {many}{pages.shown(len(cards), offset)}"
-    if waiting := sum(each.kept.needs_owner for each in cards):
+    page = pages.Page(found.cards, offset)
+    head = f"*Outline of the white paper*: {count(page.total, 'section')}{page.shown}"
+    if waiting := sum(each.kept.needs_owner for each in found.cards):
         head += f"\n:bust_in_silhouette: Without an owner: {waiting}."
-    start = pages.start_of(len(cards), offset)
-    page = pages.page_of(cards, offset)
-    lines = [_line(each, place) for place, each in enumerate(page, start=start + 1)]
-    blocks: list[Block] = [section(head)]
-    blocks += [
-        pages.row(line, SHOW, each.kept.id)
-        for line, each in zip(lines, page, strict=True)
-    ]
-    blocks += pages.pager(FEATURE, len(cards), offset)
-    if found.may_change:
-        blocks += row(*_for_chairs(found))
-    return Post(text=cut("\n".join((head, *lines)), _TEXT), blocks=blocks)
+    lines = [_line(each, at) for at, each in enumerate(page.entries, page.first + 1)]
+    both = zip(lines, page.entries, strict=True)
+    return Post.of(
+        head,
+        [pages.row(line, SHOW, each.kept.id) for line, each in both],
+        row(*page.buttons(FEATURE)),
+        _for_chairs(found) if found.may_change else None,
+        text=spoken(head, *lines),
+    )
 
 
 def _line(card: Card, place: int | None = None) -> str:
@@ -143,13 +138,12 @@ def card(found: Card, outline: Outline, *, said: str = "", waiting: int = 0) -> 
         head += "\nTaken out of the paper; its texts are kept."
     if waiting:
         head += f"\n:speech_balloon: Comments without an answer: {waiting}"
-    leading = row(*_leading(found, place, leads=outline.may_change))
-    blocks = [section(head), *row(*_writing(found)), *leading]
-    return Post(text=cut(head, _TEXT), blocks=blocks)
+    leading = _leading(found, place, leads=outline.may_change)
+    return Post.of(head, row(*_writing(found)), leading, text=spoken(head))
 
 
 def _writing(found: Card) -> Iterator[ButtonElement]:
-    part, value = found.kept.section, str(found.kept.id)
+    part, value = found.kept.section, found.kept.id
     if found.may_write and part.is_protected and not (part.is_removed or part.locked):
         yield button("Write", WRITE, value, style="primary")
     yield button("Text and history", HISTORY, value)
@@ -157,7 +151,7 @@ def _writing(found: Card) -> Iterator[ButtonElement]:
 
 
 def _leading(found: Card, place: int | None, *, leads: bool) -> Iterator[ButtonElement]:
-    part, value = found.kept.section, str(found.kept.id)
+    part, value = found.kept.section, found.kept.id
     if part.is_removed:
         yield from [button("Put it back", PUT_BACK, value)] if leads else ()
         return
@@ -177,14 +171,11 @@ def removed(found: Outline) -> Post:
     """List what was taken out of the paper."""
     if not found.removed:
         return paragraph("Nothing is taken out of the paper.")
+    rows = [pages.row(title_of(each), SHOW, each.id) for each in found.removed[:_ROWS]]
+    more = len(found.removed) - _ROWS
+    rest = forms.note(f"And {more} more, once some of these are back.")
     head = "*Taken out of the paper*. Every text is kept."
-    blocks: list[Block] = [section(head)]
-    blocks += [
-        pages.row(title_of(each), SHOW, each.id) for each in found.removed[:_ROWS]
-    ]
-    if (more := len(found.removed) - _ROWS) > 0:
-        blocks.append(forms.note(f"And {more} more, once some of these are back."))
-    return Post(text=head, blocks=blocks)
+    return Post.of(head, rows, rest if more > 0 else None)
 
 
 def new(about: About, found: Additions, templates: Sequence[str]) -> View:
@@ -233,7 +224,7 @@ def settings(about: About, found: Settings) -> View:
         blocks.append(forms.menu("cluster", label, clusters, chosen, hint=hint))
     blocks.append(forms.day("due", "Due", part.due_on))
     blocks.append(forms.note(f"Its key `{part.key}` stays the same for ever."))
-    return forms.modal(CHANGE, about, blocks, title="Change a section", submit="Save")
+    return forms.modal(CHANGE, about, blocks, title="Change a section")
 
 
 def out(kept: Kept) -> Post:

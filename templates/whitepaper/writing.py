@@ -29,7 +29,7 @@ from templates import forms, pages
 from templates.documents import missing_lines
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Content, Post, button, paragraph, row, section, spoken
 from templates.text import cut, mrkdwn, pieces_of, size
 from templates.times import reader_time
 from templates.whitepaper.outlining import COMMENTS, STATES, WRITE, state_of, title_of
@@ -80,7 +80,7 @@ def form(about: About, kept: Kept, *, unsaved: Unsaved | None, is_stale: bool) -
         forms.text("body", "Text", body, limit=FORM_LIMIT, lines=True, hint=_HINT),
         forms.text("reason", "Why?", reason, limit=REASON_LIMIT, hint=hint),
     ]
-    return forms.modal(EDIT, about, blocks, title="Write a section", submit="Save")
+    return forms.modal(EDIT, about, blocks, title="Write a section")
 
 
 def _text(body: str, head: str) -> list[Block]:
@@ -144,29 +144,24 @@ def history(found: History, *, offset: int = 0) -> Post:
     part = found.kept.section
     facts = [state_of(part), f"revision {part.revision}", mrkdwn(found.owner)]
     head = f"*{mrkdwn(part.title)}* `{part.key}`\n{' · '.join(filter(None, facts))}"
-    blocks: list[Block] = [section(head), *_body(found), *row(*_acting(found))]
-    for each in found.revisions[offset : offset + pages.PAGE]:
-        blocks += _revision(found, each)
-    total = len(found.revisions)
-    blocks += pages.pager_of(FEATURE, found.kept.id, total, offset=offset)
-    return Post(text=cut(head, 3500), blocks=blocks)
+    page = pages.Page(found.revisions, offset)
+    rows = [_revision(found, each) for each in page.entries]
+    turning = row(*page.buttons(FEATURE, lambda at: f"{found.kept.id}:{at}"))
+    return Post.of(head, _body(found), _acting(found), rows, turning, text=spoken(head))
 
 
-def _body(found: History) -> list[Block]:
+def _body(found: History) -> Content:
     body = found.kept.body
     if not found.kept.section.is_protected:
         return [forms.note("This section is made from the group's records.")]
     if not body.strip():
         return [forms.note("Nobody has written in it yet.")]
-    pieces = pieces_of(body)
-    blocks: list[Block] = [section(mrkdwn(each)) for each in pieces[:_PARTS]]
-    if len(pieces) > _PARTS:
-        blocks.append(forms.note("The text goes on: press *As a file*."))
-    return blocks
+    pieces, more = pieces_of(body), forms.note("The text goes on: press *As a file*.")
+    return map(mrkdwn, pieces[:_PARTS]), more if len(pieces) > _PARTS else None
 
 
 def _acting(found: History) -> Iterator[ButtonElement]:
-    part, value = found.kept.section, str(found.kept.id)
+    part, value = found.kept.section, found.kept.id
     if found.may_write and part.is_protected and not part.locked:
         yield button("Write", WRITE, value)
     if found.unsaved is not None:
@@ -199,12 +194,8 @@ def difference(found: Difference) -> Post:
         for change, text in changes
         if text.strip()
     )
-    blocks = [
-        section(head),
-        forms.note("~taken out~   *put in*"),
-        _rich(_shown(found.pieces)),
-    ]
-    return Post(text=cut(f"{head}\n{words}", 3500), blocks=blocks)
+    note = forms.note("~taken out~   *put in*")
+    return Post.of(head, note, _rich(_shown(found.pieces)), text=spoken(head, words))
 
 
 def _shown(pieces: Iterable[Piece]) -> Iterator[RichTextElementParts.Text]:

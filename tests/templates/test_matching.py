@@ -162,7 +162,7 @@ def test_the_form_comes_back_as_it_was_filled(text, practice_id, may_print):
     again = views.read_filled({"state": {"values": values}})
 
     assert again == filled
-    assert views.read_form(body) == replace(ABOUT, offer_id=None)
+    assert views.Form.read(body) == replace(ABOUT, offer_id=None)
 
 
 def _state(element):

@@ -152,7 +152,7 @@ def test_a_form_is_within_slacks_limits_and_pings_nobody(name):
 def test_a_form_says_again_what_it_was_told():
     view = VIEWS["basics"].to_dict()
 
-    assert forms.read_about(view) == ABOUT
+    assert forms.About.read(view) == ABOUT
 
 
 @pytest.mark.parametrize(
@@ -160,8 +160,8 @@ def test_a_form_says_again_what_it_was_told():
     [(0, 0, 0), (10, 10, 0), (11, 10, 10), (25, 99, 20), (25, -5, 0)],
 )
 def test_a_page_begins_at_an_entry_that_is_there(total, offset, start):
-    assert pages.start_of(total, offset) == start
-    assert len(pages.page_of(range(total), offset)) <= pages.PAGE
+    assert pages.Page(range(total), offset).first == start
+    assert len(pages.Page(range(total), offset).entries) <= pages.PAGE
 
 
 def test_more_than_a_hundred_options_come_in_groups():
