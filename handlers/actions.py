@@ -209,7 +209,7 @@ def _save_message(ask: Ask) -> None:
         else:
             ask.open(_collected(ask, said, source))
 
-    chosen.in_waiting_view(ask, previews.saving(), work, failed=previews.not_saved)
+    chosen.in_waiting_view(ask, work, title=previews.SAVE_AS, said=previews.SAVING)
 
 
 def _go_on(ask: Ask) -> dict[str, Any]:

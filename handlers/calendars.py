@@ -30,7 +30,7 @@ def _typed(ask: Ask, text: str) -> None:
     if text:
         ask.tell(views.on_its_way(ask.save(calendars.take_named, text=text)))
     elif ask.deps.public_url is None:
-        ask.tell(views.no_address())
+        ask.tell(views.NO_ADDRESS)
     else:
         _show(ask, ask.save(feeds.open_feed), instead=False)
 
@@ -59,7 +59,7 @@ def _show(ask: Ask, found: Feed, *, instead: bool) -> None:
 def _guests(ask: Ask, _: str) -> None:
     found = ask.read(guests.listed)
     can_send = ask.deps.has_mail or found.guests
-    ask.tell(guest_views.listed(found) if can_send else guest_views.switched_off())
+    ask.tell(guest_views.listed(found) if can_send else guest_views.SWITCHED_OFF)
 
 
 def _invite(ask: Ask) -> None:
@@ -68,7 +68,7 @@ def _invite(ask: Ask) -> None:
     if ask.deps.has_mail:
         ask.open(shown)
     else:
-        ask.tell(guest_views.switched_off())
+        ask.tell(guest_views.SWITCHED_OFF)
 
 
 def _invitation(ask: Ask) -> View:

@@ -139,7 +139,7 @@ def _invite(ask: Ask, origin: Origin, sig: Sig, asks: Wish | None) -> None:
 def _turn_away(ask: Ask, origin: Origin) -> None:
     """Say how to get into a group; a guest hears who can invite them."""
     members.require_welcome(profile_of(ask.args, origin))
-    ask.tell(answers.nowhere())
+    ask.tell(answers.NOWHERE)
 
 
 def _table_in(args: Args) -> SharedFile | None:

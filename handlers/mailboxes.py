@@ -39,7 +39,7 @@ def _take(ask: Ask) -> Post:
         ask.save(mailboxes.ask_for, address=ask.text("email"))
     else:
         ask.save(mailboxes.invite, typed=ask.typed)
-    return views.asked()
+    return views.ASKED
 
 
 def _stop(ask: Ask) -> None:

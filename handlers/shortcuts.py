@@ -5,8 +5,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
 
-from slack_sdk.models.views import View
-
 from bot import slack_messages
 from bot.domain.errors import InvalidInputError, SetupNeededError
 from bot.domain.sigs import Sig
@@ -16,6 +14,7 @@ from handlers.asking import Ask, Asking, Then
 from handlers.errors import wait_in_view
 from templates import messages
 from templates.home import answers
+from templates.text import mrkdwn
 
 T = TypeVar("T")
 GROUP = "group"
@@ -63,20 +62,18 @@ def read(
     return reads(message, names=names, permalink=address)
 
 
-def in_waiting_view(
-    ask: Ask, waiting: View, work: Then, *, failed: Callable[[str], View]
-) -> None:
-    """Do what takes longer than a trigger lives, while a modal waits.
+def in_waiting_view(ask: Ask, work: Then, *, title: str, said: str) -> None:
+    """Do what takes longer than a trigger lives, while a modal says so and waits.
 
     What goes wrong is said in it, or where that is gone, privately.
     """
 
     def say(sentence: str) -> None:
         ask.args.body["view"] = {"id": ask.args.body["waiting_view"]}
-        if not ask.change(failed(sentence)):
+        if not ask.change(messages.showing(title, f":warning: {mrkdwn(sentence)}")):
             ask.tell(messages.sentence(sentence))
 
-    if wait_in_view(ask.args, waiting):
+    if wait_in_view(ask.args, messages.showing(title, said)):
         ask.attempt(work, say)
 
 

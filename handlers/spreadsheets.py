@@ -62,7 +62,7 @@ def _go_through(
     def run() -> None:
         sheets = _sheets(ask, file or _fetched(ask, source))
         if sum(len(each.rows) for each in sheets) > _MANY:
-            ask.tell(views.working())
+            ask.tell(views.WORKING)
         report = ask.save(
             spreadsheets.take,
             sheets,

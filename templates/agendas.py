@@ -126,7 +126,7 @@ def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonEle
 
 
 def _propose(agenda: Agenda) -> ButtonElement:
-    return button("Propose a point", PROPOSE, str(agenda.meeting.number))
+    return button("Propose a point", PROPOSE, agenda.meeting.number)
 
 
 def posted(agenda: Agenda) -> Post:
@@ -151,7 +151,7 @@ def proposals(agenda: Agenda) -> Post:
     head = f"{many} proposed for {meeting.ref} {mrkdwn(meeting.title)}:"
     lines = [f"• {_point(agenda, each)}" for each in waiting]
     text = cut("\n".join((head, *lines)), SECTION_LIMIT)
-    return paragraph(text, button("Look at the agenda", AGENDA, str(meeting.number)))
+    return paragraph(text, button("Look at the agenda", AGENDA, meeting.number))
 
 
 def _head(agenda: Agenda) -> str:

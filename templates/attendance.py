@@ -39,7 +39,7 @@ def card(sheet: Sheet, *, saved: bool = False) -> Post:
     if sheet.is_marked:
         lines.append(quorum_of(sheet.count))
     said = "Correct it" if sheet.is_marked else "Note who was there"
-    buttons = [button(said, MARK, str(meeting.number))] if sheet.may_mark else []
+    buttons = [button(said, MARK, meeting.number)] if sheet.may_mark else []
     return paragraph("\n".join(lines), *buttons)
 
 

@@ -113,7 +113,7 @@ def card(shown: ClusterCard, said: str = "") -> Post:
         head,
         cut(_meta(cluster), _PART),
         [(name, cut(value, _PART)) for name, value in _parts(shown)],
-        [button("Edit", "clusters_edit", str(cluster.id))] if shown.may_manage else [],
+        [button("Edit", "clusters_edit", cluster.id)] if shown.may_manage else [],
         [f":bulb: {mrkdwn(remark)}" for remark in shown.advice],
     )
 

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
@@ -33,7 +33,7 @@ from templates.holding import (
     read_point,
     votes_line,
 )
-from templates.messages import Post, Sure, button, paragraph
+from templates.messages import Content, Post, Sure, button, paragraph
 from templates.text import cut, mrkdwn
 
 _TEXT = 2400
@@ -213,7 +213,7 @@ def new_form(about: About, choices: Choices, *, text: str = "") -> View:
     meeting, old = choices.meeting, choices.old
     where = f"It goes into {meeting.ref}." if meeting else "No meeting runs now."
     kinds = {each.value: _EXPLAINED.get(each, each.word) for each in choices.kinds}
-    blocks = [
+    blocks = (
         forms.note(where),
         fields.ask(_FIELDS["text"], text),
         fields.ask(_FIELDS["kind"], choices.kinds[0], words=kinds),
@@ -221,7 +221,7 @@ def new_form(about: About, choices: Choices, *, text: str = "") -> View:
         *(about_point(meeting, None) if meeting else ()),
         fields.ask(_FIELDS["supersedes"], old.ref if old else None, limit=10),
         fields.ask(_FIELDS["dissent"], None),
-    ]
+    )
     view = forms.modal(NEW_FORM, about, blocks, title="Decision", submit="Record it")
     return Growing(view, Decision)
 
@@ -250,7 +250,7 @@ def votes_form(about: About, found: Recorded, clusters: Sequence[Cluster]) -> Vi
     names = {each.key: each.name for each in clusters}
     ballots = [each for each in found.ballots if each.cluster in names]
     text = mrkdwn(cut(found.decision.text, _SHOWN))
-    blocks: list[Block] = [forms.note(f"*{found.ref}* {text}")]
+    blocks: list[Content] = [forms.note(f"*{found.ref}* {text}")]
     for choice in Choice:
         said = [each.cluster for each in ballots if each.choice is choice]
         blocks += forms.many(choice.value, choice.word, names, said)

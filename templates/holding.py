@@ -106,7 +106,7 @@ def noted_in_thread(noted: Noted) -> Post:
     about = next((each.title for each in agenda if each.id == note.agenda_item_id), "")
     lead = f":memo: _{mrkdwn(cut(about, _TITLE))}_\n" if about else ":memo: "
     body = mrkdwn(note.text)
-    change = button("Change", NOTE_CHANGE, str(note.id))
+    change = button("Change", NOTE_CHANGE, note.id)
     said = lead + cut(body, SECTION_LIMIT - 300)
     return Post.of(said, change, text=cut(f":memo: {body}", _SHORT))
 
@@ -159,7 +159,7 @@ def thanks(noted: Noted) -> Post:
             f"{meeting.ref} is over; your note goes into its minutes, as added after "
             "the meeting. That works until they are approved."
         )
-    change = button("Change it", NOTE_CHANGE, str(note.id))
+    change = button("Change it", NOTE_CHANGE, note.id)
     return paragraph(text, change)
 
 

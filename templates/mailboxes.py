@@ -19,6 +19,7 @@ SWITCHED_OFF = (
     "public address."
 )
 _WHAT = "Invitations, polls, questions and a weekly summary can come by e-mail."
+ASKED = paragraph("An e-mail asks for a yes. Nothing else is sent before that.")
 _MOST = 40
 _SURE = Sure("Take them out?", "They leave the group.", "Take out", "Keep")
 
@@ -45,17 +46,12 @@ def own_form(about: About) -> View:
 def other_form(about: About, clusters: Sequence[Cluster]) -> View:
     """Ask who speaks for a cluster by e-mail."""
     names = {each.key: each.name for each in clusters}
-    blocks = [
+    blocks = (
         forms.text("name", "Name or role", None, limit=NAME_LIMIT, required=True),
         forms.menu("cluster", "Speaks for", names, None, required=True),
         _address(),
-    ]
+    )
     return forms.modal(OTHER, about, blocks, title="By e-mail", submit="Send")
-
-
-def asked() -> Post:
-    """Say what happens next."""
-    return paragraph("An e-mail asks for a yes. Nothing else is sent before that.")
 
 
 def _address() -> Block:

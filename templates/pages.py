@@ -72,4 +72,4 @@ def read_page(value: str) -> tuple[int, int]:
 
 def row(text: str, action_id: str, record_id: int) -> SectionBlock:
     """Return one line of a list, already escaped, with a button that shows more."""
-    return section(text, button("Show", action_id, str(record_id)))
+    return section(text, button("Show", action_id, record_id))

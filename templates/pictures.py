@@ -17,7 +17,7 @@ _RIGHTS = "Only one that you may publish, and no patient who could be recognised
 def form(about: About, present: Picture | None) -> View:
     """Ask for a picture and its words; ``about`` has the number of the practice."""
     number = about.record_id
-    remove = button("Take it out", REMOVE, str(number))
+    remove = button("Take it out", REMOVE, number)
     alt = "One sentence for those who cannot see it."
     return forms.modal(
         FORM,

@@ -80,7 +80,7 @@ def one(noun: str, found: Card[Any], said: str) -> Post:
     record = found.record
     question = f"{record.name} is taken out of the list."
     buttons = [
-        button("Edit", f"{noun}s_edit", str(record.id)),
+        button("Edit", f"{noun}s_edit", record.id),
         remove(noun, record.id, question),
     ]
     head, slug = f"{said}*{mrkdwn(record.name)}*", f"short name {mrkdwn(record.slug)}"
@@ -90,9 +90,7 @@ def one(noun: str, found: Card[Any], said: str) -> Post:
 def remove(noun: str, record_id: int, said: str) -> ButtonElement:
     """Return the button that removes a record; it asks first."""
     sure = Sure(f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Keep")
-    return button(
-        "Remove", f"{noun}s_remove", str(record_id), sure=sure, style="danger"
-    )
+    return button("Remove", f"{noun}s_remove", record_id, sure=sure, style="danger")
 
 
 def form(

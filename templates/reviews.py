@@ -5,7 +5,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
@@ -223,11 +223,11 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
     opinion, elements = review.opinion, [button("Read it", buttons.READ, practice)]
     if practice.revision > 1:
         elements.append(buttons.compare(practice))
-    blocks: list[Block] = [
-        *([section(_CHANGED)] if is_changed else []),
-        section(f"{words.headed(practice)}\n{_NOTE}"),
-        *row(*elements, block_id="review_actions"),
-        *(
+    blocks = (
+        _CHANGED if is_changed else "",
+        f"{words.headed(practice)}\n{_NOTE}",
+        row(*elements, block_id="review_actions"),
+        (
             # Whether it is needed depends on the verdict, so the bot says it.
             forms.menu(
                 each.value,
@@ -245,7 +245,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         forms.menu(
             "label", "If accepted: as what?", _LABELS, opinion.label, placeholder=None
         ),
-        *forms.many(
+        forms.many(
             "parts",
             "If you ask for changes: where?",
             {name: words.field(name) for name in REMARKABLE},
@@ -268,7 +268,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
             hint="Needed only if it should not be accepted. The author does not see "
             "it.",
         ),
-    ]
+    )
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
     return forms.modal(STEP_1, meta, blocks, title=title, submit="Go on")
 

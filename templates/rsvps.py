@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from slack_sdk.models.blocks import ActionsBlock, Block
+from slack_sdk.models.blocks import ActionsBlock
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import Meeting, Rsvp
@@ -11,7 +11,7 @@ from bot.domain.rsvps import REPRESENTED_LIMIT, Guest, Replies, account_of
 from templates import forms, pages
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import Content, Post, button, paragraph, section, spoken
+from templates.messages import Content, Post, button, paragraph, spoken
 from templates.text import cut, mrkdwn
 
 YES = "rsvp_yes"
@@ -100,8 +100,8 @@ def who(about: About, replies: Replies) -> View:
         f"Who goes to *{meeting.ref}* instead of you? "
         f"Your cluster counts as represented.\n{mrkdwn(meeting.title)}"
     )
-    blocks: list[Block] = [
-        section(intro),
+    blocks = (
+        intro,
         forms.person("person", "Somebody of this workspace", account),
         forms.text(
             "represented_by",
@@ -111,7 +111,7 @@ def who(about: About, replies: Replies) -> View:
             hint="A name or a role, for example: our innovation manager. Members of "
             "the group see it.",
         ),
-    ]
+    )
     return forms.modal(WHO, about, blocks, title="Somebody else goes")
 
 

@@ -15,6 +15,7 @@ from templates.text import cut, mrkdwn, plain
 
 TAKE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
 COLUMNS = "spreadsheet_columns"
+WORKING = paragraph("Going through the rows…")
 _OUT, _HEADING = "-", 100
 _LINES, _LINE, _PARTS = 10, 240, 12
 _NEXT = {
@@ -107,11 +108,6 @@ def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
         if each not in {"", KEPT} and each in fields[:at]:
             raise InvalidInputError({str(at): "Another column is this already."})
     return {"f": meta["f"], "g": meta["g"], "k": meta["k"], "m": fields}
-
-
-def working() -> Post:
-    """Say that it has begun."""
-    return paragraph("Going through the rows…")
 
 
 def _parts(report: Report) -> Iterator[tuple[str, Sequence[str]]]:

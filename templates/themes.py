@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Theme
@@ -11,7 +11,7 @@ from bot.domain.registers.themes import FIRST, ThemeCard, ThemeUse, current_plac
 from templates import forms, pages, registers
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import SECTION_LIMIT, Post, button, paragraph, spoken
+from templates.messages import SECTION_LIMIT, Content, Post, button, paragraph, spoken
 from templates.text import cut, mrkdwn
 
 WORDS = "theme_words"
@@ -70,7 +70,7 @@ def removed(theme: Theme) -> Post:
 def form(about: About, edited: Edited[Theme], themes: Sequence[Theme]) -> View:
     """Return the form, with what somebody else saved meanwhile."""
     theme, stored = edited.shown, edited.stored
-    blocks: list[Block] = [*registers.inputs(theme)]
+    blocks: list[Content] = [*registers.inputs(theme)]
     if edited.typed:
         text = mrkdwn(stored.description) or "_without a description_"
         said = _MEANWHILE.format(label=mrkdwn(stored.label), text=text)
@@ -114,13 +114,13 @@ def _used(use: ThemeUse) -> str:
 
 def _buttons(shown: ThemeCard) -> list[ButtonElement]:
     theme = shown.record
-    edit = button("Edit", "themes_edit", str(theme.id))
+    edit = button("Edit", "themes_edit", theme.id)
     if shown.successor:
         return [edit, _undo(theme)]
-    merge = button("Merge", ASK_MERGE, str(theme.id))
+    merge = button("Merge", ASK_MERGE, theme.id)
     remove = registers.remove("theme", theme.id, f"Nothing hangs on {theme.label}.")
     return [edit, merge] if shown.use.is_used else [edit, merge, remove]
 
 
 def _undo(theme: Theme) -> ButtonElement:
-    return button("Undo the merge", UNDO, str(theme.id))
+    return button("Undo the merge", UNDO, theme.id)

@@ -131,7 +131,7 @@ def _save_message(ask: Ask) -> None:
         # Asked before a modal waits: who is new needs the trigger for the welcome.
         ask = replace(ask, found=ask.of(groups[0].id).who)
     work = partial(_save, ask, groups)
-    chosen.in_waiting_view(ask, imports.saving(), work, failed=imports.not_saved)
+    chosen.in_waiting_view(ask, work, title=imports.SAVE_AS, said=imports.SAVING)
 
 
 def _save(ask: Ask, groups: tuple[Sig, ...]) -> None:

@@ -60,7 +60,7 @@ ONLY_A_DAY = "This message does not say what is to be done. Please write it."
 _META = 2950
 _LINE = 600
 _NAMED = 20
-_SAVE_AS = "Save as action item"
+SAVE_AS, SAVING = "Save as action item", "Reading the message…"
 
 
 def preview(proposal: Proposal, *, source: str, group: int) -> Post:
@@ -218,23 +218,13 @@ class Waiting:
     said: Said
 
 
-def saving() -> View:
-    """Show that the message is being read: Slack's three seconds are short."""
-    return showing(_SAVE_AS, "Reading the message…")
-
-
-def not_saved(sentence: str) -> View:
-    """Say why there is no form."""
-    return showing(_SAVE_AS, f":warning: {mrkdwn(sentence)}")
-
-
 def known(found: Story) -> View:
     """Show the action item that the message is already."""
     ref = found.shown.action.ref
     head = f"This message is *{ref}* already. Nothing new was saved."
     shown = [each for each in cards.story(found).blocks if each.type == "section"]
     foot = f"`/action show {ref}` has its buttons."
-    return showing(_SAVE_AS, head, *shown, foot)
+    return showing(SAVE_AS, head, *shown, foot)
 
 
 def problem_of(found: Collected) -> str:

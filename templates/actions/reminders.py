@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.listing import OpenWork, Raised
@@ -16,6 +16,7 @@ from templates.actions import words
 from templates.documents.words import count, long_date
 from templates.messages import (
     SECTION_LIMIT,
+    Content,
     Post,
     blocks_of,
     button,
@@ -122,16 +123,16 @@ def setting(found: Setting) -> Post:
     return paragraph(text, *_settings(found.sig, *choices))
 
 
-def _reviews(found: Digest) -> Iterator[Block]:
+def _reviews(found: Digest) -> Iterator[Content]:
     for practice in found.reviews[:SHOWN_OTHERS]:
         title = mrkdwn(cut(practice.content.title, _SHORT))
-        yield section(f"Your review is awaited: *{practice.ref}* {title}")
+        yield f"Your review is awaited: *{practice.ref}* {title}"
         yield from row(practice_button("Review", practice_buttons.REVIEW, practice))
     if more := len(found.reviews[SHOWN_OTHERS:]):
-        yield section(f"… and {count(more, 'more review')}.")
+        yield f"… and {count(more, 'more review')}."
 
 
-def _rounds(found: Digest) -> Iterator[Block]:
+def _rounds(found: Digest) -> Iterator[Content]:
     for asked in found.rounds[:SHOWN_OTHERS]:
         until = f" until {reader_time(asked.round.closes_at)}" if asked.round else ""
         text = (
@@ -140,7 +141,7 @@ def _rounds(found: Digest) -> Iterator[Block]:
         )
         yield section(text, recommendations.open_button(asked))
     if more := len(found.rounds[SHOWN_OTHERS:]):
-        yield section(f"… and {count(more, 'more recommendation')}.")
+        yield f"… and {count(more, 'more recommendation')}."
 
 
 def _polls(found: Digest, where: str) -> Iterator[str]:

@@ -27,7 +27,7 @@ _RENEW = Sure(
     "Make a new one",
     "Keep it",
 )
-_NO_ADDRESS = (
+NO_ADDRESS = paragraph(
     "There is no calendar address here yet. Whoever runs Convenor can switch it on "
     "with the setting CONVENOR_URL. One meeting at a time works already: press "
     "*Add to my calendar* below a meeting, or type `/meeting calendar M-4`."
@@ -36,7 +36,7 @@ _NO_ADDRESS = (
 
 def block(meeting: Meeting) -> ActionsBlock:
     """Return the button that puts a meeting into the calendar of who presses it."""
-    take = button("Add to my calendar", TAKE, str(meeting.id))
+    take = button("Add to my calendar", TAKE, meeting.id)
     return ActionsBlock(block_id=f"calendar_{meeting.id}", elements=[take])
 
 
@@ -64,11 +64,6 @@ def note(meeting: Meeting) -> Post:
             "meeting changes, the new file comes here by itself."
         )
     return paragraph(text)
-
-
-def no_address() -> Post:
-    """Say that this bot has no public address, and what works without one."""
-    return paragraph(_NO_ADDRESS)
 
 
 def feed(found: Feed, public_url: str) -> Post:

@@ -2,7 +2,6 @@
 
 from functools import partial
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.calendars import EMAIL_LIMIT, NAME_LIMIT, Guests, MailGuest
@@ -16,7 +15,7 @@ from templates import forms
 from templates.documents.words import count, long_date
 from templates.forms import About
 from templates.growing import Growing
-from templates.messages import Content, Post, Sure, button, paragraph, row, section
+from templates.messages import Content, Post, Sure, button, paragraph, row
 from templates.text import mrkdwn
 
 INVITE = "guests_invite"
@@ -24,7 +23,7 @@ END = "guests_end"
 FORM = "guests_form"
 _SHOWN = 30
 _MEETINGS_LIMIT = 200
-_OFF = (
+SWITCHED_OFF = paragraph(
     "E-mail is switched off here. Whoever runs Convenor can switch it on with the "
     "settings CONVENOR_SMTP_URL and CONVENOR_MAIL_FROM. Somebody who can join this "
     "Slack is invited with `/sig members invite`."
@@ -40,11 +39,6 @@ _INTRO = (
     "They get each meeting by e-mail, with a file for their calendar; also when it is "
     "moved or cancelled. Please ask them before you write their address here."
 )
-
-
-def switched_off() -> Post:
-    """Say that there are no e-mails, and what works without."""
-    return paragraph(_OFF)
 
 
 def listed(found: Guests) -> Post:
@@ -75,8 +69,8 @@ def form(about: About, offered: InvitationForm) -> View:
     role = "For example: head of the hospital pharmacy."
     latest = f"Until {long_date(offered.latest_end)} at most."
     some = "For example M-4, M-7. Leave it empty for all of them."
-    blocks: list[Block] = [
-        section(_INTRO),
+    blocks = (
+        _INTRO,
         needed("email", "Their e-mail address", limit=EMAIL_LIMIT, hint=seen),
         needed("name", "Their name or role", limit=NAME_LIMIT, hint=role),
         needed("organisation", "Their organisation", limit=ORGANISATION_LIMIT),
@@ -90,7 +84,7 @@ def form(about: About, offered: InvitationForm) -> View:
         forms.text(
             "meetings", "Only these meetings", None, limit=_MEETINGS_LIMIT, hint=some
         ),
-    ]
+    )
     view = forms.modal(FORM, about, blocks, title="Invite by e-mail", submit="Invite")
     return Growing(view, Terms)
 

@@ -13,7 +13,7 @@ from bot.domain.registers.typed import Values
 from templates import calls, forms
 from templates.documents.words import long_date
 from templates.forms import Remembered, Under
-from templates.messages import packed, section
+from templates.messages import packed
 from templates.text import cut, mrkdwn
 
 NEW = "call_new"
@@ -56,7 +56,7 @@ class Form(Remembered):
 def new(about: Form, begun: Beginning) -> View:
     """Return the form for a new call."""
     kind = PRACTICES if begun.is_for_practices else QUESTION
-    blocks = [
+    blocks = (
         forms.radios("kind", "What do you ask for?", _KINDS, kind, required=True),
         forms.text(
             "text",
@@ -67,7 +67,7 @@ def new(about: Form, begun: Beginning) -> View:
             required=True,
         ),
         _until(begun.until),
-    ]
+    )
     return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Go on")
 
 
@@ -91,8 +91,8 @@ def preview(about: Form, draft: Draft) -> View:
 def answer(about: Form, found: Standing) -> View:
     """Return the form in which somebody answers for their cluster."""
     own, named = found.own, {NAMED: "It may stand beside the answer"}
-    blocks: list[Block] = [
-        section(f"*{mrkdwn(found.call.text)}*"),
+    blocks = (
+        f"*{mrkdwn(found.call.text)}*",
         forms.text(
             "text",
             "The answer of your cluster",
@@ -106,7 +106,7 @@ def answer(about: Form, found: Standing) -> View:
             "The group reads the answer with the name of your cluster. You can change "
             f"it until {calls.until(found)}; the last one counts."
         ),
-    ]
+    )
     return forms.modal(SAY, about, blocks, title="Your answer", submit="Send")
 
 

@@ -4,6 +4,7 @@ import json
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.sigs import Sig
@@ -21,7 +22,7 @@ _NAME = 75
 _MOST = 100
 _MOST_BUTTONS = 20
 _ASKED = 200
-_NOWHERE = (
+NOWHERE = paragraph(
     "Hello! I help groups with their meetings, actions and practices, and I do not "
     "know yet which group is yours. Go to its channel and type any command there, for "
     "example `/practice list`. You do not know the channel? Ask the person who told "
@@ -149,11 +150,6 @@ def come_in(sig: Sig, *, asks_cluster: bool = False, asks: Wish | None = None) -
     return paragraph(text, buttons.start(sig.id, asked))
 
 
-def nowhere() -> Post:
-    """Say to somebody in no group how to get into one."""
-    return paragraph(_NOWHERE)
-
-
 def which(groups: Sequence[Sig], asked: str) -> Post:
     """Ask which group somebody means who wrote to the bot."""
     ways = []
@@ -170,11 +166,14 @@ def which_group(groups: Sequence[Sig], *, callback_id: str) -> View:
 
 def asking_group(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> View:
     """Return a form that asks for one of somebody's groups, and remembers ``meta``."""
-    names = {str(sig.id): sig.name for sig in groups}
-    asks = forms.menu(
-        "group", "Which group is it for?", names, None, placeholder=None, required=True
-    )
-    return forms.modal(form, meta, [asks], title="Which group?", submit="Go on")
+    asks = group_menu(groups)
+    return forms.modal(form, meta, asks, title="Which group?", submit="Go on")
+
+
+def group_menu(groups: Sequence[Sig]) -> Block:
+    """Return the menu of somebody's groups."""
+    names, asks = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
+    return forms.menu("group", asks, names, None, placeholder=None, required=True)
 
 
 def read_group(view: Mapping[str, Any]) -> tuple[int, str]:

@@ -4,7 +4,7 @@ At most a hundred blocks: each list has its size (``bot.domain.home.SIZES``), an
 text is cut, so that the whole stays far below Slack's 250 kB.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Any
 
 from slack_sdk.models.blocks import (
@@ -25,7 +25,7 @@ from templates.forms import note
 from templates.home import buttons, short
 from templates.home.buttons import first_steps
 from templates.meetings import cards
-from templates.messages import blocks_of, button, row, section
+from templates.messages import Content, blocks_of, button, row, section
 from templates.text import cut, mrkdwn, plain
 
 CALLBACK = "home"
@@ -63,20 +63,20 @@ def view(screen: Screen, *, notice: str = "") -> View:
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
 
 
-def _blocks(screen: Screen, sig: Sig) -> Iterator[Block]:
+def _blocks(screen: Screen, sig: Sig) -> Iterator[Content]:
     yield HeaderBlock(text=plain(sig.name, _NAME))
     if len(screen.groups) > 1:
         yield _choice(screen.groups[: options.MOST], sig)
     if screen.refused:
-        yield section(mrkdwn(screen.refused))
+        yield mrkdwn(screen.refused)
     elif screen.home is None:
-        yield section(_NEWCOMER.format(first_steps(asks_cluster=screen.asks_cluster)))
+        yield _NEWCOMER.format(first_steps(asks_cluster=screen.asks_cluster))
         yield from row(buttons.start(sig.id))
     elif screen.home.is_unfolded:
-        less = button("Less", buttons.BEFORE, f"{Part.REST}:0")
+        less = button("Less", buttons.BEFORE, Part.REST, 0)
         yield from (*short.lines(screen.home, less), *_rest(screen.home))
     else:
-        more = button("More", buttons.AFTER, f"{Part.REST}:1")
+        more = button("More", buttons.AFTER, Part.REST, 1)
         yield from short.lines(screen.home, more)
 
 
@@ -91,7 +91,7 @@ def _choice(groups: Sequence[Sig], chosen: Sig) -> Block:
     return section(text, menu, block_id="home_groups")
 
 
-def _rest(home: Home) -> Iterator[Block]:
+def _rest(home: Home) -> Iterator[Content]:
     yield from (DividerBlock(), *_meeting(home), *_quick(home))
     yield from _list("Your actions", home.actions, _actions(home))
     if not home.actions.total:
@@ -113,16 +113,15 @@ def _rest(home: Home) -> Iterator[Block]:
         yield from _list("Waiting for the word of your cluster", home.rounds, rounds)
     yield from (DividerBlock(), *_paper(home))
     if home.holes is not None:
-        yield from (DividerBlock(), section("*For you who lead the group*"))
-        holes = [*short.holes(home, home.holes)]
-        yield from holes or [section("Nothing needs you just now.")]
+        yield from (DividerBlock(), "*For you who lead the group*")
+        yield [*short.holes(home, home.holes)] or "Nothing needs you just now."
 
 
-def _meeting(home: Home) -> Iterator[Block]:
+def _meeting(home: Home) -> Iterator[Content]:
     """Show more of the next meeting: where it is, and who comes."""
     if home.next is not None:
         summary = cards.summary(home.next.meeting)
-        yield section(cut(f"*Next meeting*\n{summary}", _SUMMARY))
+        yield cut(f"*Next meeting*\n{summary}", _SUMMARY)
         if home.next.forecast.seats:
             yield note(cut(rsvps.counts(home.next.forecast), _SUMMARY))
 
@@ -131,26 +130,26 @@ def _quick(home: Home) -> list[Block]:
     named = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
     named |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
     ways = (buttons.button(text, each, home.sig.id) for each, text in named.items())
-    data = button("My data", privacy.MINE, str(home.sig.id))
+    data = button("My data", privacy.MINE, home.sig.id)
     return row(*ways, data, block_id="home_quick")
 
 
-def _actions(home: Home) -> Iterator[Block]:
+def _actions(home: Home) -> Iterator[Content]:
     """Show what somebody has to do, each with its buttons."""
     named = {DONE: "Done", SNOOZE: "Snooze", SHOW: "Show"}
     for to_do in home.actions.items:
         value = f"{home.sig.id}:{to_do.number}"
         ways = (button(text, each, value) for each, text in named.items())
-        yield section(short.action(home, to_do))
+        yield short.action(home, to_do)
         yield from row(*ways, block_id=f"home_action_{to_do.number}")
 
 
-def _paper(home: Home) -> Iterator[Block]:
+def _paper(home: Home) -> Iterator[Content]:
     """Say how far the paper is, and which sections somebody writes."""
-    yield section(f"*White paper:* {status.drafted(home.edition)}.")
+    yield f"*White paper:* {status.drafted(home.edition)}."
     if home.sections.total:
         lines = (_section(home, each) for each in home.sections.items)
-        yield section("\n".join(("You write:", *lines)))
+        yield "\n".join(("You write:", *lines))
         yield from _pager(home.sections)
 
 
@@ -163,12 +162,12 @@ def _section(home: Home, own: OwnSection) -> str:
     return f"• {mrkdwn(cut(own.title, _TITLE))}: {', '.join(facts)}"
 
 
-def _list(title: str, page: Page[Any], rows: Iterable[Block]) -> list[Block]:
+def _list(title: str, page: Page[Any], rows: Content) -> list[Content]:
     where = f" ({page.total})" if page.total else ""
     if page.total > page.size:
         last = page.offset + len(page.items)
         where = f", {page.offset + 1} to {last} of {page.total}"
-    return [DividerBlock(), section(f"*{title}*{where}"), *rows, *_pager(page)]
+    return [DividerBlock(), f"*{title}*{where}", rows, _pager(page)]
 
 
 def _pager(page: Page[Any]) -> list[Block]:
@@ -176,7 +175,7 @@ def _pager(page: Page[Any]) -> list[Block]:
     more = f"More ({page.total - page.offset - len(page.items)})"
     ways = (buttons.BEFORE, "Back", page.before), (buttons.AFTER, more, page.after)
     found = (
-        button(text, action_id, f"{page.part}:{offset}")
+        button(text, action_id, page.part, offset)
         for action_id, text, offset in ways
         if offset is not None
     )

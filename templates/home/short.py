@@ -87,7 +87,7 @@ def _tasks(home: Home) -> Iterator[Block]:
     yield from map(review, home.reviews.items)
     for to_do in home.actions.items:
         if not to_do.is_snoozed(home.today):
-            done = button("Done", DONE, f"{home.sig.id}:{to_do.number}")
+            done = button("Done", DONE, home.sig.id, to_do.number)
             yield _row(action(home, to_do), done)
     for each in home.practices.items:
         if each.status is PracticeStatus.CHANGES_REQUESTED:

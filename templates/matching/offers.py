@@ -18,7 +18,7 @@ from templates.documents.words import long_date
 from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.matching import asking
-from templates.messages import Post, blocks_of, button, paragraph, row, section
+from templates.messages import Content, Post, blocks_of, button, paragraph, row, section
 from templates.options import MOST, option
 from templates.text import mrkdwn
 
@@ -98,7 +98,7 @@ def view(
     said, labels = filled.statement, {each.slug: each.label for each in themes}
     theme = said.theme if said.theme in labels else None
     number, name = said.practice_id, filled.practice or f"Practice {said.practice_id}"
-    blocks: list[Block] = [*_notes(warned, newer)]
+    blocks: list[Content] = [*_notes(warned, newer)]
     if not form.offer_id:
         blocks.append(
             forms.radios("kind", "What is it?", _KINDS, said.kind, required=True)
@@ -177,7 +177,7 @@ def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
     ]
 
 
-def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
+def _notes(warned: Sequence[str], newer: Offer | None) -> list[str]:
     notes = []
     if newer is not None:
         notes.append(
@@ -193,7 +193,7 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[Block]:
             "Nobody needs them to reach you: I introduce people who both want it. "
             "Take them out, or press *Save* again to keep them."
         )
-    return [section(note) for note in notes]
+    return notes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -297,9 +297,7 @@ def _counted(page: pages.Page[Any]) -> str:
 
 def _filters(shown: Shown) -> list[Block]:
     buttons = [
-        button(
-            name, SHOW[each], f"{each}:0", style="primary" if each is shown else None
-        )
+        button(name, SHOW[each], each, 0, style="primary" if each is shown else None)
         for each, name in _NAMES.items()
     ]
     return row(*buttons, button("New", NEW))

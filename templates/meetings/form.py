@@ -21,7 +21,6 @@ from templates import forms, meetings
 from templates.documents.words import MONTHS
 from templates.growing import Growing
 from templates.meetings import cards
-from templates.messages import section
 from templates.sigs.form import zone
 
 SCHEDULE = "meeting_schedule"
@@ -95,7 +94,7 @@ def rule(about: Form) -> View:
         "before the preview. Meetings that were moved alone, cancelled or held stay as "
         "they are."
     )
-    blocks = [section(said), *_details(about.typed), *_rule(about.typed)]
+    blocks = (said, _details(about.typed), _rule(about.typed))
     meta = about.meta(["reason", "ahead"])
     view = forms.modal(RULE, meta, blocks, title="Change the series", submit="Preview")
     return Growing(view, Meeting, Series)
@@ -106,11 +105,14 @@ def change(about: Form, changed: Changed, *, reader: str | None = None) -> View:
 
     Where somebody else came before, their change stands on top.
     """
-    blocks = [*_stale(changed, reader), *_scope(about, changed, [*Scope])]
-    blocks += [*_details(about.typed), _reason(about.typed, required=False)]
+    blocks = (
+        _stale(changed, reader),
+        _scope(about, changed, [*Scope]),
+        _details(about.typed),
+        _reason(about.typed, required=False),
+    )
     title = f"Change {changed.meeting.ref}"
-    view = forms.modal(CHANGE, about.meta(), blocks, title=title)
-    return Growing(view, Meeting)
+    return Growing(forms.modal(CHANGE, about.meta(), blocks, title=title), Meeting)
 
 
 def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> View:
@@ -128,13 +130,13 @@ def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> Vie
     )
 
 
-def _stale(changed: Changed, reader: str | None) -> list[Block]:
+def _stale(changed: Changed, reader: str | None) -> str:
     said = (
         ":warning: *Somebody changed this meeting while you typed.* This is how it is "
         f"now:\n{cards.summary(changed.meeting, reader=reader)}\n"
         "What you typed is below. If it should hold instead, press the button again."
     )
-    return [section(said)] if changed.is_stale else []
+    return said if changed.is_stale else ""
 
 
 def _scope(about: Form, changed: Changed, offered: Sequence[Scope]) -> list[Block]:

@@ -15,7 +15,7 @@ from templates import forms, meetings
 from templates.documents.words import MONTHS, count, sentence_case
 from templates.documents.words import series as in_a_row
 from templates.meetings.form import Form
-from templates.messages import Content, section, spoken
+from templates.messages import Content, spoken
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS
 
@@ -33,11 +33,11 @@ _STALE = (
 
 def schedule(about: Form, preview: Schedule) -> View:
     """Return the second step of scheduling; *Back* leads to the form, as it was."""
-    blocks: list[Block] = [section(f"*{mrkdwn(preview.meeting.title)}*")]
+    blocks: list[Content] = [f"*{mrkdwn(preview.meeting.title)}*"]
     if preview.series is None:
         known = Typed(about.typed).raw("reason")
         note = forms.text("reason", "A note for everybody", known, limit=REASON_LIMIT)
-        blocks += [section(_turn(preview.turns[0], preview.people)), note]
+        blocks += [_turn(preview.turns[0], preview.people), note]
     else:
         blocks += [*_dates(preview.series, preview), _ahead(about, preview.series)]
     return _modal(PREVIEW, about, blocks)
@@ -60,18 +60,18 @@ def _modal(callback_id: str, about: Form, *blocks: Content) -> View:
     return forms.modal(callback_id, meta, blocks, title="Preview", close="Back")
 
 
-def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Block]:
+def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Content]:
     """Yield a rule in words, and the next dates that it comes to."""
     reminded = "The channel gets no reminders."
     if ladder := in_a_row([meetings.before(each) for each in series.ladder]):
         reminded = f"The channel is reminded {ladder} before."
     rule = f"{sentence_case(meetings.rule(series))}."
-    yield section("\n".join((rule, *meetings.remarks(series), reminded)))
+    yield "\n".join((rule, *meetings.remarks(series), reminded))
     meeting = sum(turn.moment is not None for turn in preview.turns)
     heading = "The next meeting" if meeting == 1 else f"The next {meeting} meetings"
-    yield section(f"*{heading}*, and what the clocks of the members say:")
+    yield f"*{heading}*, and what the clocks of the members say:"
     for turn in preview.turns[:_SHOWN]:
-        yield section(_turn(turn, preview.people))
+        yield _turn(turn, preview.people)
     if any(turn.fate is Fate.ASKS for turn in preview.turns):
         yield forms.note("I ask you about such a day as soon as its meeting is made.")
 

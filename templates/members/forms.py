@@ -73,8 +73,8 @@ def change(about: About, *, entry: Entry | None, clusters: Sequence[Cluster]) ->
     roles = dict(labels.ROLES)
     del roles[Role.EXTERNAL]  # externals are invited
     chosen = place.role if place and place.role in roles else Role.MEMBER
-    blocks: list[Block] = [
-        section(f"<@{about.user}> {is_now}. A cluster has one vote: its member's."),
+    blocks = (
+        f"<@{about.user}> {is_now}. A cluster has one vote: its member's.",
         forms.menu("role", "Role", roles, chosen, placeholder=None, required=True),
         cluster_menu(
             "cluster",
@@ -84,7 +84,7 @@ def change(about: About, *, entry: Entry | None, clusters: Sequence[Cluster]) ->
             action_id=CLUSTER_FIND,
             hint="Secretariat and observers speak for none.",
         ),
-    ]
+    )
     return forms.modal(CHANGE, about, blocks, title="Change a place")
 
 
@@ -97,7 +97,7 @@ def invite(about: About, form: InvitationForm) -> View:
     only = next(iter(sponsors)) if len(sponsors) == 1 else None
     last = (place.expires_on if place else None) or form.usual_end
     latest = long_date(form.latest_end)
-    blocks: list[Block] = [
+    blocks = (
         _person(about, entry),
         cluster_menu(
             "sponsor",
@@ -142,7 +142,7 @@ def invite(about: About, form: InvitationForm) -> View:
             "no" if place and not place.may_submit else "yes",
             required=True,
         ),
-    ]
+    )
     title = "Invitation" if entry else "Invite an external"
     submit = "Save" if entry else "Invite"
     view = forms.modal(INVITE, about, blocks, title=title, submit=submit)
@@ -262,14 +262,14 @@ def not_listed(about: About) -> View:
         "*Your cluster is not listed yet.* The secretariat adds it; I tell you then. "
         "You can go on right away."
     )
-    blocks = [
-        section(text),
+    blocks = (
+        text,
         forms.text("name", "Name of the cluster", "", limit=NAME_LIMIT, required=True),
         forms.country(None, placeholder=None, required=True),
         forms.text(
             "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
         ),
-    ]
+    )
     return _remembering(NOT_LISTED, about, blocks, "Your cluster", "Send")
 
 

@@ -55,9 +55,7 @@ def decided(news: News) -> Post:
         "under another name? You stay in the group in any case; ask the chair if "
         "something is not right."
     )
-    return paragraph(
-        text, button("Choose my cluster", CHOOSE_CLUSTER, str(news.sig.id))
-    )
+    return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, news.sig.id))
 
 
 def decided_for_actor(news: News) -> Post:
@@ -234,7 +232,7 @@ def card(shown: Card) -> Post:
     if shown.may_manage and person.user_id and place.role is not Role.EXTERNAL:
         buttons.append(button("Change", CHANGE_ONE, person.user_id))
     if shown.may_invite and person.user_id and place.role is Role.EXTERNAL:
-        buttons.append(button("Change", INVITATION, str(person.id)))
+        buttons.append(button("Change", INVITATION, person.id))
     if shown.may_manage:
         buttons.append(_remove(entry))
     return paragraph(text, *buttons)
@@ -269,7 +267,7 @@ def ask_to_remove(entry: Entry) -> Post:
 def removed(member: Member) -> Post:
     """Say that somebody is out, with the way back."""
     text = f"{_name(member)} is not in the group any more. Their practices stay."
-    return paragraph(text, button("Put back", PUT_BACK, str(member.person.id)))
+    return paragraph(text, button("Put back", PUT_BACK, member.person.id))
 
 
 def ask_to_leave(sig: Sig) -> Post:
@@ -279,9 +277,7 @@ def ask_to_leave(sig: Sig) -> Post:
         "your place. Your practices stay with the group under the name of the "
         "organisation. You can come back: type a command here again."
     )
-    return paragraph(
-        text, button("Leave the group", LEAVE, str(sig.id), style="danger")
-    )
+    return paragraph(text, button("Leave the group", LEAVE, sig.id, style="danger"))
 
 
 def left(sig: Sig) -> Post:

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import asdict
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain import minutes as rules
@@ -24,16 +24,7 @@ from templates.documents.words import count, long_date
 from templates.files import NO_PERMISSION, NOT_MADE, Sending
 from templates.forms import About
 from templates.holding import MINUTES, name_of
-from templates.messages import (
-    Content,
-    Post,
-    Sure,
-    button,
-    paragraph,
-    row,
-    section,
-    some,
-)
+from templates.messages import Content, Post, Sure, button, paragraph, row, some
 from templates.minutes.document import pieces
 from templates.text import cut, mrkdwn, plain
 
@@ -157,7 +148,7 @@ def public(shown: tuple[Record, int]) -> Post:
     """Show the channel the minutes that are circulated, or what became of them."""
     record, revision = shown
     title = f"*Minutes of {name_of(record.meeting)}*"
-    read = button("Read them", MINUTES, str(record.meeting.number))
+    read = button("Read them", MINUTES, record.meeting.number)
     if record.approval is not None:
         return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease read them. {_state(record)}"
@@ -198,7 +189,7 @@ def saved(record: Record) -> Post:
     text = f"Saved as version {record.revision} of the minutes of {ref}."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " Circulate them when they are ready."
-    read = button("Minutes", MINUTES, str(record.meeting.number))
+    read = button("Minutes", MINUTES, record.meeting.number)
     return paragraph(text, read)
 
 
@@ -273,10 +264,10 @@ def text_form(
     base: Base, text: str, *, reason: str = "", newer: Version | None = None
 ) -> View:
     """Ask for the text, a field for each part; ``newer`` is what somebody saved."""
-    blocks: list[Block] = []
+    blocks: list[Content] = []
     if newer is not None:
-        blocks.append(section(_MEANWHILE.format(newer.revision)))
-        blocks.append(section(mrkdwn(cut(newer.body, _THEIRS))))
+        blocks.append(_MEANWHILE.format(newer.revision))
+        blocks.append(mrkdwn(cut(newer.body, _THEIRS)))
     for number, part in enumerate((*rules.split(text), "")):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _LABEL)
         hint = None if part else "A new part, for example: ## Any other business"

@@ -15,7 +15,7 @@ from templates import forms, polls
 from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.meetings import length
-from templates.messages import button, row, section
+from templates.messages import Content, button, row, section
 from templates.sigs import form
 
 NEW = "poll_new"
@@ -103,12 +103,12 @@ def ballot(about: Form, sheet: Sheet) -> View:
     """Return the form in which one person answers."""
     poll, answers = sheet.poll, {each.value: each.word for each in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
-    blocks: list[Block] = [] if sheet.is_saved else [section(_MOVED)]
-    blocks.append(section(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}"))
+    blocks: list[Content] = [] if sheet.is_saved else [_MOVED]
+    blocks.append(f"{polls.named(poll)}\n{polls.facts(poll)}\n{until}")
     for number, slot in enumerate(poll.slots, start=1):
         name, label = f"{_SLOT}{slot.id}", f"Time {number}: can your cluster come?"
         asked = forms.radios(name, label, answers, sheet.answers.get(slot.id))
-        blocks += [section(polls.when(slot)), asked]
+        blocks += [polls.when(slot), asked]
     blocks.append(forms.note(polls.RULE))
     return forms.modal(BALLOT, about, blocks, title=poll.ref)
 
@@ -117,11 +117,11 @@ def deadline(about: Form, poll: Poll) -> View:
     """Return the form for another deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
     city = polls.city(poll.zone)
-    blocks = [
-        section(f"{polls.named(poll)}: answers until {polls.deadline(poll)} so far."),
-        *_deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
+    blocks = (
+        f"{polls.named(poll)}: answers until {polls.deadline(poll)} so far.",
+        _deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(f"What the clocks show in {city}. A closed poll opens again."),
-    ]
+    )
     return forms.modal(NEW_DEADLINE, about, blocks, title="Deadline")
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block, SectionBlock
+from slack_sdk.models.blocks import SectionBlock
 from slack_sdk.models.views import View
 
 from bot.domain.practices import LIMITS, Practice
@@ -53,17 +53,17 @@ def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> Vie
     meaning = dict.fromkeys(
         newer, "It takes the place of its text once it is accepted."
     )
-    blocks: list[Block] = [
-        section(
+    blocks = (
+        (
             f"*{head}.* Please have a look. Your text is saved as a draft: if you "
             "close this, `/practice mine` takes you back to it."
         ),
-        *map(_row, found),
+        map(_row, found),
         forms.radios(
             _CHOICE, "What is yours?", options, None, meaning=meaning, required=True
         ),
-        *row(messages.button("Back to my text", TO_FIRST), block_id="alike_actions"),
-    ]
+        row(messages.button("Back to my text", TO_FIRST), block_id="alike_actions"),
+    )
     return modal(ALIKE, form, blocks, title="Is it new?", submit="Go on")
 
 
@@ -82,13 +82,13 @@ def from_file(form: Form) -> View:
         f"Up to {limit:,} characters. Lists, bold and links of a Markdown file are "
         "kept. It takes the place of what stands in the field now."
     )
-    blocks: list[Block] = [
-        section("*What is done?* from a file. Everything else you typed is kept."),
+    blocks = (
+        "*What is done?* from a file. Everything else you typed is kept.",
         uploads.ask(
             FILE, "Text file (.md or .txt)", ("md", "txt"), hint=hint, required=True
         ),
-        *row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
-    ]
+        row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
+    )
     return modal(FROM_FILE, form, blocks, title="From a file", submit="Take it")
 
 
@@ -161,6 +161,7 @@ def supersede_form(practice: Practice, *, newer: str = "") -> View:
         hint="Its number, for example P-12. It has to be accepted already.",
         required=True,
     )
-    title = f"Replace {practice.ref}"
-    meta, blocks = {"g": practice.sig_id, "i": practice.id}, [section(note), asks]
-    return forms.modal(SUPERSEDE_FORM, meta, blocks, title=title, submit="Replace it")
+    meta, title = {"g": practice.sig_id, "i": practice.id}, f"Replace {practice.ref}"
+    return forms.modal(
+        SUPERSEDE_FORM, meta, note, asks, title=title, submit="Replace it"
+    )

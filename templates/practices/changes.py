@@ -17,7 +17,7 @@ from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.texts import Piece, PieceKind, differences
 from templates import forms, pages
 from templates.forms import note
-from templates.messages import row, section, showing
+from templates.messages import Content, row, showing
 from templates.practices import buttons, words
 from templates.text import cut
 
@@ -52,8 +52,8 @@ def compare_view(
     """
     page = fields[offset : offset + PAGE]
     head = f"*Version {first} and version {practice.revision}*: "
-    blocks: list[Block] = [
-        section(head + ("what changed." if fields else "they say the same.")),
+    blocks: list[Content] = [
+        head + ("what changed." if fields else "they say the same."),
         note("~Struck through~ is what went, *bold* is what came, … what stayed."),
     ]
     for name in page:

@@ -25,7 +25,7 @@ from bot.domain.rich_text import Document, from_slack
 from bot.domain.rich_text.blocks import Names
 from templates import forms
 from templates.forms import Remembered, Under, note
-from templates.messages import Sure, button, row, section
+from templates.messages import Content, Sure, blocks_of, button, row, section
 from templates.options import MOST, option
 from templates.practices import buttons, fields, words
 from templates.practices.fields import Choices
@@ -235,9 +235,10 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
 
 
 def modal(
-    callback_id: str, form: Form, blocks: Sequence[Block], *, title: str, submit: str
+    callback_id: str, form: Form, content: Content, *, title: str, submit: str
 ) -> View:
     """Return a view that remembers what the form is about."""
+    blocks = blocks_of(content)
     if form.turn:
         # What was typed survives an update of its view as long as the ids stay the
         # same (https://docs.slack.dev/surfaces/modals), also below another text.

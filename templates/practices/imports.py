@@ -5,7 +5,6 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent
@@ -15,13 +14,13 @@ from bot.domain.rich_text import from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads
 from templates.files import Sending
+from templates.home.answers import group_menu
 from templates.messages import (
     Post,
     button,
     paragraph,
     read_value,
     section,
-    showing,
     some,
     spoken,
 )
@@ -46,6 +45,7 @@ _HOW = (
 )
 WHICH = "practice_which_group"
 GROUP = "group"
+SAVE_AS, SAVING = "Save as practice", "Saving the message as your draft…"
 _TEXTS = ("title", "description")
 
 SENDING = Sending(
@@ -220,16 +220,6 @@ class Asked:
     content: PracticeContent = field(default_factory=PracticeContent)
 
 
-def saving() -> View:
-    """Show that the message is being read: Slack's three seconds are short."""
-    return showing("Save as practice", "Saving the message as your draft…")
-
-
-def not_saved(sentence: str) -> View:
-    """Say why there is no draft."""
-    return showing("Save as practice", f":warning: {mrkdwn(sentence)}")
-
-
 def which_group(
     groups: Sequence[Sig],
     *,
@@ -237,11 +227,7 @@ def which_group(
     content: PracticeContent | None = None,
 ) -> View:
     """Ask which group it is for; a message travels along in what can be changed."""
-    named = {str(sig.id): sig.name for sig in groups[:MOST]}
-    asks = "Which group is it for?"
-    blocks: list[Block] = [
-        forms.menu(GROUP, asks, named, None, placeholder=None, required=True)
-    ]
+    blocks = [group_menu(groups[:MOST])]
     links: tuple[str, ...] = ()
     if content is not None:
         links = content.links

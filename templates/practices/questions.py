@@ -15,7 +15,7 @@ from bot.domain.practices.values import FIELDS
 from templates import forms, labels, privacy
 from templates.members import forms as welcome
 from templates.members import messages
-from templates.messages import Post, button, paragraph, row, section
+from templates.messages import Post, button, paragraph, row
 from templates.practices import buttons, fields
 from templates.practices.fields import Choices
 from templates.practices.form import (
@@ -64,13 +64,13 @@ def view(
     """Return the three questions, with what is known so far."""
     details = dict.fromkeys(chain.from_iterable((warned or {}).values()))
     listed = cut(", ".join(map(mrkdwn, details)), _SHOWN)
-    blocks: list[Block] = [
-        *([section(_WARNED.format(listed))] if details else []),
-        *offer_drafts(drafts),
-        *_questions(idea),
+    blocks = (
+        _WARNED.format(listed) if details else "",
+        offer_drafts(drafts),
+        _questions(idea),
         forms.note(_NOTE),
-        *row(button("More questions", MORE), block_id="idea_actions"),
-    ]
+        row(button("More questions", MORE), block_id="idea_actions"),
+    )
     return modal(IDEA, about, blocks, title="Share a practice", submit="Share")
 
 
@@ -86,12 +86,12 @@ def first_view(
     Without one they are in it already, and have not read the notice that holds now.
     """
     joins = f"With *Share* you are in the group {mrkdwn(group)}. " if group else ""
-    blocks: list[Block] = [
-        *_questions(idea),
-        *([] if clusters is None else [welcome.ask_cluster(clusters)]),
+    blocks = (
+        _questions(idea),
+        None if clusters is None else welcome.ask_cluster(clusters),
         privacy.short(about.sig_id or 0),
         forms.note(f"{joins}{_NOTE}"),
-    ]
+    )
     return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
 
 

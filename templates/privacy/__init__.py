@@ -43,7 +43,7 @@ SENDING = Sending(
 
 def short(sig_id: int) -> SectionBlock:
     """Say in one line what happens with somebody's data; the rest is a press away."""
-    return section(_SHORT, button("Read more", READ, str(sig_id)))
+    return section(_SHORT, button("Read more", READ, sig_id))
 
 
 def notice(parts: Parts, chairs: Sequence[Person], *buttons: ButtonElement) -> Post:
@@ -57,12 +57,12 @@ def rights(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
     """Return a button for each right."""
     offered = {SHOW: "See my data", CHOOSE: "Correct and choose", PREVIEW: "Delete me"}
     offered |= {OTHER: "Delete somebody who asked"} if leads else {}
-    return [button(said, action, str(sig_id)) for action, said in offered.items()]
+    return [button(said, action, sig_id) for action, said in offered.items()]
 
 
 def stored(found: Copy, sig_id: int) -> Post:
     """Show what there is; the files have all of it."""
-    return _post(words.overview(found), button("Send me all of it", SEND, str(sig_id)))
+    return _post(words.overview(found), button("Send me all of it", SEND, sig_id))
 
 
 def files(group: str, found: Copy) -> Sequence[File]:
@@ -76,11 +76,11 @@ def choices_form(about: About, found: Choices) -> View:
     """Ask for the name and each consent; the form remembers which it offers."""
     offered = {str(each): each.word for each in found.said}
     ticked = [each for each, is_given in found.said.items() if is_given]
-    blocks = [
+    blocks = (
         forms.text("name", "Your name", found.name, limit=NAME_LIMIT),
         forms.ticks("consents", "What I may do", offered, ticked),
         forms.note(f"{words.ELSEWHERE} E-mails: `/sig mail`. Texts: `/practice mine`."),
-    ]
+    )
     meta = {"c": about.channel, "g": about.record_id, "offered": [*offered]}
     return forms.modal(CHOOSE, meta, blocks, title="Correct and choose")
 
@@ -98,11 +98,11 @@ def other_form(about: About, people: Sequence[Person]) -> View:
         str(e.id): e.display_name or e.user_id or str(e.key) for e in listed[:_IN_MENU]
     }
     hint = "First and last name, as in minutes. Several: with commas between them."
-    blocks = [
+    blocks = (
         forms.person("account", "Who, in Slack", None),
         forms.menu("person", "Or without Slack", names, None),
         forms.text("names", "Other spellings", None, limit=200, hint=hint),
-    ]
+    )
     meta = {"c": about.channel, "g": about.record_id}
     return forms.modal(OTHER, meta, blocks, title="Delete somebody", submit="Preview")
 

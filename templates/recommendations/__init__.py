@@ -47,9 +47,11 @@ def listing(found: Sequence[Standing], *, offset: int = 0) -> Post:
         )
     page = pages.Page(found, offset)
     head = f"*{count(page.total, 'recommendation')}*{page.shown}"
-    lines = {each.proposed.recommendation.number: _line(each) for each in page.entries}
-    rows = [pages.row(line, SHOW, number) for number, line in lines.items()]
-    text = spoken(head, *lines.values(), limit=TEXT)
+    rows = [
+        pages.row(_line(each), SHOW, each.proposed.recommendation.number)
+        for each in page.entries
+    ]
+    text = spoken(head, *map(_line, page.entries), limit=TEXT)
     return Post.of(head, rows, page.buttons(FEATURE), text=text)
 
 

@@ -21,7 +21,7 @@ from templates import fields, forms
 from templates.documents import words
 from templates.forms import About
 from templates.growing import Growing
-from templates.messages import section, with_problem
+from templates.messages import Content, with_problem
 from templates.options import NOTHING
 from templates.text import cut, mrkdwn
 
@@ -96,17 +96,15 @@ def words_form(
     evidence = ", ".join(f"P-{each}" for each in given.evidence)
     hint = "Their numbers, for example P-3, P-12. /practice list shows them."
     addressees = {slug: words.ADDRESSEES[slug] for slug in ADDRESSEES}
-    blocks = [
+    blocks = (
         fields.ask(FIELDS["title"], given.title),
         fields.ask(FIELDS["statement"], given.statement),
         fields.ask(FIELDS["rationale"], given.rationale, required=False),
-        *forms.many("addressees", "Addressed to", addressees, given.addressees),
+        forms.many("addressees", "Addressed to", addressees, given.addressees),
         forms.text("evidence", "Practices it rests on", evidence, limit=300, hint=hint),
-        *forms.many(
-            "themes", "Themes", {e.slug: e.label for e in themes}, given.themes
-        ),
+        forms.many("themes", "Themes", {e.slug: e.label for e in themes}, given.themes),
         fields.ask(FIELDS["horizon"], given.horizon, words=words.HORIZONS),
-    ]
+    )
     meta = _meta(about, sig_id, proposed)
     view = forms.modal(WORDS, meta, blocks, title="Recommendation")
     return Growing(view, Recommendation)
@@ -136,12 +134,12 @@ def step_form(
     It shows what it is about; above that what changed since it was opened.
     """
     form = Typed(typed)
-    blocks: list[Block] = [section("\n".join((heading(proposed), *gist(proposed))))]
+    blocks: list[Content] = ["\n".join((heading(proposed), *gist(proposed)))]
     if outdated is not None:
-        blocks.insert(0, section(_OUTDATED.format(changed(outdated))))
+        blocks.insert(0, _OUTDATED.format(changed(outdated)))
     if name == ROUND:
         title, submit, day = "Ask the clusters", "Ask", form.raw("closes_on")
-        blocks.append(section(_ASKED.format(proposed.ref)))
+        blocks.append(_ASKED.format(proposed.ref))
         blocks.append(forms.day("closes_on", "Until the end of", day, required=True))
     elif name == OBJECTION:
         title = submit = "Object"

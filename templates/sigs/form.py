@@ -6,7 +6,6 @@ from datetime import date
 from typing import Annotated, Any
 
 from slack_sdk.models.blocks import (
-    Block,
     ConversationFilter,
     ConversationSelectElement,
     InputBlock,
@@ -31,7 +30,7 @@ from bot.domain.sigs import USUAL_CLUSTERS
 from templates import fields, forms, labels
 from templates.documents.words import long_date
 from templates.forms import Remembered, Under
-from templates.messages import Content, button, row, section
+from templates.messages import Content, button, row
 from templates.options import COUNTRIES_BY_CONTINENT, LANGUAGES_BY_PLACE, Groups, option
 from templates.text import mrkdwn, size
 
@@ -248,13 +247,13 @@ def wizard(form: Form) -> View:
         InvalidInputError: what was typed is more than a form can carry.
     """
     note = f"*{form.step} of {len(STEPS)}.* {_NOTES[form.step - 1]}"
-    blocks: list[Block] = [
+    blocks: list[Content] = [
         forms.note(note),
         *asking(form.fields, form.typed, is_new=True),
     ]
     if form.is_last:
-        blocks += [section(text) for text in summary(form.typed)[:-1]]
-        blocks += [section(SHARED)] if form.is_shared else []
+        blocks += summary(form.typed)[:-1]
+        blocks += [SHARED] if form.is_shared else []
     if form.step > 1:
         blocks += row(button("Back", BACK), block_id=f"back_{form.step}")
     name, submit = WIZARD[form.step - 1], "Set up" if form.is_last else "Next"

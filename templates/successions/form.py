@@ -74,7 +74,7 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
     """Return the first step: what happens to whom, and since when."""
     plan, groups = form.plan, _by_country(clusters)
     known = {str(each.id) for each in clusters}
-    blocks: list[Block] = [
+    blocks = (
         forms.note(_FIRST_NOTE),
         forms.radios(
             "kind",
@@ -84,7 +84,7 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
             meaning={kind: meaning for kind, (_, meaning) in KINDS.items()},
             required=True,
         ),
-        *forms.many(
+        forms.many(
             "predecessors",
             "Which clusters end?",
             groups,
@@ -94,7 +94,7 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
             hint="What was collected under these names keeps them.",
             required=True,
         ),
-        *forms.many(
+        forms.many(
             "successors",
             "Which existing clusters go on?",
             groups,
@@ -124,7 +124,7 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
             hint="The paper prints the year: (since 2021 part of ...).",
             required=True,
         ),
-    ]
+    )
     view = _modal(STEP_1, form, blocks, title="Change clusters", submit="Preview")
     return Growing(view, Plan)
 

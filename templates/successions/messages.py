@@ -224,7 +224,7 @@ def _undo_button(succession: Succession, sig_id: int) -> ButtonElement:
         yes="Undo",
         no="Keep it",
     )
-    return button("Undo", UNDO, f"{sig_id}:{succession.id}", sure=confirm)
+    return button("Undo", UNDO, sig_id, succession.id, sure=confirm)
 
 
 def _are(succession: Succession) -> str:

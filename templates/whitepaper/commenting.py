@@ -34,7 +34,6 @@ from templates.messages import (
     button,
     paragraph,
     row,
-    section,
     spoken,
 )
 from templates.text import cut, mrkdwn, plain
@@ -102,7 +101,7 @@ def overview(found: Overview) -> Post:
 def _end(window: Window) -> ButtonElement:
     why = "Later comments wait for the next edition."
     sure = Sure("End the time for comments?", why, "End it", "Leave it open")
-    return button("End it now", END, str(window.id), sure=sure)
+    return button("End it now", END, window.id, sure=sure)
 
 
 def _open_until(window: Window) -> str:
@@ -194,9 +193,9 @@ def _gist(comment: Comment) -> str:
 def answer(about: About, kept: Kept, said: Said) -> View:
     """Return the form that says what became of a comment."""
     comment = said.comment
-    blocks: list[Block] = [
-        section(title_of(kept)),
-        section(_comment(said)),
+    blocks = (
+        title_of(kept),
+        _comment(said),
         forms.menu(
             "state", "What became of it?", _CHOICES, comment.state, required=True
         ),
@@ -208,25 +207,25 @@ def answer(about: About, kept: Kept, said: Said) -> View:
             lines=True,
             hint="Whoever made the comment reads it, in private.",
         ),
-    ]
+    )
     return forms.modal(REPLY, about, blocks, title="Answer")
 
 
 def window(about: About, sections: Sequence[Kept], *, until: date) -> View:
     """Return the form that asks the group for comments."""
     words = {each.section.key: each.section.title for each in sections[:100]}
-    blocks: list[Block] = [
+    blocks = (
         forms.day(
             "until", "Last day", until, hint="Until midnight here.", required=True
         ),
-        *forms.many(
+        forms.many(
             "sections", "Sections", words, [], hint="None chosen: the whole paper."
         ),
         forms.text(
             "note", "Say something about it", None, limit=NOTE_LIMIT, lines=True
         ),
         forms.note("The channel is told at once, and again two days before the end."),
-    ]
+    )
     return forms.modal(WINDOW, about, blocks, title="Ask for comments", submit="Ask")
 
 

@@ -15,7 +15,7 @@ from templates.documents.differences import marked, render_differences
 from templates.documents.words import count, inside, long_date
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, section
+from templates.messages import Post, Sure, button, paragraph
 from templates.text import cut, mrkdwn
 from templates.whitepaper.drafting import still_missing
 from templates.whitepaper.outlining import STATES
@@ -143,8 +143,8 @@ def withdraw_form(edition: Edition, *, channel: str | None) -> View:
         "told. Copies that people have cannot be recalled."
     )
     why = forms.text("reason", "Why", None, limit=500, lines=True, required=True)
-    blocks, title = [section(explained), why], "Withdraw an edition"
-    return forms.modal(WITHDRAW, about, blocks, title=title, submit="Withdraw")
+    title = "Withdraw an edition"
+    return forms.modal(WITHDRAW, about, explained, why, title=title, submit="Withdraw")
 
 
 def withdrawn(edition: Edition) -> Post:

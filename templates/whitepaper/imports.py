@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper.aligning import changed
@@ -14,15 +14,7 @@ from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms, uploads
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import (
-    Content,
-    Post,
-    button,
-    paragraph,
-    read_value,
-    row,
-    section,
-)
+from templates.messages import Content, Post, button, paragraph, read_value
 from templates.text import cut, mrkdwn
 from templates.whitepaper.drafting import bullets
 
@@ -87,8 +79,8 @@ def view(*, channel: str | None, sig_id: int) -> View:
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
     endings = ("docx", "md", "markdown", "txt")
     file = uploads.ask(FILE, "The edited draft", endings, hint=hint, required=True)
-    meta, blocks = {"c": channel, "g": sig_id}, [section(_HOW), file]
-    return forms.modal(IMPORT, meta, blocks, title="Edited draft", submit="Read it")
+    meta = {"c": channel, "g": sig_id}
+    return forms.modal(IMPORT, meta, _HOW, file, title="Edited draft", submit="Read it")
 
 
 def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
@@ -317,12 +309,12 @@ def _difference(current: str, edited: str) -> str:
     return cut(mrkdwn(shown), _LONGEST) or "(only empty lines differ)"
 
 
-def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Block]:
+def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
     for conflict in conflicts[:_SHOWN]:
-        yield section(f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}.")
-        yield from row(_button("Choose a text", SETTLE, Asked(conflict.id, sig_id)))
+        yield f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}."
+        yield _button("Choose a text", SETTLE, Asked(conflict.id, sig_id))
     if len(conflicts) > _SHOWN:
-        yield section(f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`")
+        yield f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`"
 
 
 def _button(

@@ -11,7 +11,7 @@ from bot.domain.whitepaper.sections import TITLE_LIMIT, Kept, next_states
 from templates import forms, pages
 from templates.documents.words import count, long_date
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph, row, spoken
+from templates.messages import Content, Post, Sure, button, paragraph, row, spoken
 from templates.text import mrkdwn
 
 FEATURE = "outline"
@@ -158,11 +158,11 @@ def _leading(found: Card, place: int | None, *, leads: bool) -> Iterator[ButtonE
     for state in next_states(found.kept) if found.may_write else ():
         word = "Open it again" if part.state is SectionState.AGREED else _STEP[state]
         if leads or state is not SectionState.AGREED:
-            yield button(word, STEP[state], f"{value}:{part.revision}")
+            yield button(word, STEP[state], value, part.revision)
     if leads:
         yield button("Change", SETTINGS, value)
-        yield button("Up", UP, f"{value}:{place}")
-        yield button("Down", DOWN, f"{value}:{place}")
+        yield button("Up", UP, value, place)
+        yield button("Down", DOWN, value, place)
         yield button(*(("Unlock", UNLOCK) if part.locked else ("Lock", LOCK)), value)
         yield button("Take out", REMOVE, value)
 
@@ -207,7 +207,7 @@ def new(about: About, found: Additions, templates: Sequence[str]) -> View:
 def settings(about: About, found: Settings) -> View:
     """Return the form about one section."""
     part, kept = found.kept.section, found.kept
-    blocks: list[Block] = [
+    blocks: list[Content] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Who writes it?", MODES, part.mode, required=True),
     ]
@@ -230,4 +230,4 @@ def settings(about: About, found: Settings) -> View:
 def out(kept: Kept) -> Post:
     """Say that a section is out of the paper, with the way back."""
     text = f"{title_of(kept)} is out of the paper. Its texts and comments are kept."
-    return paragraph(text, button("Put it back", PUT_BACK, str(kept.id)))
+    return paragraph(text, button("Put it back", PUT_BACK, kept.id))

@@ -68,11 +68,11 @@ def form(about: About, kept: Kept, *, unsaved: Unsaved | None, is_stale: bool) -
     body = unsaved.body if unsaved else kept.body
     reason = unsaved.reason if unsaved else ""
     title = cut(mrkdwn(kept.section.title), TITLE_LIMIT)
-    blocks: list[Block] = [section(f"*{title}*")]
+    blocks: list[Content] = [f"*{title}*"]
     if is_stale:
-        blocks += [section(_STALE), *_text(kept.body, "Their text, in full:")]
+        blocks += [_STALE, *_text(kept.body, "Their text, in full:")]
     elif unsaved:
-        blocks.append(section(_OWN))
+        blocks.append(_OWN)
         if unsaved.base_revision != kept.section.revision:
             blocks += _text(kept.body, "Somebody wrote since; the section says now:")
     hint = "It stands in the history of the section."
@@ -134,7 +134,7 @@ def saved(result: Saved) -> Post:
     value = f"{result.kept.id}:{part.revision}"
     return paragraph(
         "\n".join(lines),
-        button("Write", WRITE, str(result.kept.id)),
+        button("Write", WRITE, result.kept.id),
         button("What changed", DIFF, value),
     )
 
@@ -177,7 +177,7 @@ def _revision(found: History, each: Revision) -> list[Block]:
     value = f"{found.kept.id}:{each.number}"
     buttons = [button("What changed", DIFF, value)]
     if found.may_write and each.number != newest:
-        buttons.append(button("Restore", RESTORE, f"{value}:{newest}"))
+        buttons.append(button("Restore", RESTORE, value, newest))
     return [section("\n".join(filter(None, lines))), *row(*buttons)]
 
 

@@ -229,7 +229,7 @@ def test_answers_are_messages_that_slack_takes():
         answers.hello(SIG, with_commands=True),
         answers.come_in(SIG, asks_cluster=True),
         answers.welcome(SIG),
-        answers.nowhere(),
+        answers.NOWHERE,
         answers.which(groups, "x" * 5000),
     ):
         checks.check_blocks(post.content()["blocks"])
