@@ -102,6 +102,17 @@ def test_contact_details_are_asked_about_once(slack, convenor, member):
     assert newest(convenor).content.evidence == "Ask anna@example.org"
 
 
+def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    member.fill(SAID | {"where": "Tartu, +372 5123 4567"})
+
+    assert member.submit().errors == {}
+
+    assert "looks like contact details" in str(member.view)
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: seen(member, CHANNEL, "is saved as an idea"))
+
+
 def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
     newcomer = slack.person("UNEW")
     open_small_form(slack, newcomer, channel=CHANNEL)

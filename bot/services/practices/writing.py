@@ -334,9 +334,7 @@ def doubts_of_idea(
     _work: Asked, *, idea: Idea, confirmed: frozenset[str] = frozenset()
 ) -> Doubts:
     """Return which contact details an idea has, to ask before the group reads them."""
-    # The place becomes a country or a region, and no text.
-    content = replace(idea, where="").onto(PracticeContent())
-    return _warned(contacts_in(content), confirmed)
+    return _warned(contacts_in(idea.onto(PracticeContent())), confirmed)
 
 
 @saves(None)
