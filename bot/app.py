@@ -14,7 +14,7 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 import handlers
-from bot import bolt, deliveries, installing
+from bot import bolt, deliveries, hosting
 from bot.chores import Chores
 from bot.delivery import LEASE, Courier, Delivery, refusals
 from bot.deps import Deps
@@ -67,7 +67,7 @@ class Convenor:
         listeners = ThreadPoolExecutor(LISTENER_THREADS, thread_name_prefix="listener")
         self.slack = bolt.make(settings, deps.workspaces, listeners)
         hosted = deps.workspaces if isinstance(deps.workspaces, Hosted) else None
-        self.routes = installing.routes(hosted) if hosted else []
+        self.routes = hosting.routes(hosted) if hosted else []
         self._hosted = hosted
         self._locksmith = Courier(tuple, hosted.works if hosted else tuple)
         self.deps = deps

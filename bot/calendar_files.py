@@ -20,7 +20,7 @@ from bot.workspaces import Workspaces
 from storage.database import Database
 from templates.calendars.invitations import file_of
 from templates.calls import files as call_files
-from templates.reports import File
+from templates.files import File
 
 _DOUBTFUL = "I cannot find out whether the file was uploaded"
 

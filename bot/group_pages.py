@@ -9,7 +9,7 @@ from bot.delivery import refusals
 from bot.deps import Deps
 from bot.domain.outlook import GroupPage, Outlook
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper import digest
+from bot.domain.text import digest
 from bot.services import outlook
 from storage.database import Database
 from templates import outlook as views

@@ -33,29 +33,29 @@ from bot.services.actions import common as action_common
 from bot.services.actions import digests, nudging, showing, working
 from bot.services.meetings import listing, reminding, telling
 from bot.services.recommendations import rounds
-from bot.services.told import Told
 from bot.services.whitepaper import publishing, windows
+from bot.services.work import Told
 from storage.database import Database
 from templates import agendas as agenda_views
 from templates import calendars, notices, privacy
 from templates import calls as call_cards
 from templates import decisions as decision_views
 from templates import holding as thread
+from templates import matching as asking
+from templates import members as people
 from templates import minutes as minutes_views
 from templates import polls as poll_cards
 from templates import recommendations as advice
 from templates import reviews as review_messages
+from templates import sigs as group_notices
+from templates import successions as succession_views
 from templates.actions import answers as action_answers
 from templates.actions import newforms as action_views
 from templates.actions import reminders as action_reminders
 from templates.home import answers
-from templates.matching import asking
 from templates.meetings import notices as meeting_notices
-from templates.members import messages as people
 from templates.messages import Post
 from templates.practices import cards, imports, news, questions
-from templates.sigs import views as group_notices
-from templates.successions import messages as succession_views
 from templates.whitepaper import commenting as comments
 from templates.whitepaper import drafting, editions
 

@@ -18,8 +18,8 @@ from bot import workbooks
 from bot.delivery import refusals
 from bot.domain.errors import NotFoundError, UnavailableError
 from bot.domain.practices.outside import require_small
+from templates.files import File, Upload
 from templates.messages import Post
-from templates.reports import File, Upload
 
 logger = logging.getLogger(__name__)
 _SECONDS = 8

@@ -12,7 +12,8 @@ from bot.services.members import AccountNews
 from handlers.asking import Ask, Asking, Options, Then
 from handlers.callers import NewcomerError, newcomer
 from handlers.listeners import asked
-from templates.members import forms, messages
+from templates import members as messages
+from templates.members import forms
 from templates.members.forms import About, read_about
 from templates.messages import paragraph
 

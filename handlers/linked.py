@@ -14,7 +14,7 @@ from bot.domain.mailboxes import Link, Purpose
 from bot.domain.meetings import Rsvp
 from bot.domain.practices import ASKED_LATER, Idea, outside
 from bot.domain.practices.outside.answers import Given, Place, understand
-from bot.domain.whitepaper import digest
+from bot.domain.text import digest
 from bot.services import calls, mailboxes, polls, practices, privacy, rsvps
 from bot.services.callers import Caller
 from bot.services.practices import questions

@@ -9,7 +9,7 @@ from bot.domain.matching import Statement
 from bot.services import matching
 from handlers.asking import Ask, Asking, Options
 from templates import help as helps
-from templates.matching import asking
+from templates import matching as asking
 from templates.matching import offers as views
 from templates.matching.offers import Filled, Form, Place
 from templates.messages import Post

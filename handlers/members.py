@@ -11,7 +11,8 @@ from bot.services import members
 from bot.services.members import Account
 from handlers.asking import Ask, Asking, Options
 from handlers.callers import account_of
-from templates.members import forms, messages
+from templates import members as messages
+from templates.members import forms
 from templates.members.forms import About
 from templates.messages import Post, paragraph
 

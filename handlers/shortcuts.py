@@ -14,7 +14,6 @@ from handlers.asking import Ask, Asking, Then
 from handlers.errors import wait_in_view
 from templates import messages
 from templates.home import answers
-from templates.text import mrkdwn
 
 T = TypeVar("T")
 GROUP = "group"
@@ -70,7 +69,7 @@ def in_waiting_view(ask: Ask, work: Then, *, title: str, said: str) -> None:
 
     def say(sentence: str) -> None:
         ask.args.body["view"] = {"id": ask.args.body["waiting_view"]}
-        if not ask.change(messages.showing(title, f":warning: {mrkdwn(sentence)}")):
+        if not ask.change(messages.warning(title, sentence)):
             ask.tell(messages.sentence(sentence))
 
     if wait_in_view(ask.args, messages.showing(title, said)):

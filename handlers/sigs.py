@@ -26,7 +26,8 @@ from bot.services.sigs import Founder
 from bot.workspaces import Workspace
 from handlers.asking import Ask, Asking, Options, Then
 from handlers.callers import profile_of
-from templates.sigs import form, views
+from templates import sigs as views
+from templates.sigs import form
 from templates.sigs.form import Form
 
 COMMAND = "/sig"

@@ -8,7 +8,7 @@ from bot import slack_files, spreadsheets, workbooks
 from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.spreadsheets.columns import Kind, Told
 from bot.domain.spreadsheets.finding import Sheet
-from bot.domain.whitepaper import digest
+from bot.domain.text import digest
 from bot.domain.whitepaper.markers import require_size
 from bot.services import unsent
 from bot.slack_files import SharedFile

@@ -6,9 +6,9 @@ from bot.domain.successions import Plan
 from bot.domain.successions.plans import Preview
 from bot.services import successions
 from handlers.asking import Ask, Asking
+from templates import successions as views
 from templates.messages import Post, paragraph
 from templates.successions import form
-from templates.successions import messages as views
 
 COMMAND = "/sig"
 

@@ -87,6 +87,11 @@ def showing(title: str, *content: Content, meta: str | None = None) -> View:
     )
 
 
+def warning(title: str, text: str) -> View:
+    """Return a modal that says what went wrong, in a plain sentence."""
+    return showing(title, f":warning: {mrkdwn(text)}")
+
+
 class Sure(NamedTuple):
     """What is asked before a button does something; plain text needs no escaping."""
 

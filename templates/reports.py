@@ -9,11 +9,9 @@ from bot.domain.tables import cell
 from templates import charts
 from templates.charts import Panel, Series
 from templates.documents.words import count, country, long_date
-from templates.files import NOT_MADE, File, Files, Sending, Upload, spreadsheet
+from templates.files import NOT_MADE, File, Files, Sending, spreadsheet
 from templates.messages import SECTION_LIMIT, Post, spoken
 from templates.text import cut, mrkdwn
-
-__all__ = ["File", "Upload"]
 
 _OTHERS = "Others"
 _NOT_DRAWN = "What belongs to no cluster by name is in the table only, under Others."

@@ -199,7 +199,6 @@ def corpus_snapshot():
         practices=tuple(map(_practice, corpus["practices"])),
         recommendations=tuple(map(_recommendation, corpus["recommendations"])),
         meetings=tuple(map(_meeting, corpus["meetings"])),
-        actions=(),
         sources=tuple(
             Source(key=key, **value) for key, value in corpus["sources"].items()
         ),

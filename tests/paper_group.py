@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from people import Group
 
 from bot.domain.permissions import Role
-from bot.services.whitepaper import drafting, importing
+from bot.services import whitepaper
+from bot.services.whitepaper import importing
 from bot.services.whitepaper.common import ensure
 from storage.whitepaper import sections
 from templates import documents
@@ -61,9 +62,9 @@ class Desk:
 
     def draft(self):
         """Assemble an edition, keep it, and return its Markdown."""
-        snapshot, as_of = self.do(drafting.material)
+        snapshot, as_of = self.do(whitepaper.material)
         edition = documents.draft(snapshot, as_of=as_of).edition
-        return self.do(drafting.keep, edition=edition).markdown
+        return self.do(whitepaper.keep, edition=edition).markdown
 
     def look(self, markdown, caller=None, name="draft.md"):
         data = markdown.encode()

@@ -14,8 +14,8 @@ from bot import slack_files
 from bot.domain.errors import ConvenorError, InvalidInputError, UnavailableError
 from bot.domain.practices.outside import MAX_BYTES
 from bot.playground.server import Playground
+from templates.files import File, Upload
 from templates.messages import sentence
-from templates.reports import File, Upload
 
 ANSWERS = {
     "sign-in": lambda _: HTMLResponse("<html>Sign in</html>"),

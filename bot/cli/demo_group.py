@@ -26,7 +26,6 @@ from bot.domain.zones import resolve
 from bot.services import callers, exchange, polls, rsvps, sigs, whitepaper
 from bot.services.meetings import scheduling
 from bot.services.members import Caller, Origin, joining
-from bot.services.whitepaper import drafting
 from storage.database import Database
 from templates import documents
 from templates.documents import pictures
@@ -188,7 +187,7 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
 
     It is the stored one, so it can be edited and imported again.
     """
-    edition, drawn = drafting.edition(db, clock, _chair(db, team_id), version="")
+    edition, drawn = whitepaper.edition(db, clock, _chair(db, team_id), version="")
     for form in (Format.MARKDOWN, Format.HTML):
         path = folder / file_name(edition.version, form)
         path.write_bytes(export(edition, form, pictures=drawn).content)

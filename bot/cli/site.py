@@ -9,7 +9,7 @@ import typer
 from bot.cli.opening import DatabaseUrl, Group, group_in, write_all
 from bot.cli.papers import drafted
 from bot.domain.errors import ConvenorError
-from bot.services.whitepaper import drafting
+from bot.services import whitepaper
 from templates import site as pages
 
 # Lists what was written, so that what is no longer public goes the next time.
@@ -25,7 +25,7 @@ def site(
     """Write what is public and agreed as web pages, for a folder or any web host."""
     with group_in(database_url, sig) as (database, chosen):
         draft, pictures = drafted(database, chosen)
-        published = drafting.published(database, chosen.id)
+        published = whitepaper.published(database, chosen.id)
     files = pages.files(draft, pictures, published)
     _make_room(folder, files)
     write_all(folder, {_WRITTEN: "\n".join(files).encode(), **files})

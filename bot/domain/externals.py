@@ -11,7 +11,7 @@ from dateutil.relativedelta import relativedelta
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.members import Entry, Member, first_with
-from bot.domain.permissions import CLUSTER_VOICES, TABLE, Permission, Role
+from bot.domain.permissions import CLUSTER_VOICES, LEADERS, Role
 from bot.domain.records import Asks
 from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
@@ -25,7 +25,6 @@ WARNED_BEFORE = timedelta(days=7)
 _MORNING = time(9)
 MEETINGS_LIMIT = 200
 _NO_SPONSOR = "Please choose the cluster that invites."
-LEADERS = TABLE[Permission.MANAGE_MEMBERS]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

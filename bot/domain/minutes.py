@@ -11,7 +11,6 @@ from bot.domain.decisions import Recorded
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.registers.typed import Typed
-from bot.domain.text import digest as text_digest
 from bot.domain.text import normalise
 
 MAX_NOTE = 3000
@@ -218,9 +217,6 @@ def tidy_body(body: str) -> str:
 def spaced(body: str) -> str:
     """Return a text with one empty line between its paragraphs, however long."""
     return _BLANKS.sub(_PARAGRAPH, normalise(body))
-
-
-digest = text_digest
 
 
 def split(body: str) -> tuple[str, ...]:

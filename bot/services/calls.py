@@ -19,8 +19,7 @@ from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Person, Sig
 from bot.services.decisions import cluster_of
 from bot.services.meetings import seats_of
-from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, earlier, reads, saves, tells
 from storage import calls as rows
 from storage import mailboxes, sigs
 from storage.database import Database

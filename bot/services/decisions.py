@@ -29,8 +29,7 @@ from bot.domain.registers import Edited
 from bot.domain.registers.typed import Values
 from bot.services import holding
 from bot.services.meetings import count_of, seats_of
-from bot.services.told import earlier, settles, tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, earlier, reads, saves, settles, tells
 from storage import decisions as rows
 from storage import meetings as meeting_rows
 from storage import outbox

@@ -15,8 +15,7 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers import Edited
 from bot.services.agendas import carrying
 from bot.services.meetings import asked, count_of, invited, numbered, reminding, told
-from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, earlier, reads, saves, tells
 from storage import actions as action_rows
 from storage import decisions as decision_rows
 from storage import meetings, outbox

@@ -33,11 +33,11 @@ from bot.services.recommendations import rounds
 from bot.services.work import Asked, reads
 from storage import actions as action_rows
 from storage import home as rows
-from storage import inbound
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import rsvps as rsvp_rows
 from storage import status as status_rows
+from storage import trail
 from storage.database import Database
 from storage.home import Whose
 from storage.mapping import record_of
@@ -168,7 +168,7 @@ def where(db: Database, origin: Origin) -> tuple[Sig, ...]:
 def is_first(db: Database, clock: Clock, *, key: str) -> bool:
     """Whether a message was not answered yet; Slack delivers some more than once."""
     with db.begin() as session:
-        return inbound.first_time(session, f"said:{key}", clock())
+        return trail.first_time(session, f"said:{key}", clock())
 
 
 def _is_due(tab: Tab, events: Mapping[int, int], now: datetime) -> bool:

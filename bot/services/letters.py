@@ -16,7 +16,7 @@ from bot.domain.outlook import Outlook
 from bot.domain.permissions import Permission
 from bot.domain.polls import PollState
 from bot.domain.practices.beginning import is_time
-from bot.domain.whitepaper import digest
+from bot.domain.text import digest
 from bot.services import calendars, calls, outlook
 from bot.services.callers import Caller
 from bot.services.practices.questions import about

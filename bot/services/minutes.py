@@ -13,13 +13,12 @@ from bot.domain.errors import InvalidTransitionError, NotFoundError, StaleVersio
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.minutes import Answer, Answered, Approval, Record, TakesIn, Version
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import TABLE, Permission
+from bot.domain.permissions import Permission
 from bot.domain.registers import Edited
-from bot.domain.text import normalise_line
+from bot.domain.text import digest, normalise_line
 from bot.services.holding import record_of
 from bot.services.meetings import numbered, reminding, told
-from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, earlier, reads, saves, tells
 from storage import meetings as meeting_rows
 from storage import minutes as rows
 from storage import outbox
@@ -57,7 +56,7 @@ def edit(
     if newest is not None and newest.body == tidied:
         return Edited(stored=newest)  # nothing new, or the same save twice
     if newest is not None and newest.revision != revision:
-        typed = Version(revision=revision, body=tidied, sha256=rules.digest(tidied))
+        typed = Version(revision=revision, body=tidied, sha256=digest(tidied))
         return Edited(stored=newest, typed=typed)
     reason = normalise_line(reason)[: rules.MAX_REASON]
     stored = _write(work, meeting, tidied, takes_in=takes_in, reason=reason)
@@ -212,7 +211,7 @@ def _write(
     new = Version(
         revision=0,
         body=body,
-        sha256=rules.digest(body),
+        sha256=digest(body),
         takes_in=takes_in,
         author_id=work.actor_id,
         reason=reason,
@@ -252,7 +251,7 @@ def _answer(work: Asked, number: int, *, text: str = "", nonce: str = "") -> Ans
     if new_id:
         _changed(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # those who lead the group hear of it, each alone
-        for person in work.people_with(TABLE[Permission.APPROVE_MINUTES]):
+        for person in work.people_with(Permission.APPROVE_MINUTES.roles):
             kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
             work.send(kind, new_id, to=to, key=key, until=_CORRECTION_USEFUL)

@@ -6,11 +6,10 @@ from datetime import date, datetime, timedelta
 
 from bot.domain.clock import Clock
 from bot.domain.errors import NotFoundError
-from bot.domain.externals import LEADERS
 from bot.domain.mailboxes import Purpose
 from bot.domain.members import require_chair_left
 from bot.domain.outbox import REMINDERS, Message, MessageKind
-from bot.domain.permissions import Actor, Permission, Role
+from bot.domain.permissions import LEADERS, Actor, Permission, Role
 from bot.domain.privacy import (
     NAME_LIMIT,
     Choices,
@@ -29,7 +28,7 @@ from bot.services import letters
 from bot.services.callers import Caller, Origin, sig_of
 from bot.services.members.changing import end_place
 from bot.services.work import Asked, Work, reads, saves
-from storage import clusters, inbound, members, networks, sigs, themes
+from storage import clusters, members, networks, sigs, themes, trail
 from storage.database import Database
 from storage.privacy import erasing, finding, register
 from storage.whitepaper import editions
@@ -230,7 +229,7 @@ def _delete(work: Work, limits: Mapping[Period, datetime]) -> None:
     for period, before in limits.items():
         erasing.delete_over(work.session, work.sig.id, period, before)
     if Period.LOG in limits:
-        inbound.forget_before(work.session, limits[Period.LOG])
+        trail.forget_before(work.session, limits[Period.LOG])
     if Period.FORMER in limits:
         for each in erasing.gone(work.session, work.sig.id, limits[Period.FORMER]):
             forget(work, members.person(work.session, each))

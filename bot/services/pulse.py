@@ -2,11 +2,9 @@
 
 from datetime import UTC, datetime, timedelta
 
-from bot.domain.externals import LEADERS
 from bot.domain.outbox import LATE, Absence, Message, MessageKind
-from bot.domain.permissions import Role
-from bot.services.told import tells
-from bot.services.work import Work
+from bot.domain.permissions import LEADERS, Role
+from bot.services.work import Work, tells
 from storage import members, sigs
 from storage import pulse as rows
 from storage.database import Database

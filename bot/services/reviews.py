@@ -35,8 +35,7 @@ from bot.domain.practices.reviews import (
 )
 from bot.services.practices import telling
 from bot.services.practices.reading import locked, of_group, require_editable
-from bot.services.told import tells
-from bot.services.work import NEWS, Asked, Work, reads, saves
+from bot.services.work import NEWS, Asked, Work, reads, saves, tells
 from storage import clusters as cluster_rows
 from storage import members as member_rows
 from storage import practices as practice_rows

@@ -11,8 +11,7 @@ from bot.domain.quorum import Answer, Forecast, forecast
 from bot.domain.rsvps import Guest, Replies
 from bot.domain.sigs import Person, Sig
 from bot.services.meetings import Seats, asked, seats_of, told, with_id
-from bot.services.told import earlier
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, earlier, reads, saves
 from storage import rsvps as rows
 from storage.rsvps import Reply
 

@@ -18,17 +18,15 @@ from bot.domain.errors import (
     NotFoundError,
     NotSavedError,
 )
-from bot.domain.externals import LEADERS
 from bot.domain.meetings.schedules import Repeats
-from bot.domain.permissions import Permission
+from bot.domain.permissions import LEADERS, Permission
 from bot.domain.practices.outside import Question
 from bot.domain.returned import Change
 from bot.domain.sigs import Sig
 from bot.domain.spreadsheets.columns import ADDRESS, FIELDS, Kind
 from bot.domain.spreadsheets.finding import Outcome, Table
 from bot.domain.spreadsheets.rows import Reader
-from bot.domain.text import shortened
-from bot.domain.whitepaper import digest
+from bot.domain.text import digest, shortened
 from bot.services import clusters, mailboxes
 from bot.services.actions import returning
 from bot.services.callers import Caller, require_permission, today
@@ -36,7 +34,7 @@ from bot.services.meetings import COMING, scheduling
 from bot.services.practices import collecting
 from bot.services.work import UseCase
 from storage import clusters as cluster_rows
-from storage import inbound, meetings, members
+from storage import meetings, members, trail
 from storage.database import Database
 
 P = ParamSpec("P")
@@ -104,7 +102,7 @@ class _Taking:
 
     def require_new(self, *, is_seen: bool) -> None:
         with self.db.begin() as session:
-            is_new = inbound.first_time(session, f"row:{self.nonce}", self.clock())
+            is_new = trail.first_time(session, f"row:{self.nonce}", self.clock())
         # A cluster is known by its name, and its contact may be asked only later.
         if is_seen or not (is_new or self.row.table.kind is Kind.MEMBERS):
             raise InvalidInputError({"row": _THERE})

@@ -31,8 +31,7 @@ from bot.domain.successions.plans import (
 )
 from bot.services.members import replan
 from bot.services.members.changing import asking_for_owners
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import clusters as cluster_rows
 from storage import networks as network_rows
 from storage import outbox, sigs

@@ -1,7 +1,7 @@
-"""What a use case works with: an open transaction, who asked, and when."""
+"""What a use case works with, and what finds the words of a message when it is sent."""
 
 from collections.abc import Callable, Collection, Iterable
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, suppress
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from functools import update_wrapper
@@ -20,12 +20,13 @@ from sqlmodel import Session
 
 from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
+from bot.domain.errors import NotFoundError
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, Role, may, require
 from bot.domain.sigs import Person, Sig
 from bot.services.callers import Caller, require_access, require_permission, today
-from storage import audit, clusters, inbound, members, outbox
+from storage import clusters, members, outbox, sigs, trail
 from storage.database import Database
 from storage.directory import Directory, directory
 
@@ -96,11 +97,11 @@ class Work:
     def is_first(self, kind: str, nonce: str) -> bool:
         """Note a form of the group, and say that it was not sent before."""
         key = f"{kind}:{self.sig.id}:{nonce}"
-        return inbound.first_time(self.session, key, self.now)
+        return trail.first_time(self.session, key, self.now)
 
     def log(self, verb: str, kind: str, record_id: int) -> None:
         """Note in the audit trail what was done to a record."""
-        audit.record(
+        trail.record(
             self.session,
             self.sig.id,
             self.actor_id,
@@ -242,3 +243,38 @@ def named(run: T, does: Callable[..., object]) -> T:
     update_wrapper(run, does)  # type: ignore[arg-type]  # a function, too
     vars(run).pop("__wrapped__")
     return run
+
+
+class Told(Protocol[T_co]):
+    """Finds what a message says; None when its reason, or its record, is gone."""
+
+    def __call__(
+        self, db: Database, message: Message, *, now: datetime | None = None
+    ) -> T_co | None:
+        """Return it as it is ``now``, else when the message was due."""
+
+
+def tells(
+    find: Callable[[Work, Message], T | None], *, may_save: bool = False
+) -> Told[T]:
+    """Give a function a transaction of the group of its message."""
+
+    def run(db: Database, message: Message, *, now: datetime | None = None) -> T | None:
+        with suppress(NotFoundError), db.begin() if may_save else db.read() as session:
+            sig = sigs.get(session, message.sig_id)
+            return find(
+                Work(session=session, sig=sig, now=now or message.due_at), message
+            )
+        return None
+
+    return named(run, find)
+
+
+def settles(find: Callable[[Work, Message], T | None]) -> Told[T]:
+    """Do the same for a message that is the alarm of a deadline, and ends something."""
+    return tells(find, may_save=True)
+
+
+def earlier(key_of: Callable[[Message], str]) -> Told[Message]:
+    """Return what finds the message that another one brings up to date."""
+    return tells(lambda work, message: outbox.by_key(work.session, key_of(message)))

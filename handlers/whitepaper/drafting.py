@@ -11,9 +11,9 @@ from bot.delivery import refusals
 from bot.domain.errors import UnavailableError
 from bot.domain.whitepaper import Edition, Snapshot
 from bot.domain.whitepaper.editions import Format, Publication, asked_for, read_request
-from bot.services import outlook
+from bot.services import outlook, whitepaper
 from bot.services import pictures as brought
-from bot.services.whitepaper import crediting, drafting, publishing
+from bot.services.whitepaper import crediting, publishing
 from bot.slack_canvases import Made
 from bot.slack_files import Parcel
 from handlers.asking import Ask, Asking
@@ -37,7 +37,7 @@ def register(on: Asking) -> None:
     on.word(COMMAND, "withdraw", then=_open_withdrawal)
     on.form(editions.WITHDRAW, take=_withdraw)
     on.word(COMMAND, "history", then=_history)
-    on.pages(editions.FEATURE, drafting.listed, editions.history)
+    on.pages(editions.FEATURE, whitepaper.listed, editions.history)
     on.word(COMMAND, "diff", then=_compare)
     on.word(COMMAND, "export", then=_export)
     on.word(COMMAND, "status", then=_status)
@@ -48,7 +48,7 @@ def register(on: Asking) -> None:
 
 def _draft(ask: Ask, text: str) -> None:
     # Asked before anything is posted: who may not draft hears it alone.
-    snapshot, as_of = ask.read(drafting.material)
+    snapshot, as_of = ask.read(whitepaper.material)
     kind, numbers = asked_for(text)
 
     def excerpt(draft: Draft, parcel: Parcel) -> None:
@@ -59,12 +59,12 @@ def _draft(ask: Ask, text: str) -> None:
         forms = publications.formats()
         files = publications.files(draft, kind, shown, forms=forms, numbers=numbers)
         # It names the edition that it is made from, so there is one.
-        ask.save(drafting.keep, edition=draft.edition, pictures=draft.pictures)
+        ask.save(whitepaper.keep, edition=draft.edition, pictures=draft.pictures)
         parcel.show(views.excerpt(kind, draft, parcel.upload(_named(files))))
 
     def keep(draft: Draft, parcel: Parcel) -> None:
         edition = ask.save(
-            drafting.keep, edition=draft.edition, pictures=draft.pictures
+            whitepaper.keep, edition=draft.edition, pictures=draft.pictures
         )
         parcel.show(views.uploading(edition))
         files = draft.files() | to_edit(draft.edition, draft.pictures)
@@ -110,7 +110,7 @@ def _assemble(
 
     def draft() -> None:
         ts, custom = parcel.place.ts if parcel.place else "", ask.deps.custom
-        with drafting.watched(*ask.deps.given, ask.who.sig, ts):
+        with whitepaper.watched(*ask.deps.given, ask.who.sig, ts):
             made = documents.draft(
                 snapshot, as_of=as_of, custom=custom, draw=pictures.draw
             )
@@ -162,7 +162,7 @@ def _withdraw(ask: Ask) -> Post:
 
 
 def _history(ask: Ask, _: str) -> None:
-    ask.tell(editions.history(ask.read(drafting.listed)))
+    ask.tell(editions.history(ask.read(whitepaper.listed)))
 
 
 def _status(ask: Ask, _: str) -> None:
@@ -171,7 +171,7 @@ def _status(ask: Ask, _: str) -> None:
 
 def _compare(ask: Ask, text: str) -> None:
     """Compare two editions: in words here, and whole as a page for one person."""
-    changes, newer = ask.read(drafting.compare, text=text)
+    changes, newer = ask.read(whitepaper.compare, text=text)
 
     def run() -> None:
         ask.tell(editions.comparison(changes, has_file=bool(changes.changes)))
@@ -186,7 +186,7 @@ def _compare(ask: Ask, text: str) -> None:
 
 def _cover(ask: Ask, _: str) -> None:
     """Say what the paper covers, in words here and as pictures for one person."""
-    found = ask.read(drafting.covered)
+    found = ask.read(whitepaper.covered)
     ask.tell(coverage.coverage(found))
     if pictures.descriptions(found):
         ask.send_files(lambda: coverage.files(pictures.drawn(found)), coverage.SENDING)
@@ -195,7 +195,7 @@ def _cover(ask: Ask, _: str) -> None:
 def _export(ask: Ask, text: str) -> None:
     """Send a stored edition as a file or canvas to one person."""
     wanted, version = read_request(text)
-    edition, drawn = ask.read(drafting.edition, version=version)
+    edition, drawn = ask.read(whitepaper.edition, version=version)
     parcel = Parcel(ask.args.client, str(ask.who.person.user_id))
 
     def send(form: Format) -> None:

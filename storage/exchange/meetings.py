@@ -21,8 +21,8 @@ from bot.domain.exchange.meetings import (
 from bot.domain.exchange.rules import in_order, named
 from bot.domain.exchange.work import ActionRecord, CarryRecord, SeriesRecord
 from bot.domain.meetings import AgendaItem, Decision
-from bot.domain.minutes import digest
 from bot.domain.references import Kind
+from bot.domain.text import digest
 from storage import actions, meetings
 from storage.exchange.rows import Rows
 from storage.tables import (

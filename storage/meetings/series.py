@@ -9,8 +9,8 @@ from sqlmodel import Session, col, select
 from bot.domain.meetings import COMING, MeetingStatus
 from bot.domain.meetings.recurrence import Series
 from bot.domain.meetings.reminders import ASKED_FOR, LADDER, Occasion
-from bot.domain.outbox import Message, MessageKind, MessageState
-from storage import clusters, outbox
+from bot.domain.outbox import MessageKind
+from storage import clusters
 from storage.conditions import After
 from storage.mapping import record_of, values_of
 from storage.queries import Query, Records, column, columns, pairs
@@ -119,9 +119,3 @@ def occasions(
         )
         for row in _MEETINGS.rows(session, sig_id=sig_id, **which)
     )
-
-
-def waiting(session: Session, sig_id: int) -> tuple[Message, ...]:
-    """Return what waits about the meetings of a group, the first first."""
-    where = {"sig_id": sig_id, "kind": KINDS, "state": MessageState.PENDING}
-    return tuple(sorted(outbox.MESSAGES.all(session, **where), key=lambda e: e.due_at))

@@ -10,7 +10,8 @@ from sqlmodel import Session, col, select
 from bot.domain.permissions import Role
 from bot.domain.privacy import Erasure, Period, Signs
 from bot.domain.sigs import Person, PersonState
-from bot.domain.whitepaper import EditionState, digest
+from bot.domain.text import digest
+from bot.domain.whitepaper import EditionState
 from storage import members
 from storage.mapping import record_of
 from storage.practices.indexing import reindex

@@ -8,6 +8,7 @@ from hashlib import sha256
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import StaleVersionError
+from bot.domain.text import digest
 from bot.domain.whitepaper import Edition, Picture
 from bot.domain.whitepaper.conflicts import (
     Conflict,
@@ -15,7 +16,6 @@ from bot.domain.whitepaper.conflicts import (
     ImportState,
     PaperImport,
 )
-from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.markers import Incoming
 from bot.domain.whitepaper.roundtrip import BodyEdit
 from storage.conditions import Before, Not

@@ -7,8 +7,8 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from bot.domain.errors import NotFoundError
+from bot.domain.text import digest
 from bot.domain.whitepaper import Section
-from bot.domain.whitepaper.editions import digest
 from bot.domain.whitepaper.sections import (
     Kept,
     Revision,

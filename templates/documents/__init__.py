@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import date
 
+from bot.domain.text import digest
 from bot.domain.whitepaper import (
     BLANK,
     DRAFTING,
@@ -22,7 +23,6 @@ from bot.domain.whitepaper import (
     Stamp,
     Withheld,
     assemble,
-    digest,
     stamp,
 )
 from bot.domain.whitepaper.changes import between

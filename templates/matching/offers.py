@@ -13,11 +13,10 @@ from bot.domain.matching import MAX_TEXT, Offer, OfferKind, Shown, Statement
 from bot.domain.matching.pairs import Listed, Match
 from bot.domain.practices import Practice
 from bot.domain.references import Kind, label
-from templates import forms, pages
+from templates import forms, matching, pages
 from templates.documents.words import long_date
 from templates.forms import Remembered, Under
 from templates.growing import Growing
-from templates.matching import asking
 from templates.messages import Content, Post, blocks_of, button, paragraph, row, section
 from templates.options import MOST, option
 from templates.text import mrkdwn
@@ -182,7 +181,7 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[str]:
     if newer is not None:
         notes.append(
             ":warning: *Somebody saved another text in the meantime:*\n"
-            f"{asking.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
+            f"{matching.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
             "it in the place of theirs."
         )
     if warned:
@@ -231,7 +230,7 @@ def saved(offer: Offer) -> Post:
     place = _value(offer.id, Place())
     return Post.of(
         text,
-        asking.statement(offer),
+        matching.statement(offer),
         button("Edit", EDIT, place),
         button("Close", CLOSE, place),
         button("All of ours", SHOW[Shown.OURS], Shown.OURS, 0),
@@ -266,7 +265,7 @@ def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
 
 def asked(match: Match) -> str:
     """Say what follows after somebody asked for an introduction."""
-    need, offer = asking.cluster(match.pair.need), asking.cluster(match.pair.offer)
+    need, offer = matching.cluster(match.pair.need), matching.cluster(match.pair.offer)
     return (
         f"I ask the two people of *{need}* and *{offer}* privately. If both agree, I "
         "introduce them; you need not do anything more."
@@ -305,7 +304,7 @@ def _filters(shown: Shown) -> list[Block]:
 
 def _row(line: Listed, place: Place) -> list[Block]:
     offer = line.offer
-    text = asking.statement(offer)
+    text = matching.statement(offer)
     if not line.is_open:
         text = f"_Closed._ {text}"
     elif line.may_change:
@@ -323,7 +322,7 @@ def _row(line: Listed, place: Place) -> list[Block]:
 
 def _pair(match: Match, offset: int) -> list[Block]:
     need, offer = match.pair.need, match.pair.offer
-    text = f"{asking.statement(need)}\n{asking.statement(offer)}"
+    text = f"{matching.statement(need)}\n{matching.statement(offer)}"
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
         return blocks_of(text, button("Introduce them", INTRODUCE, value))

@@ -23,7 +23,7 @@ from templates import forms, labels, privacy
 from templates.documents.words import long_date
 from templates.forms import More, Remembered, Under
 from templates.growing import Growing
-from templates.members.messages import meetings_of
+from templates.members import meetings_of
 from templates.messages import Content, Post, paragraph, section
 from templates.options import MOST, NOTHING, Words, option
 from templates.text import mrkdwn, size

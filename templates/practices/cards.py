@@ -22,7 +22,7 @@ from bot.domain.references import Kind, label
 from templates import labels
 from templates.documents.words import partial_date
 from templates.forms import note
-from templates.matching.asking import on_practice
+from templates.matching import on_practice
 from templates.messages import Content, Post, paragraph, section, showing, some, spoken
 from templates.practices import buttons, words
 from templates.practices.buttons import button

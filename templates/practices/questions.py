@@ -12,9 +12,8 @@ from bot.domain.countries import COUNTRIES
 from bot.domain.practices import Idea, Practice, PracticeContent
 from bot.domain.practices.beginning import Question
 from bot.domain.practices.values import FIELDS
-from templates import forms, labels, privacy
+from templates import forms, labels, members, privacy
 from templates.members import forms as welcome
-from templates.members import messages
 from templates.messages import Post, button, paragraph, row
 from templates.practices import buttons, fields
 from templates.practices.fields import Choices
@@ -122,7 +121,7 @@ def shared(
         buttons.withdraw(practice),
     ]
     if asks_cluster:
-        action, value = messages.CHOOSE_CLUSTER, practice.sig_id
+        action, value = members.CHOOSE_CLUSTER, practice.sig_id
         found.insert(0, button("Add my cluster", action, value))
     return paragraph(f"{greeting}\n{text}".strip(), *found)
 

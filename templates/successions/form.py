@@ -23,7 +23,7 @@ from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.messages import SECTION_LIMIT, Content, button, row
 from templates.options import Groups
-from templates.successions.messages import KINDS, consequences, headline
+from templates.successions import KINDS, consequences, headline
 from templates.text import size
 
 STEP_1 = "succession_step_1"

@@ -18,7 +18,7 @@ from bot.domain.sigs import Sig
 from bot.playground.server import Playground
 from bot.services.meetings import reminding
 from bot.services.work import Work
-from storage import meetings, sigs
+from storage import meetings, planning, sigs
 from storage.meetings import series
 from storage.tables import OutboxRow
 
@@ -82,7 +82,7 @@ def plan(database, total, *, seconds):
         keys = {
             row.key
             for sig in sigs.all_sigs(session)
-            for row in series.waiting(session, sig.id)
+            for row in planning.still_waiting(session, sig.id, series.KINDS)
         }
     assert len(keys) == total
     return keys

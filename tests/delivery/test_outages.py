@@ -197,7 +197,7 @@ def test_what_was_found_late_was_not_sent_late(
     worker.deliver_due()
 
     with database.read() as session:
-        sent_at = outbox.sent_at(session, message(database).id)
+        sent_at = outbox.MESSAGES.rows(session, id=message(database).id)[0].sent_at
     assert sent_at - message(database).due_at < timedelta(minutes=1)
 
 

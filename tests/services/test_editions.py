@@ -14,8 +14,8 @@ from bot.domain.errors import (
     StaleVersionError,
 )
 from bot.domain.whitepaper import EditionState
-from bot.services import practices
-from bot.services.whitepaper import drafting, publishing
+from bot.services import practices, whitepaper
+from bot.services.whitepaper import publishing
 from bot.services.whitepaper.publishing import Publication
 from storage import practices as practice_rows
 from storage import whitepaper as paper_rows
@@ -65,7 +65,7 @@ def test_each_draft_says_what_changed_since_the_one_before(desk):
     desk.write("outlook", "Two editions follow.\n")
     desk.draft()
 
-    newest, second, first = desk.do(drafting.listed)
+    newest, second, first = desk.do(whitepaper.listed)
 
     assert first.summary == "The first draft: 0 practices, 0 recommendations."
     assert second.summary == "New: P-1."
@@ -77,10 +77,10 @@ def test_two_editions_are_compared_in_either_order_and_the_newest_by_default(des
     a_practice(desk)
     desk.draft()
 
-    newest, _ = desk.do(drafting.compare, text="")
-    turned, _ = desk.do(drafting.compare, text="0.2 0.1")
-    dotted, _ = desk.do(drafting.compare, text="0.1..0.2")
-    one, _ = desk.do(drafting.compare, text="0.2")
+    newest, _ = desk.do(whitepaper.compare, text="")
+    turned, _ = desk.do(whitepaper.compare, text="0.2 0.1")
+    dotted, _ = desk.do(whitepaper.compare, text="0.1..0.2")
+    one, _ = desk.do(whitepaper.compare, text="0.2")
 
     assert newest == turned == dotted == one
     assert (newest.old, newest.new) == ("0.1", "0.2")
@@ -100,7 +100,7 @@ def test_what_cannot_be_compared_is_told(desk, text, error):
     desk.draft()
 
     with pytest.raises(error):
-        desk.do(drafting.compare, text=text)
+        desk.do(whitepaper.compare, text=text)
 
 
 def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft_and_counted(desk):
@@ -109,7 +109,7 @@ def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft_and_counted(de
     desk.do(practices.withdraw, desk.chair, practice_id=practice_id)
     after = desk.draft()
 
-    newest, *_ = desk.do(drafting.listed)
+    newest, *_ = desk.do(whitepaper.listed)
 
     assert "{#p-1}" in before
     assert "{#p-1}" not in after
@@ -140,7 +140,7 @@ def test_publishing_twice_without_a_change_is_one_edition(desk):
     first, second = publish(desk), publish(desk)
 
     assert first == second
-    assert len(desk.do(drafting.listed)) == 1
+    assert len(desk.do(whitepaper.listed)) == 1
 
 
 def test_drafts_after_a_publication_are_drafts_again_and_2_0_comes_next(desk):
@@ -150,7 +150,7 @@ def test_drafts_after_a_publication_are_drafts_again_and_2_0_comes_next(desk):
     desk.write("outlook", "More follows.\n")
     desk.draft()
 
-    newest, published = desk.do(drafting.listed)
+    newest, published = desk.do(whitepaper.listed)
     assert unchanged == published.markdown
     assert (newest.version, newest.state) == ("1.1", EditionState.DRAFT)
     assert "· Draft" in newest.markdown
@@ -194,7 +194,7 @@ def test_a_consent_taken_back_while_it_is_assembled_stops_the_publication(desk):
     with pytest.raises(StaleVersionError, match="Nothing was published"):
         desk.do(publishing.publish, desk.chair, publication=ready)
 
-    assert desk.do(drafting.listed) == ()
+    assert desk.do(whitepaper.listed) == ()
 
 
 def test_only_chair_and_secretariat_publish(desk):
@@ -213,7 +213,7 @@ def test_an_edition_that_is_withdrawn_stays_in_the_list_and_the_group_is_told(de
     publish(desk)
 
     desk.do(publishing.withdraw, desk.chair, version="1.0", reason="A wrong figure.")
-    (edition,) = desk.do(drafting.listed)
+    (edition,) = desk.do(whitepaper.listed)
 
     assert (edition.state, edition.said) == (EditionState.WITHDRAWN, "A wrong figure.")
     assert status_of(desk)[0] == "drafting"

@@ -16,7 +16,7 @@ from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.sigs import Sig
 from bot.services import home, recommendations, rsvps
 from bot.services.recommendations import rounds
-from storage import audit, sigs
+from storage import sigs, trail
 from storage.tables import RecommendationRoundRow
 from templates import recommendations as cards
 
@@ -296,7 +296,7 @@ def show(database, now, user="UCALLER"):
 
 def happens(database, sig, now=NOW):
     with database.begin() as session:
-        audit.record(
+        trail.record(
             session,
             sig.id,
             None,

@@ -12,8 +12,7 @@ from bot.domain.errors import ImportRejectedError
 from bot.domain.whitepaper import holds_marker
 from bot.domain.whitepaper.changes import parts
 from bot.domain.whitepaper.markers import split
-from bot.services import practices
-from bot.services.whitepaper import drafting
+from bot.services import practices, whitepaper
 from templates import documents
 
 from factories import a_content
@@ -153,7 +152,7 @@ def test_nothing_hostile_in_a_section_is_active_in_the_page(desk):
     everything = "\n\n".join(text for text in HOSTILE if not holds_marker(text))
     desk.bring(desk.draft().replace(INTRODUCTION, everything))
 
-    snapshot, as_of = desk.do(drafting.material)
+    snapshot, as_of = desk.do(whitepaper.material)
     page = documents.draft(snapshot, as_of=as_of).html.lower()
 
     assert "<script" not in page

@@ -9,7 +9,7 @@ import sqlalchemy as sa
 
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.sigs import Sig
-from storage import audit, inbound, outbox, sigs
+from storage import outbox, sigs, trail
 from storage.database import open_database
 
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
@@ -280,9 +280,9 @@ def test_taking_a_message_uses_the_small_index(database, sig):
 def test_something_seen_is_not_new_a_second_time(database):
     with database.begin() as session:
         results = [
-            inbound.first_time(session, "event:Ev1", NOW),
-            inbound.first_time(session, "event:Ev1", NOW),
-            inbound.first_time(session, "event:Ev2", NOW + timedelta(hours=2)),
+            trail.first_time(session, "event:Ev1", NOW),
+            trail.first_time(session, "event:Ev1", NOW),
+            trail.first_time(session, "event:Ev2", NOW + timedelta(hours=2)),
         ]
 
     assert results == [True, False, True]
@@ -291,30 +291,30 @@ def test_something_seen_is_not_new_a_second_time(database):
 def test_a_key_whose_effect_failed_is_new_again(database):
     def fail():
         with database.begin() as session:
-            inbound.first_time(session, "event:Ev1", NOW)
+            trail.first_time(session, "event:Ev1", NOW)
             raise LookupError
 
     with pytest.raises(LookupError):
         fail()
 
     with database.begin() as session:
-        assert inbound.first_time(session, "event:Ev1", NOW)
+        assert trail.first_time(session, "event:Ev1", NOW)
 
 
 def test_old_keys_are_forgotten(database):
     with database.begin() as session:
-        inbound.first_time(session, "old", NOW)
-        inbound.first_time(session, "new", NOW + timedelta(hours=2))
-        forgotten = inbound.forget_before(session, NOW + timedelta(hours=1))
-        assert not inbound.first_time(session, "new", NOW)
-        assert inbound.first_time(session, "old", NOW)
+        trail.first_time(session, "old", NOW)
+        trail.first_time(session, "new", NOW + timedelta(hours=2))
+        forgotten = trail.forget_before(session, NOW + timedelta(hours=1))
+        assert not trail.first_time(session, "new", NOW)
+        assert trail.first_time(session, "old", NOW)
 
     assert forgotten == 1
 
 
 def test_the_trail_holds_ids_and_verbs_only(database, sig):
     with database.begin() as session:
-        audit.record(
+        trail.record(
             session,
             sig.id,
             5,

@@ -18,9 +18,8 @@ from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Role
 from bot.domain.privacy import Consent, Keeping, Period, Signs, full_names
 from bot.domain.sigs import Membership, Sig
-from bot.services import backups, exchange, mailboxes, pictures, privacy
+from bot.services import backups, exchange, mailboxes, pictures, privacy, whitepaper
 from bot.services.upkeep import Upkeep
-from bot.services.whitepaper import drafting
 from storage import archives, members, sigs
 from storage.database import open_database
 from storage.privacy import erasing, register
@@ -69,7 +68,7 @@ on_both = pytest.mark.parametrize("url", ["sqlite", "postgresql"], indirect=True
 
 
 def paper(scene):
-    return documents.draft(scene.do(drafting.material, "chair")[0], as_of=TODAY)
+    return documents.draft(scene.do(whitepaper.material, "chair")[0], as_of=TODAY)
 
 
 def raw_bytes(database):
@@ -124,7 +123,7 @@ def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog)
                         sa.update(table).values({column: said})
                     )
     before = paper(scene)
-    scene.do(drafting.keep, "chair", edition=before.edition)
+    scene.do(whitepaper.keep, "chair", edition=before.edition)
     for _ in range(3):
         months.later(days=30)
         Upkeep(database, months).run()
@@ -174,14 +173,14 @@ def test_the_group_works_on_whoever_is_deleted(scene, tmp_path, second_database)
 def test_a_published_edition_keeps_the_name_as_the_preview_says(scene):
     who = {"person_id": scene.callers["author"].person.id}
     scene.do(privacy.choose, "author", name=NAME, said={Consent.NAME: True})
-    edition = scene.do(drafting.keep, "chair", edition=paper(scene).edition)
+    edition = scene.do(whitepaper.keep, "chair", edition=paper(scene).edition)
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE edition SET state = 'published'")
 
     assert edition.version in scene.do(privacy.preview, "author", **who).published
     scene.do(privacy.erase, "author", **who)
 
-    assert scene.do(drafting.listed, "chair")[0].markdown == edition.markdown
+    assert scene.do(whitepaper.listed, "chair")[0].markdown == edition.markdown
     assert NAME not in paper(scene).markdown
 
 

@@ -21,7 +21,7 @@ from bot.domain.matching.pairs import Direct, Listed, Match, Pair, Request, Toge
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
 from bot.playground import checks
-from templates.matching import asking
+from templates import matching
 from templates.matching import offers as views
 from templates.matching.offers import Filled, Form, Place
 
@@ -88,7 +88,7 @@ def test_lists_fit_into_a_message(offers):
     pairs = [a_match(need, offer) for need, offer in zip(offers, offers, strict=True)]
     post_is_fine(views.matches(pairs, said=views.asked(pairs[0])))
     post_is_fine(views.saved(offers[0]))
-    assert len(asking.on_practice(offers)) < 3000 * 5
+    assert len(matching.on_practice(offers)) < 3000 * 5
 
 
 def test_the_worst_list_fits_into_a_message():
@@ -107,7 +107,7 @@ def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side
         introduction=INTRODUCTION, side=side, own=own, other=other, standing=standing
     )
 
-    post = asking.request(asked)
+    post = matching.request(asked)
 
     post_is_fine(post)
     assert "<@" not in post.text
@@ -119,17 +119,17 @@ def test_questions_fit_into_a_message_and_name_nobody(own, other, standing, side
 @given(OFFERS, OFFERS, st.booleans())
 def test_introductions_fit_into_a_message(need, offer, is_doubtful):
     both = Together(need=need, offer=offer, need_user="U1", offer_user="U2")
-    post_is_fine(asking.together(both))
+    post_is_fine(matching.together(both))
     for user in ("U2", None):
         told = Direct(own=need, other=offer, other_user=user, is_doubtful=is_doubtful)
-        post = asking.direct(told)
+        post = matching.direct(told)
         post_is_fine(post)
         assert ("<@U2>" in post.text) is (user is not None)
 
 
 def test_a_ping_or_a_link_in_a_text_is_only_text():
     text = "<!channel> @here <https://evil.example|ours> *bold*"
-    post = asking.together(
+    post = matching.together(
         Together(
             need=an_offer(1, OfferKind.NEED, text=text),
             offer=an_offer(2),
@@ -250,7 +250,7 @@ def test_what_buttons_carry_is_read_back():
 
 
 def test_a_card_lists_some_and_counts_the_rest():
-    shown = asking.on_practice([an_offer(n) for n in range(1, 9)])
+    shown = matching.on_practice([an_offer(n) for n in range(1, 9)])
 
     assert shown.count("\u2022") == 5
     assert "3 more" in shown

@@ -21,8 +21,8 @@ from bot.domain.privacy import Keeping
 from bot.domain.sigs import Person, ProposalState, Sig
 from bot.playground import checks
 from storage.privacy import register
-from templates import labels, privacy
-from templates.members import forms, messages
+from templates import labels, members, privacy
+from templates.members import forms
 
 from factories import a_member
 
@@ -121,7 +121,7 @@ def test_a_page_of_long_names_fits_and_is_harmless(offset):
     )
     roster = Roster(entries=entries, may_manage=True, may_invite=True)
 
-    post = messages.listing(roster, SIG, offset=offset, only="latvia")
+    post = members.listing(roster, SIG, offset=offset, only="latvia")
 
     blocks = [block.to_dict() for block in post.blocks]
     checks.check_blocks(blocks)
@@ -131,7 +131,7 @@ def test_a_page_of_long_names_fits_and_is_harmless(offset):
 
 
 def test_nobody_found_says_how_to_see_everybody():
-    post = messages.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
+    post = members.listing(Roster(entries=(), may_manage=False, may_invite=False), SIG)
 
     assert "/sig members" in post.text
 
@@ -140,14 +140,14 @@ def test_the_buttons_of_a_card_are_those_the_reader_may_press():
     member, external = an_entry(), an_entry(2, Role.EXTERNAL)
 
     def buttons(card):
-        found = [block.to_dict() for block in messages.card(card).blocks]
+        found = [block.to_dict() for block in members.card(card).blocks]
         return [e["text"]["text"] for b in found for e in b.get("elements", ())]
 
     assert buttons(Card(entry=member)) == []
     assert buttons(Card(entry=member, may_invite=True)) == []
     assert buttons(Card(entry=member, may_manage=True)) == ["Change", "Take out"]
     assert buttons(Card(entry=external, may_invite=True)) == ["Change"]
-    assert is_harmless(messages.card(Card(entry=external, may_manage=True)))
+    assert is_harmless(members.card(Card(entry=external, may_manage=True)))
 
 
 def test_somebody_without_an_account_is_named_by_role():
@@ -157,7 +157,7 @@ def test_somebody_without_an_account_is_named_by_role():
         member=replace(role_only.member, person=Person(id=1)),
     )
 
-    post = messages.card(Card(entry=role_only, may_manage=True))
+    post = members.card(Card(entry=role_only, may_manage=True))
 
     assert "Member (not linked to a Slack account)" in post.text
 
@@ -182,7 +182,7 @@ def test_externals_without_an_account_are_told_apart_and_not_named():
         may_invite=False,
     )
 
-    text = messages.listing(roster, SIG).text
+    text = members.listing(roster, SIG).text
 
     assert "Somebody" not in text
     assert [line for line in text.splitlines() if line.startswith("•")] == [
@@ -201,8 +201,8 @@ def test_an_external_with_an_account_is_shown_with_what_they_represent():
     entry = replace(entry, sponsor=replace(CLUSTER, name="Estonia"))
     roster = Roster(entries=(entry,), may_manage=False, may_invite=False)
 
-    line = messages.listing(roster, SIG).text.splitlines()[-1]
-    card = messages.card(Card(entry=entry)).text
+    line = members.listing(roster, SIG).text.splitlines()[-1]
+    card = members.card(Card(entry=entry)).text
 
     assert line == (
         "• <@U2> — External, Hospital, care provider, invited by Estonia, "
@@ -260,11 +260,11 @@ def a_proposal(state):
 def test_messages_about_a_proposal_are_harmless(state):
     news = a_proposal(state)
 
-    for view in (messages.proposed, messages.decided, messages.decided_for_actor):
+    for view in (members.proposed, members.decided, members.decided_for_actor):
         post = view(news)
         checks.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
-    asked = str([block.to_dict() for block in messages.proposed(news).blocks])
+    asked = str([block.to_dict() for block in members.proposed(news).blocks])
     assert ("Add this cluster" in asked) is (state is ProposalState.OPEN)
 
 
@@ -272,16 +272,16 @@ def test_messages_about_externals_are_harmless():
     guest = Guest(sig=SIG, entry=an_entry(9, Role.EXTERNAL))
 
     for post in (
-        messages.invited(guest),
-        messages.ending(guest),
-        messages.stays(guest.entry, is_longer=True),
-        messages.invitation_stands(guest.entry),
-        messages.ask_to_leave(SIG),
+        members.invited(guest),
+        members.ending(guest),
+        members.stays(guest.entry, is_longer=True),
+        members.invitation_stands(guest.entry),
+        members.ask_to_leave(SIG),
     ):
         checks.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
 
 
 def test_the_values_of_buttons_are_read_back():
-    assert messages.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
-    assert messages.read_page("15:health: valley") == (15, "health: valley")
+    assert members.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
+    assert members.read_page("15:health: valley") == (15, "health: valley")

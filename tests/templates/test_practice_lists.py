@@ -21,11 +21,10 @@ from bot.domain.text import decode_slack
 from bot.playground import checks
 from templates import labels
 from templates.files import Upload
-from templates.messages import paragraph, showing
+from templates.messages import paragraph, showing, warning
 from templates.practices import cards, files, imports, listing
 from templates.practices.files import Format
 from templates.practices.imports import File
-from templates.text import mrkdwn
 
 from factories import a_content, a_practice
 
@@ -304,7 +303,7 @@ def test_asking_for_a_group_keeps_the_message():
     view_is_fine(view)
     view_is_fine(imports.which_group(groups))
     view_is_fine(showing(imports.SAVE_AS, imports.SAVING))
-    view_is_fine(showing(imports.SAVE_AS, mrkdwn("<!channel>" * 500)))
+    view_is_fine(warning(imports.SAVE_AS, "<!channel>" * 500))
     blocks = {block.block_id: block.to_dict() for block in view.blocks}
     state = {
         "group": {"value": {"selected_option": {"value": "3"}}},

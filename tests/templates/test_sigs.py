@@ -11,7 +11,8 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.setup import STEPS, applied, typed_of
 from bot.domain.sigs import Sig
 from bot.playground import checks
-from templates.sigs import form, views
+from templates import sigs
+from templates.sigs import form
 from templates.sigs.form import Form
 
 # Everything as long as it may be, and every sign that means something to Slack.
@@ -52,14 +53,14 @@ def test_every_step_passes_slacks_checks_and_counts_itself(step):
 @pytest.mark.parametrize("step", range(1, len(STEPS) + 1))
 def test_the_longest_settings_can_still_be_changed(step):
     about = Form(channel="C1", step=step, typed=typed_of(LONGEST), version=12)
-    body = shown(form.settings(about, warning=views.changed_meanwhile(LONGEST, step)))
+    body = shown(form.settings(about, warning=sigs.changed_meanwhile(LONGEST, step)))
 
     read = form.read_form(body | {"state": {"values": {}}})
     assert (read.step, read.version, read.channel) == (step, 12, "C1")
 
 
 def test_the_longest_settings_are_shown_without_ringing_anybody():
-    body = shown(views.overview(LONGEST, objectives_since=date(2026, 3, 1)))
+    body = shown(sigs.overview(LONGEST, objectives_since=date(2026, 3, 1)))
 
     assert "(since 1 March 2026)" in str(body)
     assert "<!channel>" not in str(body)
@@ -69,7 +70,7 @@ def test_the_longest_settings_are_shown_without_ringing_anybody():
 
 
 def test_a_heading_without_a_day_has_no_signs_left_over():
-    body = shown(views.overview(LONGEST))
+    body = shown(sigs.overview(LONGEST))
 
     assert "*What it is for:* " in str(body)
 
@@ -77,7 +78,7 @@ def test_a_heading_without_a_day_has_no_signs_left_over():
 def test_what_somebody_typed_too_late_is_shown_beside_what_holds():
     typed = typed_of(LONGEST) | {"name": "Mine & <!here>"}
     body = shown(
-        views.taken(Sig(name="Theirs", channel_id="C1"), typed, may_change=True)
+        sigs.taken(Sig(name="Theirs", channel_id="C1"), typed, may_change=True)
     )
 
     assert "Theirs" in str(body)
@@ -90,14 +91,14 @@ def test_whoever_typed_the_same_is_not_shown_it_twice():
     sig = Sig(name="Same", channel_id="C1")
 
     assert "What you typed" not in str(
-        shown(views.taken(sig, typed_of(sig), may_change=False))
+        shown(sigs.taken(sig, typed_of(sig), may_change=False))
     )
 
 
 def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
     lost = [Sig(id=n, name=f"<!channel> {n}") for n in range(30)]
     for may_found in (True, False):
-        post = views.offer(lost, may_found=may_found)
+        post = sigs.offer(lost, may_found=may_found)
         checks.check_message(post.content())
 
         assert ("Set up a new group" in str(post.content())) is may_found
@@ -107,16 +108,16 @@ def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
 @pytest.mark.parametrize(
     "view",
     [
-        views.home,
-        views.archived,
-        views.deleted,
-        views.left,
-        views.shared,
-        views.chairs_channel_lost,
-        views.founded,
-        views.moved,
-        views.took_over,
-        views.offer_chair,
+        sigs.home,
+        sigs.archived,
+        sigs.deleted,
+        sigs.left,
+        sigs.shared,
+        sigs.chairs_channel_lost,
+        sigs.founded,
+        sigs.moved,
+        sigs.took_over,
+        sigs.offer_chair,
     ],
 )
 def test_every_notice_passes_slacks_checks_and_escapes_the_name(view):

@@ -11,8 +11,8 @@ from bot.domain.clusters import Cluster
 from bot.domain.successions import Listed, Page, Part, Plan, Succession, SuccessionKind
 from bot.domain.successions.plans import OpenAction, Preview, Stock, tidied
 from bot.playground import checks
+from templates import successions as views
 from templates.successions import form
-from templates.successions import messages as views
 
 UNDONE_AT = datetime(2026, 1, 2, tzinfo=UTC)
 HOSTILE = "<!channel> *bold* & `code` <https://evil.example|click>"

@@ -4,7 +4,8 @@ from dataclasses import asdict, replace
 
 from bot.domain.whitepaper import PUBLISHED, EditionState
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
-from bot.services.whitepaper import drafting, importing
+from bot.services import whitepaper
+from bot.services.whitepaper import importing
 from bot.services.whitepaper.common import ensure
 from storage.tables import PaperImportRow
 from storage.whitepaper import editions, sections
@@ -21,9 +22,9 @@ def write(scene):
     with scene.database.begin() as session:
         ensure(session, scene.sig)
     _write(scene, scene.say(BODY))
-    snapshot, as_of = scene.do(drafting.material, "chair")
+    snapshot, as_of = scene.do(whitepaper.material, "chair")
     edition = documents.draft(snapshot, as_of=as_of).edition
-    markdown = scene.do(drafting.keep, "chair", edition=edition).markdown
+    markdown = scene.do(whitepaper.keep, "chair", edition=edition).markdown
     _write(scene, scene.say("It follows soon."))
     edited = markdown.replace(BODY, "It follows late.").encode()
     looked = scene.do(importing.look, "chair", file_name="draft.md", data=edited)
@@ -54,7 +55,7 @@ def _comment(scene, import_id):
 
 def _published(scene):
     """Publish the paper as it is; the conflict would stand in the way of that."""
-    snapshot, as_of = scene.do(drafting.material, "chair")
+    snapshot, as_of = scene.do(whitepaper.material, "chair")
     paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
     draft = documents.draft(replace(snapshot, paper=paper), as_of=as_of)
     with scene.database.begin() as session:

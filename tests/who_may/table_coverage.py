@@ -24,7 +24,7 @@ def named(scene, who):
 
 
 COVERAGE: Table = {
-    "whitepaper.drafting.covered": (asks(READ),),
+    "whitepaper.covered": (asks(READ),),
     "whitepaper.crediting.to_correct": (asks(READ), asks(CREDIT, arguments=named)),
     "whitepaper.crediting.correct": (
         asks(READ, arguments=own),

@@ -18,8 +18,8 @@ def numbered(s, _):
 
 
 EDITIONS: Table = {
-    "whitepaper.drafting.listed": (asks(READ),),
-    "whitepaper.drafting.compare": (asks(READ, arguments=lambda _s, _w: {"text": ""}),),
+    "whitepaper.listed": (asks(READ),),
+    "whitepaper.compare": (asks(READ, arguments=lambda _s, _w: {"text": ""}),),
     "whitepaper.publishing.status": (asks(READ),),
     "whitepaper.publishing.to_publish": (asks(PUBLISH),),
     "whitepaper.publishing.publish": (asks(PUBLISH, arguments=published),),

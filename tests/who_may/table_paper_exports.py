@@ -5,7 +5,7 @@ from who_may.asking import Table, asks
 from bot.domain.permissions import Permission
 
 PAPER_EXPORTS: Table = {
-    "whitepaper.drafting.edition": (
+    "whitepaper.edition": (
         asks(
             Permission.READ_WHITEPAPER,
             arguments=lambda _, __: {"version": ""},

@@ -215,8 +215,6 @@ REVIEWING: Table = {
     "reviews.queue": (asks(REVIEW),),
     "reviews.of_practice": (asks(ACCEPT, arguments=about("waiting")),),
     "reviews.remarks": (asks(ACCEPT, arguments=value("sent_back")),),
-    "whitepaper.drafting.material": (asks(DRAFT),),
-    "whitepaper.drafting.keep": (
-        asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),
-    ),
+    "whitepaper.material": (asks(DRAFT),),
+    "whitepaper.keep": (asks(DRAFT, arguments=lambda _s, _w: {"edition": EDITION}),),
 }

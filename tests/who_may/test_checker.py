@@ -11,7 +11,7 @@ from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission, Role
 from bot.services import clusters
 from bot.services.members import require_access, require_permission
-from storage import audit
+from storage import trail
 
 MERGE = Permission.MERGE_CLUSTERS
 ROLES = (Role.CHAIR.value, Role.MEMBER.value)
@@ -19,7 +19,7 @@ ROLES = (Role.CHAIR.value, Role.MEMBER.value)
 
 def note(db, clock, caller):
     with db.begin() as session:
-        audit.record(
+        trail.record(
             session,
             caller.sig.id,
             caller.person.id,

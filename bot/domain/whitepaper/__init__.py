@@ -1,7 +1,6 @@
 """The white paper: what a snapshot holds and how a document is assembled from it."""
 
 from bot.domain.pictures import Picture
-from bot.domain.text import digest
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import Counts, Document, Gap, GapKind, Withheld
 from bot.domain.whitepaper.editions import BLANK, Stamp, next_version, stamp

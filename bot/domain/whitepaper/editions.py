@@ -8,7 +8,6 @@ from datetime import date
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Worded
-from bot.domain.text import digest as text_digest
 from bot.domain.text import normalise_line
 from bot.domain.whitepaper.document import Advice, CaseBox, Document
 from bot.domain.whitepaper.values import Edition, EditionState, Section
@@ -38,9 +37,6 @@ class Stamp:
 
 # Drafts are compared under this stamp, so that only their content counts.
 BLANK = Stamp(version="", as_of=date.min)
-
-
-digest = text_digest
 
 
 def stamp(

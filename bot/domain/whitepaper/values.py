@@ -7,7 +7,6 @@ from enum import StrEnum
 from functools import cached_property
 from typing import Annotated
 
-from bot.domain.actions import ActionItem
 from bot.domain.clusters import (
     Cluster,
     ExternalStakeholder,
@@ -198,7 +197,6 @@ class Snapshot:
     practices: tuple[Practice, ...] = ()
     recommendations: tuple[Recommendation, ...] = ()
     meetings: tuple[Meeting, ...] = ()
-    actions: tuple[ActionItem, ...] = ()
     sources: tuple[Source, ...] = ()
     editions: tuple[Edition, ...] = ()
     successions: tuple[Succession, ...] = ()

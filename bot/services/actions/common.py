@@ -17,8 +17,7 @@ from bot.domain.registers import find
 from bot.domain.registers.clusters import is_former
 from bot.domain.text import decode_slack
 from bot.services.actions import reminding
-from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work
+from bot.services.work import Asked, Work, earlier, tells
 from storage import actions as rows
 from storage import members as member_rows
 from storage import outbox

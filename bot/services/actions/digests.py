@@ -8,7 +8,7 @@ from bot.domain.actions.reminders import Digest, Setting
 from bot.domain.meetings import Meeting
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import CLUSTER_VOICES, TABLE, Permission, Role
+from bot.domain.permissions import CLUSTER_VOICES, Permission, Role
 from bot.domain.polls import Poll, PollState
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
@@ -19,8 +19,7 @@ from bot.services.actions import common, reminding
 from bot.services.actions.nudging import reader_of
 from bot.services.polls import planning as polls
 from bot.services.recommendations import rounds
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import actions as action_rows
 from storage import meetings as meeting_rows
 from storage import polls as poll_rows
@@ -119,7 +118,7 @@ def _actions(work: Work, reader: Member) -> tuple[tuple[Shown, ...], int]:
 
 
 def _reviews(work: Work, reader: Member) -> tuple[Practice, ...]:
-    if reader.place.role not in TABLE[Permission.REVIEW_PRACTICE]:
+    if reader.place.role not in Permission.REVIEW_PRACTICE.roles:
         return ()
     queue = review_rows.queue(work.session, work.sig.id, reader.person.id)
     return tuple(practice for _, practice in queue)

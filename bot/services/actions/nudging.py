@@ -7,8 +7,7 @@ from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
 from bot.services.actions import common
 from bot.services.actions.reminding import AGAIN
-from bot.services.told import earlier, tells
-from bot.services.work import Work
+from bot.services.work import Work, earlier, tells
 from storage import actions as action_rows
 from storage.actions import reminders as rows
 

@@ -23,8 +23,7 @@ from bot.domain.references import Kind, label
 from bot.services.actions import common
 from bot.services.meetings import told
 from bot.services.practices.reading import may_read
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads
+from bot.services.work import Asked, Work, reads, tells
 from storage import actions as rows
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows

@@ -11,19 +11,18 @@ from bot.domain.actions.drafts import day_meant
 from bot.domain.actions.states import Event, Notice, Verb, Worked, is_true
 from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.outbox import Message
-from bot.domain.permissions import TABLE, Permission
+from bot.domain.permissions import Permission
 from bot.domain.references import Kind, is_reference, label, parse
 from bot.services.actions import common
 from bot.services.practices.reading import may_read
-from bot.services.told import tells
-from bot.services.work import Asked, Work, saves
+from bot.services.work import Asked, Work, saves, tells
 from storage import actions as rows
 from storage import decisions as decision_rows
 from storage import meetings as meeting_rows
 from storage import practices as practice_rows
 from storage.actions import section_ids
 
-_LEADERS = TABLE[Permission.SCHEDULE_MEETINGS]
+_LEADERS = Permission.SCHEDULE_MEETINGS.roles
 
 
 @saves(Permission.WORK_ACTION)

@@ -304,7 +304,7 @@ def _tell_leaders(work: Asked, meeting: Meeting) -> None:
     """Tell those who lead, in one place and once an hour, that something waits."""
     places = [work.sig.chairs_channel_id]
     if work.sig.chairs_channel_id is None:
-        places = [e.user_id for e in work.people_with(TABLE[Permission.ORDER_AGENDA])]
+        places = [e.user_id for e in work.people_with(Permission.ORDER_AGENDA.roles)]
     for to in places:
         key = f"agenda:{meeting.id}:proposed:{work.now:%Y%m%d%H}:{to}"
         work.send(

@@ -20,8 +20,7 @@ from bot.domain.matching.pairs import (
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Permission, may
 from bot.domain.sigs import Person
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import matching as rows
 from storage import members as member_rows
 from storage import outbox

@@ -14,8 +14,7 @@ from bot.domain.outbox import Message
 from bot.domain.quorum import Count, counted
 from bot.domain.references import Kind, label, parse
 from bot.domain.successions import Lineage
-from bot.services.told import Told, tells
-from bot.services.work import Asked, Work, named
+from bot.services.work import Asked, Told, Work, named, tells
 from storage import meetings as rows
 from storage.meetings import series as series_rows
 from storage.queries import only

@@ -14,8 +14,8 @@ from bot.domain.registers.typed import Typed, Values
 from bot.services.meetings import changing, numbered, reminding, series_of, telling
 from bot.services.meetings.scheduling import next_turns, people_by_zone, top_up
 from bot.services.work import Asked, Work, reads, saves
-from storage import inbound
 from storage import meetings as meeting_rows
+from storage import trail
 from storage.meetings import series as rows
 
 _ALONE = "This meeting belongs to no series. Change it alone."
@@ -48,7 +48,7 @@ def save(
     plan, ended = _plan(work, numbered(work, number), scope, typed)
     if plan.seen != seen:
         return replace(plan, is_stale=True)
-    inbound.first_time(session, source, work.now)
+    trail.first_time(session, source, work.now)
     rows.change(session, ended)
     plan = replace(plan, series=rows.add(session, sig_id, plan.series, source=source))
     _follow(work, plan, reason=read_reason(Typed(typed)))

@@ -35,8 +35,8 @@ from bot.domain.registers.typed import Typed, Values
 from bot.services.meetings import changing, telling
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters as cluster_rows
-from storage import inbound, sigs
 from storage import meetings as meeting_rows
+from storage import sigs, trail
 from storage.meetings import series as rows
 
 logger = logging.getLogger(__name__)
@@ -79,7 +79,7 @@ def schedule(work: Asked, *, nonce: str, typed: Values) -> Scheduled:
     """Save a meeting, or a series with its first ones; the same nonce does it once."""
     read = _read(work, typed)
     source = f"schedule:{work.sig.id}:{nonce}"
-    if not inbound.first_time(work.session, source, work.now):
+    if not trail.first_time(work.session, source, work.now):
         series = rows.find(work.session, work.sig.id, source=source)
         return Scheduled(meetings=(), series=series, sig=work.sig)
     if read.series is None:

@@ -15,8 +15,7 @@ from bot.domain.permissions import Role
 from bot.domain.public_holidays import on
 from bot.services import calendars
 from bot.services.meetings import series_of, told
-from bot.services.told import earlier, tells
-from bot.services.work import Work
+from bot.services.work import Work, earlier, tells
 from storage import meetings as rows
 from storage import outbox, rsvps, sigs
 from storage.conditions import Not

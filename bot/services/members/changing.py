@@ -16,16 +16,15 @@ from bot.domain import members as rules
 from bot.domain.clock import Clock
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
-from bot.domain.externals import LEADERS, warned, warning_due
+from bot.domain.externals import warned, warning_due
 from bot.domain.members import Chairless, Entry, Guest, Member, first_with
 from bot.domain.outbox import Message, MessageKind, MessageState
-from bot.domain.permissions import Permission, Role
+from bot.domain.permissions import LEADERS, Permission, Role
 from bot.domain.registers.clusters import ordered
 from bot.domain.sigs import Membership, Person, PersonState
 from bot.services.members import people
 from bot.services.members.people import Account, Group
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import actions as action_rows
 from storage import externals as external_rows
 from storage import members as rows

@@ -9,7 +9,7 @@ from bot.domain.errors import NotAllowedError, NotFoundError, StaleVersionError
 from bot.domain.externals import InvitationForm, Terms
 from bot.domain.members import Entry, Guest
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import Permission, Role
+from bot.domain.permissions import LEADERS, Permission, Role
 from bot.domain.registers.clusters import ordered
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Membership, Person
@@ -17,8 +17,7 @@ from bot.services.callers import Caller
 from bot.services.members import people
 from bot.services.members.changing import note
 from bot.services.members.people import Account, Group
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import externals as external_rows
 from storage import members as rows
 from storage.mapping import record_of
@@ -115,7 +114,7 @@ def _sponsors(group: Group, caller: Caller) -> tuple[Cluster, ...]:
         NotAllowedError: they speak for none.
     """
     offered = ordered(group.active)
-    if caller.actor.role not in rules.LEADERS:
+    if caller.actor.role not in LEADERS:
         offered = tuple(c for c in offered if c.id == caller.actor.cluster_id)
     if not offered:
         raise NotAllowedError(
@@ -138,7 +137,7 @@ def _problem(work: Asked, person: Person, place: Membership | None) -> str | Non
     """Return why somebody cannot be invited, or None."""
     if place is not None and place.role is not Role.EXTERNAL:
         return "This person is in the group already, and needs no invitation."
-    leads = work.caller.actor.role in rules.LEADERS
+    leads = work.caller.actor.role in LEADERS
     removed = rows.was_removed(work.session, work.sig.id, person.id)
     if place is None and removed and not leads:
         return "This person was taken out of the group. Please ask the chair."

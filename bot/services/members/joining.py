@@ -23,12 +23,11 @@ from bot.domain.sigs import Membership, Person, PersonState, ProposalState, Sig
 from bot.services.callers import Caller, Origin, Profile, sig_of
 from bot.services.members import people
 from bot.services.members.people import Account, Group
-from bot.services.told import earlier, tells
-from bot.services.work import Asked, Work, saves
+from bot.services.work import Asked, Work, earlier, saves, tells
 from storage import clusters as cluster_rows
-from storage import inbound
 from storage import members as rows
 from storage import proposals as proposal_rows
+from storage import trail
 from storage.database import Database
 from storage.mapping import record_of
 
@@ -292,7 +291,7 @@ def join(
             voice=group.member(voter).person if voter and voter != person.id else None,
             has_proposed=has_proposed,
             has_changed=has_changed,
-            is_repeated=not inbound.first_time(session, f"welcome:{nonce}", work.now),
+            is_repeated=not trail.first_time(session, f"welcome:{nonce}", work.now),
         )
 
 

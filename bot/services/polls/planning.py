@@ -14,13 +14,12 @@ from datetime import timedelta
 from bot.domain.meetings.reminders import Due
 from bot.domain.members import Member, speaks_for_a_cluster
 from bot.domain.outbox import Message, MessageKind, MessageState
-from bot.domain.permissions import TABLE, Permission
+from bot.domain.permissions import Permission
 from bot.domain.polls import Board, Poll, PollState, Tally, tally
 from bot.domain.references import Kind, label
 from bot.domain.sigs import Person
 from bot.services.meetings import Seats, seats_of
-from bot.services.told import earlier, settles
-from bot.services.work import Asked, Work
+from bot.services.work import Asked, Work, earlier, settles
 from storage import outbox, sigs
 from storage import polls as rows
 from storage.planning import let_wait, still_waiting
@@ -211,7 +210,7 @@ def _voices(work: Work) -> list[Person]:
 
 def _leads(member: Member) -> bool:
     """Whether somebody hears of the result and decides."""
-    return member.is_active and member.place.role in TABLE[Permission.POLL_DATES]
+    return member.is_active and member.place.role in Permission.POLL_DATES.roles
 
 
 def _channel_key(poll_id: int) -> str:

@@ -28,14 +28,13 @@ from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Person, Sig
 from bot.services.callers import Origin, groups_at
 from bot.services.members import people
-from bot.services.told import tells
-from bot.services.work import NEWS, Asked, Work, saves
+from bot.services.work import NEWS, Asked, Work, saves, tells
 from storage import clusters as cluster_rows
-from storage import inbound
 from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs as sig_rows
 from storage import themes as theme_rows
+from storage import trail
 from storage.database import Database
 
 _NOWHERE = (
@@ -161,7 +160,7 @@ def imported_for_message(work: Work, message: Message) -> Practice | None:
 def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
     """Note that somebody shared a file with the bot; say whether that is news."""
     with db.begin() as session:
-        return inbound.first_time(session, f"practice:file:{file_id}", clock())
+        return trail.first_time(session, f"practice:file:{file_id}", clock())
 
 
 def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:

@@ -26,8 +26,7 @@ from bot.services.practices import writing
 from bot.services.practices.reading import editable, require_own
 from bot.services.practices.telling import save_version
 from bot.services.practices.writing import Change
-from bot.services.told import tells
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import members as member_rows
 from storage import practices as rows
 from storage import sigs

@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.domain.errors import NotFoundError
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import TABLE, Permission, Role
+from bot.domain.permissions import Permission, Role
 from bot.domain.practices import (
     BEING_REVISED,
     Practice,
@@ -23,8 +23,7 @@ from bot.domain.practices.reviews import (
     choose,
     is_independent,
 )
-from bot.services.told import earlier, tells
-from bot.services.work import NEWS, Asked, Work, saves
+from bot.services.work import NEWS, Asked, Work, earlier, saves, tells
 from storage import calls, outbox, reviews
 from storage import members as member_rows
 from storage import practices as rows
@@ -168,7 +167,7 @@ def _nudge_key(about: Practice | Review, days: int) -> str:
 
 def tell_leaders(work: Work, practice: Practice, kind: MessageKind) -> None:
     """Tell those who lead the group that a practice needs their word."""
-    for person in work.people_with(TABLE[Permission.REJECT_PRACTICE]):
+    for person in work.people_with(Permission.REJECT_PRACTICE.roles):
         key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
         work.send(kind, practice.id, to=person.user_id, key=key, until=NEWS)
 
@@ -269,7 +268,7 @@ def close(
 
 
 def _candidates(work: Work) -> tuple[Candidate, ...]:
-    reviewers = TABLE[Permission.REVIEW_PRACTICE]
+    reviewers = Permission.REVIEW_PRACTICE.roles
     return reviews.candidates(work.session, work.sig.id, reviewers)
 
 

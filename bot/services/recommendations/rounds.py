@@ -30,8 +30,7 @@ from bot.domain.registers.typed import Typed, Values
 from bot.services.decisions import cluster_of
 from bot.services.meetings import seats_of
 from bot.services.recommendations import done, outdated, standing
-from bot.services.told import tells
-from bot.services.work import Asked, Work, saves
+from bot.services.work import Asked, Work, saves, tells
 from storage import decisions as decision_rows
 from storage import recommendations as rows
 from storage import sigs as sig_rows

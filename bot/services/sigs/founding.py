@@ -15,7 +15,7 @@ from bot.domain.errors import (
     SetupNeededError,
 )
 from bot.domain.outbox import MessageKind
-from bot.domain.permissions import TABLE, Permission, Role, may
+from bot.domain.permissions import Permission, Role, may
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.setup import FIELDS, Typed
 from bot.domain.sigs import Membership, Person, PersonState, Sig, SigState
@@ -316,7 +316,7 @@ def _announce(work: Work, verb: str) -> None:
 
 def leaders(session: Session, sig_id: int) -> tuple[Person, ...]:
     """Return the active people who may change the group's settings."""
-    return member_rows.members_with(session, sig_id, TABLE[Permission.CHANGE_GROUP])
+    return member_rows.members_with(session, sig_id, Permission.CHANGE_GROUP.roles)
 
 
 def make_chair(session: Session, sig: Sig, account: Account) -> Person:

@@ -22,9 +22,8 @@ from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
-from bot.services.told import tells
 from bot.services.whitepaper.common import is_writer, listed, reads_outline
-from bot.services.work import Asked, Work, reads, saves
+from bot.services.work import Asked, Work, reads, saves, tells
 from storage import practices as practice_rows
 from storage import whitepaper as rows
 from storage.whitepaper import comments, editions

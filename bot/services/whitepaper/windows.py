@@ -18,9 +18,8 @@ from bot.domain.whitepaper.comments import (
     Window,
 )
 from bot.domain.whitepaper.sections import Kept
-from bot.services.told import tells
 from bot.services.whitepaper.common import listed, reads_outline
-from bot.services.work import Asked, Work, saves
+from bot.services.work import Asked, Work, saves, tells
 from storage import members, outbox, practices
 from storage.whitepaper import comments as rows
 from storage.whitepaper import sections as section_rows

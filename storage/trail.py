@@ -1,12 +1,27 @@
-"""What Slack may send again: each key has its effect once."""
+"""What has happened, without any text: the audit trail, and what Slack sent before."""
 
 from datetime import datetime
 
 from sqlmodel import Session
 
 from storage.conditions import Before
-from storage.statements import delete_rows, insert_new
-from storage.tables import InboundRow
+from storage.statements import delete_rows, insert_new, insert_row
+from storage.tables import AuditEventRow, InboundRow
+
+
+def record(
+    session: Session,
+    sig_id: int,
+    actor_id: int | None,
+    *,
+    verb: str,
+    object_kind: str,
+    object_id: int,
+    now: datetime,
+) -> None:
+    """Note an event; ``actor_id`` is a person's id, or None for the program."""
+    what = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
+    insert_row(session, AuditEventRow, sig_id=sig_id, at=now, actor_id=actor_id, **what)
 
 
 def first_time(session: Session, key: str, now: datetime) -> bool:
