@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session, select
+from sqlmodel import Session
 
 from bot.domain.errors import NotFoundError, StaleVersionError
 from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting, Votes

@@ -4,9 +4,8 @@ They are made of the document, which holds only what may be printed. What editor
 by hand is public once it is published.
 """
 
-import re
 import uuid
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
@@ -14,7 +13,6 @@ from typing import TYPE_CHECKING, Any
 
 from bot.domain.pictures import LOGO, Picture, name_of
 from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import Publication, by_country
 from templates.documents import Draft, words
 from templates.documents.pages import language_tag, read_tree

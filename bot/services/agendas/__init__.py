@@ -17,7 +17,7 @@ from bot.domain.agendas.openings import (
 from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import TABLE, Permission
+from bot.domain.permissions import Permission
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.listing import waiting
 from bot.domain.registers import Edited
