@@ -152,7 +152,7 @@ def a_snapshot(**changes):
     } | dict.fromkeys(
         (
             *("clusters", "externals", "networks", "practices", "recommendations"),
-            *("meetings", "actions", "sources", "editions"),
+            *("meetings", "sources", "editions"),
         ),
         (),
     )

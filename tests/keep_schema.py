@@ -77,7 +77,8 @@ def main():
         (FOLDER / f"{migrate.head()}.db.xz").write_bytes(
             lzma.compress(small.read_bytes())
         )
-    print("Without a row:", *sorted(missing))  # noqa: T201
+    empty_ones = ", ".join(sorted(missing)) or "none"
+    print(f"Schema {migrate.head()} is kept. Empty tables: {empty_ones}")  # noqa: T201
 
 
 if __name__ == "__main__":
