@@ -5,6 +5,8 @@ says of the channel now is what counts (https://docs.slack.dev/apis/events-api).
 """
 
 import logging
+import threading
+from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
@@ -50,6 +52,8 @@ logger = logging.getLogger(__name__)
 _NO_ANSWER = (
     "I could not look at the channel in Slack just now. Please try again in a minute."
 )
+# One look at a channel at a time, or an older answer could be noted after a newer one.
+_LOOKING: defaultdict[str, threading.Lock] = defaultdict(threading.Lock)
 
 
 def register(on: Asking) -> None:
@@ -222,8 +226,9 @@ def look_around(workspace: Workspace, deps: Deps) -> None:
     if team_id is None:
         return
     for channel_id in sigs.homes(deps.db, team_id):
-        found = _sighting(client, channel_id, hidden=_NOT_THERE)
-        _note(deps, team_id, channel_id, found)
+        with _LOOKING[channel_id]:
+            found = _sighting(client, channel_id, hidden=_NOT_THERE)
+            _note(deps, team_id, channel_id, found)
 
 
 def _changed(ask: Ask) -> None:
@@ -260,7 +265,9 @@ def _joined(ask: Ask) -> None:
 def _look(ask: Ask, channel_id: str, says: Sighting) -> None:
     """Look at a channel; what an event ``says`` counts where Slack does not answer."""
     team_id = ask.origin.team_id
-    if channel_id in sigs.homes(ask.deps.db, team_id):
+    if channel_id not in sigs.homes(ask.deps.db, team_id):
+        return
+    with _LOOKING[channel_id]:
         found = _sighting(ask.args.client, channel_id, hidden=says)
         is_shared = says.is_shared if found.is_shared is None else found.is_shared
         found = Sighting(status=found.status or says.status, is_shared=is_shared)

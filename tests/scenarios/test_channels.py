@@ -1,10 +1,15 @@
 """What happens to channels, as Slack tells it, and what those who lead are told."""
 
+from contextlib import suppress
+
 import pytest
+from slack_sdk import WebClient
 from sqlmodel import select
 
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.sigs import SigState
+from bot.workspaces import Workspace
+from handlers.sigs import look_around
 from storage import outbox
 from storage import sigs as rows
 from storage.tables import OutboxRow
@@ -172,6 +177,27 @@ def test_that_others_can_read_the_channel_is_told_once(slack, convenor, admin):
     slack.wait_until(lambda: not group(convenor).is_shared)
 
     assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+
+
+def test_a_slow_answer_about_a_channel_does_not_undo_a_later_one(
+    slack, convenor, admin
+):
+    class Slow(WebClient):
+        def conversations_info(self, **asked):
+            answer = super().conversations_info(**asked)
+            slack.admin.unshare(HOME, with_team="TOTHER")
+            with suppress(TimeoutError):  # the event may overtake this answer
+                slack.wait_until(lambda: not group(convenor).is_shared, 1)
+            return answer
+
+    slack.admin.share(HOME, with_team="TOTHER")
+    slack.wait_until(lambda: told(admin, "now shared with another workspace"))
+
+    client = Slow(slack.bot_token, slack.api_url)
+    look_around(Workspace(client, group(convenor).team_id), convenor.deps)
+
+    assert in_all(convenor, MessageKind.CHANNEL_SHARED) == 1
+    slack.wait_until(lambda: not group(convenor).is_shared)
 
 
 def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, admin):

@@ -51,6 +51,7 @@ def record(slack, person, line, words):
     """Record an action, and see that it was understood."""
     preview = say(slack, person, "/action", line, "Is that right?")
     person.press(preview, "Save")
+    slack.wait_until(lambda: not seen(person, CHANNEL, "Is that right?"))
     slack.wait_until(lambda: seen(person, CHANNEL, words))
 
 
