@@ -105,13 +105,12 @@ def downgrade(database_url: str, revision: str) -> None:
 
 @contextmanager
 def _changing(database_url: str) -> Iterator[sa.Connection]:
-    """Open the one transaction of a change, which leaves no row without its owner."""
+    """Open the one transaction of a change, once it is this process's turn."""
     with _connection(database_url) as connection:
         # SQLite's BEGIN IMMEDIATE has locked the file already.
         if connection.dialect.name == "postgresql":
             connection.exec_driver_sql(f"SELECT pg_advisory_xact_lock({_LOCK})")
         yield connection
-        _check_references(connection)
 
 
 def _migrate(connection: sa.Connection, to: str, *, is_back: bool = False) -> None:
@@ -124,6 +123,7 @@ def _migrate(connection: sa.Connection, to: str, *, is_back: bool = False) -> No
         (command.downgrade if is_back else command.upgrade)(settings, to)
     except util.CommandError as error:
         raise UnavailableError(_NEWER) from error
+    _check_references(connection)
     if to == "head":
         # Practices may have been stored before there was a search.
         with Session(connection) as session:
