@@ -12,7 +12,6 @@ from storage.tables import NetworkRow, PersonRow
 
 ROWS = Rows(Network, NetworkRow, "network")
 networks, lock = ROWS.all, ROWS.lock
-add_network, save_network = ROWS.add, ROWS.save
 _LIAISONS = Query(
     lambda row: (row.liaison_person_id, row.user_id),
     NetworkRow,

@@ -23,7 +23,7 @@ def group(convenor):
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         own = _cluster(session, sig, "cl-ee", "Health cluster Estonia")
         _cluster(session, sig, "cl-dk", "Life science Denmark")
-        networks.add_network(
+        networks.ROWS.add(
             session,
             sig.id,
             Network(slug="sb", name="ScanBalt", kind="network", relation="liaison"),

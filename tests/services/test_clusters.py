@@ -34,7 +34,7 @@ def clock():
 def sig(database):
     with database.begin() as session:
         made = sigs.add(session, Sig(name="Group", min_clusters=2, max_clusters=4))
-        networks.add_network(session, made.id, SCANBALT)
+        networks.ROWS.add(session, made.id, SCANBALT)
         for key, name, country in CLUSTERS:
             cluster = Cluster(key=key, name=name, country=country)
             rows.add_cluster(

@@ -74,7 +74,7 @@ def group(board):
     """A practice of every state, and one that says all that can be said."""
     network = Network(slug="ehn", name="E", kind="project", relation="member")
     with board.database.begin() as session:
-        networks.add_network(session, board.sig.id, network)
+        networks.ROWS.add(session, board.sig.id, network)
     board.submit(**FULL)
     reviewed = board.submit(title="Reviewed by two")
     for name in ("denmark", "portugal"):

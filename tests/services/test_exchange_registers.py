@@ -56,7 +56,7 @@ def enrich(database, sig):
             "next_step": "Meet",
             "ended_on": date(2027, 1, 1),
         }
-        networks.save_network(session, replace(network, **relation))
+        networks.ROWS.save(session, replace(network, **relation))
         ai, skills = (
             next(t for t in themes.themes(session, sig.id) if t.slug == slug)
             for slug in ("ai", "skills")

@@ -144,7 +144,7 @@ def test_a_liaison_without_an_account_stays_until_another_is_chosen(
 ):
     role_only = a_caller(database, sig, Role.MEMBER, user=None).person.id
     with database.begin() as session:
-        network = rows.add_network(
+        network = rows.ROWS.add(
             session,
             sig.id,
             Network(
@@ -246,7 +246,7 @@ def test_a_network_of_another_group_is_not_there(database, chair):
     with database.begin() as session:
         other = sigs.add(session, Sig(name="Other"))
         blank = Network(slug="n", name="N", kind="network", relation="liaison")
-        network = rows.add_network(session, other.id, blank)
+        network = rows.ROWS.add(session, other.id, blank)
 
     with pytest.raises(NotFoundError):
         registers.read(

@@ -217,7 +217,7 @@ def test_a_cluster_comes_back_with_its_profile_and_networks(database, sig):
         networks=("scanbalt",),
     )
     with database.begin() as session:
-        network = networks.add_network(session, sig.id, network)
+        network = networks.ROWS.add(session, sig.id, network)
         cluster = clusters.add_cluster(session, sig.id, cluster)
         with pytest.raises(InvalidInputError, match="short name cl-ee"):
             clusters.add_cluster(session, sig.id, cluster)

@@ -89,7 +89,7 @@ def sig(database):
                 Theme(slug="telehealth", label="Telehealth", position=2),
             ],
         )
-        networks.add_network(
+        networks.ROWS.add(
             session,
             sig.id,
             Network(

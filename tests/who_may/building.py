@@ -64,7 +64,7 @@ def _registers(scene, session):
         relation="liaison",
         next_step=scene.say("Call them"),
     )
-    ids.network = network_rows.add_network(session, sig_id, network).id
+    ids.network = network_rows.ROWS.add(session, sig_id, network).id
     scheme = Scheme(slug="spare", name=scene.say("Spare scheme"))
     ids.scheme = schemes.ROWS.add(session, sig_id, scheme).id
     for position, slug in enumerate(("spare", "first", "second"), start=90):

@@ -139,7 +139,7 @@ def test_a_meeting_opens_with_what_is_open(slack, db, sig, meeting, ask):
         ]
         actions.save(session, sig.id, items)
         network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
-        networks.add_network(session, sig.id, network)
+        networks.ROWS.add(session, sig.id, network)
 
     shown = ask("UMEMBER", "agenda", "*20 of 90 minutes")
 
