@@ -1,0 +1,21 @@
+"""Messages about running the bot: downtime, retention, failures."""
+
+from collections.abc import Mapping
+
+from bot.domain.outbox import MessageKind
+from bot.rendering.common import Render, renderer
+from bot.services import (
+    outbox,
+    pulse,
+)
+from templates import notices, privacy
+from templates.whitepaper import drafting
+
+RENDER: Mapping[MessageKind, Render] = {
+    MessageKind.DRAFT_INTERRUPTED: lambda *_: drafting.interrupted(),
+    MessageKind.ABSENCE: renderer(pulse.for_message, notices.absence),
+    MessageKind.RETENTION: lambda _, message: privacy.swept(message.object_id),
+    MessageKind.DELIVERY_FAILED: renderer(
+        outbox.failures, lambda e: notices.delivery_failed(*e[0], reason=e[1])
+    ),
+}
