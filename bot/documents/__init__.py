@@ -1,0 +1,64 @@
+"""Extracts the visible text of Word, PDF, PowerPoint, e-mail and text files.
+
+The result is plain text with a little Markdown: ``# `` headings, ``- `` list items
+nested by two spaces, ``| a | b |`` table rows, and blank lines between paragraphs.
+Nothing is escaped, so it is input for our own rules and must not be rendered as is.
+"""
+
+import re
+
+from bot.documents import mail, office, pdf
+from bot.documents.blocks import refused
+from bot.domain.encodings import text_of
+from bot.domain.text import clean_with_tabs
+
+_SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
+_OLE = b"\xd0\xcf\x11\xe0"
+# Office stores a password-protected file in its old container, under this stream name.
+_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
+_OUTLOOK = "__substg1.0_".encode("utf-16-le")
+_PDF = re.compile(rb"%PDF-\d\.\d")
+_HTML = re.compile(r"\s*+<(?:!doctype html|html)\b", re.IGNORECASE)
+
+
+def read_text(name: str, data: bytes) -> str:
+    """Return the text of a file. Its content decides how it is read, not its name.
+
+    Text files (Markdown and transcripts too) come back as they are written.
+
+    Raises:
+        InvalidInputError: the file is empty, damaged, protected, scanned or of
+            another type.
+    """
+    text = clean_with_tabs(_read(name, data)).strip("\n").rstrip()
+    if not text:
+        raise refused("There is no text in this file.")
+    return text
+
+
+def _read(name: str, data: bytes) -> str:
+    if data.startswith(b"PK\x03\x04"):
+        return office.read(data, _SAVE_AS)
+    if data.startswith(_OLE):
+        raise refused(_why_not_ole(data))
+    if _PDF.match(data[:1024].lstrip()) or (
+        name.lower().endswith(".pdf") and _PDF.search(data[:1024])
+    ):
+        return pdf.read(data)
+    if data.startswith(b"{\\rtf"):
+        raise refused(f"I can't read rich text (.rtf) files. {_SAVE_AS}")
+    if mail.is_message(data):
+        return mail.read(data)
+    text = text_of(data, _SAVE_AS)
+    return mail.read_html(text) if _HTML.match(text) else text
+
+
+def _why_not_ole(data: bytes) -> str:
+    if _OUTLOOK in data:
+        return (
+            "I can't read Outlook (.msg) files. Please save the e-mail as .eml or "
+            "PDF, or paste its text."
+        )
+    if _ENCRYPTED in data:
+        return "This file is password-protected. Please send a copy without a password."
+    return f"I can't read the old Office formats (.doc, .ppt). {_SAVE_AS}"

@@ -1,0 +1,93 @@
+"""The paragraphs that every reader produces, and how they are written as text."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+
+from bot.domain.errors import InvalidInputError
+
+_DEEPEST = 6
+_LONGEST_HEADING = 200
+_LONGEST_BOLD_HEADING = 100
+_LARGER = 1.15
+
+
+@dataclass(frozen=True, slots=True)
+class Block:
+    """A paragraph, heading (``level`` from 1), list item (``depth`` from 1) or row.
+
+    ``size`` and ``is_bold`` describe its font, where the format has one.
+    """
+
+    text: str
+    level: int = 0
+    depth: int = 0
+    is_row: bool = False
+    size: float = 0
+    is_bold: bool = False
+
+
+def row(cells: Iterable[str]) -> Block:
+    """Return a table row. A bar inside a cell becomes a slash."""
+    texts = [" ".join(cell.replace("|", "/").split()) for cell in cells]
+    return Block(f"| {' | '.join(texts)} |" if any(texts) else "", is_row=True)
+
+
+def as_cell(blocks: Iterable[Block]) -> str:
+    """Return the paragraphs of a cell on one line, parted by a semicolon if need be."""
+    texts = [text for block in blocks if (text := block.text.strip())]
+    parted = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
+    return " ".join([*parted, *texts[-1:]])
+
+
+def link_note(label: str, address: str) -> str:
+    """Return a web address to put after a link's label, unless the label shows it."""
+    bare = address.partition("://")[2].removeprefix("www.").rstrip("/")
+    is_web = address.startswith(("http://", "https://"))
+    return f" ({address})" if is_web and label.strip() and bare not in label else ""
+
+
+def with_visual_headings(blocks: Sequence[Block]) -> list[Block]:
+    """Mark large or bold lines as headings: many people never use heading styles."""
+    fonts = Counter[tuple[float, bool]]()
+    for block in blocks:
+        if not block.level and not block.is_row:
+            fonts[block.size, block.is_bold] += len(block.text)
+    size, is_bold = max(fonts, key=fonts.__getitem__, default=(0, False))
+    largest = max((block.size for block in blocks if block.text.strip()), default=0)
+
+    def level(block: Block) -> int:
+        text = block.text.strip()
+        if block.level or block.depth or block.is_row or len(text) > _LONGEST_HEADING:
+            return block.level
+        if size and block.size > size * _LARGER:
+            return 1 if block.size == largest else 2
+        is_short = len(text) <= _LONGEST_BOLD_HEADING and not text.endswith(".")
+        return 3 if block.is_bold and not is_bold and is_short else 0
+
+    return [replace(block, level=level(block)) for block in blocks]
+
+
+def as_text(blocks: Iterable[Block]) -> str:
+    """Return the blocks as text, with blank lines except inside lists and tables."""
+    kept = [block for block in blocks if block.text.strip()]
+    parts = [_written(block) for block in kept[:1]]
+    for before, block in pairwise(kept):
+        is_tight = (before.depth and block.depth) or (before.is_row and block.is_row)
+        parts += ["\n" if is_tight else "\n\n", _written(block)]
+    return "".join(parts)
+
+
+def refused(sentence: str) -> InvalidInputError:
+    """Return the error for a file that cannot be read."""
+    return InvalidInputError({"file": sentence})
+
+
+def _written(block: Block) -> str:
+    line = " ".join(block.text.split())
+    if block.level:
+        return f"{'#' * min(block.level, _DEEPEST)} {line}"
+    if block.depth:
+        return f"{'  ' * (min(block.depth, _DEEPEST) - 1)}- {line}"
+    return "\n".join(filter(None, map(str.strip, block.text.split("\n"))))

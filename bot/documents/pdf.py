@@ -1,0 +1,191 @@
+"""Reads the text of a PDF, and rebuilds paragraphs and headings from its lines."""
+
+import logging
+import math
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from io import BytesIO
+from itertools import pairwise
+from statistics import median
+from typing import Any
+
+from bot.documents.blocks import Block, as_text, refused, with_visual_headings
+
+_PASTE = "Please send the original document or paste the text."
+_BULLET = re.compile(r"[•▪●■◦‣➢➤►✓❖\ue000-\uf8ff]\s*|[-\u2013*o·]\s+")
+_NUMBERED = re.compile(r"\d{1,2}[.)]\s")
+_LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
+_PAGE_NUMBER = re.compile(r"\W*+(?:[^\W\d]{1,8}\W*+)?#(?:\W*+[^\W\d]{0,3}\W*+#)?\W*+")
+_DIGITS = re.compile(r"\d+")
+_BOLD = re.compile(r"bold|black|heavy|demi|cmbx", re.IGNORECASE)
+_LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl"})
+# A scan may carry a little real text, such as a stamp or a page number.
+_LETTERS_PER_PAGE = 10
+_LONGEST_HEADER = 150
+_PARAGRAPH_GAP = 1.25
+_SHORT_LINE = 0.75
+
+
+@dataclass(frozen=True, slots=True)
+class _Line:
+    text: str
+    x: float
+    y: float
+    size: float
+    is_bold: bool
+
+
+def read(data: bytes) -> str:
+    """Return the text of a PDF without running headers and page numbers.
+
+    Raises:
+        InvalidInputError: it is protected, scanned or damaged.
+    """
+    pages = _pages(data)
+    text = "".join(line.text for page in pages for line in page)
+    letters = sum(map(str.isalpha, text))
+    if letters < _LETTERS_PER_PAGE * max(1, sum(map(bool, pages))):
+        raise refused(f"This PDF is a scan or picture with no text in it. {_PASTE}")
+    if letters < sum(not each.isprintable() or each == "\ufffd" for each in text) * 4:
+        raise refused(f"The text in this PDF can't be copied out of it. {_PASTE}")
+    lines = [line for page in _without_furniture(pages) for line in page]
+    return as_text(with_visual_headings([*_blocks(lines)]))
+
+
+def _pages(data: bytes) -> list[list[_Line]]:
+    import pypdf  # noqa: PLC0415 - too large to load at start-up
+
+    logging.getLogger("pypdf").setLevel(logging.CRITICAL)  # its warnings quote the file
+    try:
+        reader = pypdf.PdfReader(BytesIO(data))
+        if not reader.is_encrypted or reader.decrypt(""):
+            return [[*_lines(page)] for page in reader.pages]
+    except MemoryError:
+        raise
+    except Exception:  # noqa: BLE001 - pypdf documents that broken files raise anything
+        raise refused(f"This PDF is damaged, so I can't open it. {_PASTE}") from None
+    raise refused(
+        "This PDF is password-protected. Please send a copy without a password."
+    )
+
+
+def _lines(page: Any) -> Iterator[_Line]:
+    lines: list[list[_Line]] = [[]]
+
+    def visit(text: str, cm: Any, tm: Any, font: Any, size: float) -> None:
+        x = tm[4] * cm[0] + tm[5] * cm[2] + cm[4]
+        y = tm[4] * cm[1] + tm[5] * cm[3] + cm[5]
+        size = round(abs(size) * math.hypot(*tm[2:4]) * math.hypot(*cm[2:4]) * 2) / 2
+        is_bold = bool(font and _BOLD.search(str(font.get("/BaseFont", ""))))
+        for index, part in enumerate(text.split("\n")):
+            if index:
+                lines.append([])
+            lines[-1].append(_Line(part, x, y - index * size * 1.2, size, is_bold))
+
+    page.extract_text(visitor_text=visit)
+    for pieces in lines:
+        if visible := [piece for piece in pieces if piece.text.strip()]:
+            text = "".join(piece.text for piece in pieces).translate(_LIGATURES)
+            yield _Line(
+                " ".join(text.split()),
+                x=visible[0].x,
+                y=visible[0].y,
+                size=max(visible, key=lambda piece: len(piece.text)).size,
+                is_bold=all(piece.is_bold for piece in visible),
+            )
+
+
+def _without_furniture(pages: Sequence[Sequence[_Line]]) -> Iterator[list[_Line]]:
+    """Drop page numbers, and lines that recur at the top or bottom of most pages."""
+
+    def key(line: _Line) -> tuple[str, float]:
+        return _DIGITS.sub("#", line.text), line.size
+
+    ordered = [sorted(page, key=lambda line: line.y) for page in pages]
+    edges = [{*page[:3], *page[-3:]} for page in ordered]
+    counts = Counter(each for edge in edges for each in {*map(key, edge)})
+    often = max(2, len(pages) * 0.4)
+    for number, (page, edge) in enumerate(zip(pages, edges, strict=True), start=1):
+        dropped = {
+            line
+            for line in edge
+            if len(line.text) <= _LONGEST_HEADER
+            and counts[key(line)] >= often
+            and _is_apart(line, ordered[number - 1])
+        } | {
+            line
+            for line in ordered[number - 1][:1] + ordered[number - 1][-1:]
+            if str(number) in _DIGITS.findall(line.text)
+            and _PAGE_NUMBER.fullmatch(key(line)[0])
+        }
+        yield [line for line in page if line not in dropped]
+
+
+def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
+    """Return whether a line is in a margin, which a gap parts from the page's body."""
+    for edge in (ordered[:4], ordered[:-5:-1]):
+        if line in edge:
+            inward = edge[edge.index(line) :]
+            if any(abs(a.y - b.y) > 2 * line.size for a, b in pairwise(inward)):
+                return True
+    return False
+
+
+def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
+    steps = [(a.y - b.y) / a.size for a, b in pairwise(lines) if a.size]
+    steps = sorted(step for step in steps if step > _SHORT_LINE)
+    leading = min(steps[len(steps) // 4], 2.4) if steps else 1.2
+    groups = [[line] for line in lines[:1]]
+    for index, line in enumerate(lines[1:], start=1):
+        nearby = sorted(len(each.text) for each in lines[max(0, index - 4) : index + 3])
+        if _continues(groups[-1], line, leading, width=max(45, median(nearby[-3:]))):
+            groups[-1].append(line)
+        else:
+            groups.append([line])
+    indents: list[float] = []
+    for group in groups:
+        first, text = group[0], _joined(group)
+        if bullet := _BULLET.match(text):
+            indents = [*(x for x in indents if x < first.x - first.size / 2), first.x]
+            yield Block(text[bullet.end() :], depth=len(indents), size=first.size)
+        else:
+            indents = []
+            yield Block(text, size=first.size, is_bold=all(e.is_bold for e in group))
+
+
+def _continues(
+    group: Sequence[_Line], line: _Line, leading: float, *, width: float
+) -> bool:
+    """Return whether a line belongs to the paragraph; ``width`` is a full line's."""
+    last = group[-1]
+    if _BULLET.fullmatch(last.text):
+        return True
+    if _BULLET.match(line.text) or abs(last.size - line.size) > 1:
+        return False
+    step = last.y - line.y
+    is_near = 0 <= step <= last.size * leading * _PARAGRAPH_GAP
+    is_open = not last.text.endswith((".", "!", "?", ":"))
+    if is_open and line.text[0].islower() and (is_near or step < 0):
+        return True
+    if not is_near or _NUMBERED.match(line.text) or _LABEL.match(line.text):
+        return False
+    if len(group) == 1 and last.is_bold != line.is_bold:
+        return False
+    # A line was ended on purpose if the next word would still have fitted on it.
+    next_word = line.text.partition(" ")[0]
+    is_full = len(last.text) + len(next_word) >= width * _SHORT_LINE
+    return is_full or (is_open and last.is_bold and line.is_bold)
+
+
+def _joined(lines: Sequence[_Line]) -> str:
+    """Join lines, mending the words that were hyphenated at a line's end."""
+    parts = []
+    for line, following in pairwise(lines):
+        text = line.text
+        if text[-1] in "-\u00ad" and text[-2:-1].isalpha():
+            parts.append(text[:-1] if following.text[0].islower() else text)
+        else:
+            parts.append(f"{text} ")
+    return "".join([*parts, lines[-1].text])
