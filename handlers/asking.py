@@ -12,6 +12,7 @@ from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot.deps import Deps
+from bot.domain.content import ContentKind
 from bot.domain.errors import ConvenorError, InvalidInputError
 from bot.domain.permissions import Permission
 from bot.services import unsent
@@ -283,6 +284,14 @@ class Asking:
             self.listeners.files.append(FileKind(command, lambda _: True, run))
         else:
             self.listeners.files.insert(0, FileKind(command, is_it, run))
+
+    def content(
+        self, kind: ContentKind, then: Callable[[Ask, SharedFile, str], None]
+    ) -> None:
+        """Bind a kind of content; ``then`` gets the file and its readable text."""
+        self.listeners.contents[kind] = lambda args, who, file, text: then(
+            self.ask(args, who), file, text
+        )
 
     def options(self, action_id: str, take: Callable[[Ask, str], Options]) -> None:
         """Bind a menu whose options depend on what is typed."""

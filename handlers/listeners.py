@@ -10,6 +10,7 @@ from typing import Any
 
 from slack_bolt import App, Args, BoltResponse
 
+from bot.domain.content import ContentKind
 from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Permission
 from bot.domain.text import decode_slack
@@ -103,6 +104,9 @@ class Listeners:
     welcomes: list[Welcome] = field(default_factory=list)
     homes: list[Home] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
+    contents: dict[ContentKind, Callable[[Args, Caller, SharedFile, str], None]] = (
+        field(default_factory=dict)
+    )
 
     def __post_init__(self) -> None:
         """Take from Bolt whatever is bound under a name."""

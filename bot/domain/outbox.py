@@ -120,6 +120,7 @@ class MessageKind(StrEnum):
     COMMENTS_REMINDER = "comments_reminder"
     COMMENT_ANSWERED = "comment_answered"
     RETENTION = "retention"
+    BACKUP_FAILED = "backup_failed"
     ABSENCE = "absence"
     DELIVERY_FAILED = "delivery_failed"
 
