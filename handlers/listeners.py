@@ -60,7 +60,7 @@ class Command:
     def __call__(self, args: Args) -> None:
         """Do what the typed word asks; an unknown word is answered by the help."""
         typed = decode_slack(str(args.body.get("text") or "")).strip()
-        word, _, rest = typed.partition(" ")
+        word, rest, *_ = (*typed.split(maxsplit=1), "", "")
         about = word.lower() if _asks_help(word, rest) else None
         if about in self.words:
             tell(args, helps.show(self.name, self.rights(args), word=about))
