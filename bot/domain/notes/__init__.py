@@ -1,0 +1,22 @@
+"""Reads meeting notes by rules: attendance, decisions and actions."""
+
+from bot.domain.notes.matching import match_existing
+from bot.domain.notes.models import (
+    Attendee,
+    ParsedNotes,
+    ProposedAction,
+    ProposedDecision,
+    TextKind,
+)
+from bot.domain.notes.parser import looks_like_notes, parse_notes
+
+__all__ = [
+    "Attendee",
+    "ParsedNotes",
+    "ProposedAction",
+    "ProposedDecision",
+    "TextKind",
+    "looks_like_notes",
+    "match_existing",
+    "parse_notes",
+]

@@ -1,0 +1,70 @@
+"""Recognises an action or decision that is already known, even when it is reworded."""
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import TypeVar
+
+from bot.domain.notes import vocabulary
+from bot.domain.notes.vocabulary import fold
+
+K = TypeVar("K")
+SAME = 0.75
+_TYPO = 80
+_STEM = 6
+_MOST_WORDS = 40
+_ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
+Keywords = frozenset[str]
+
+
+def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | None]:
+    """Return the key of the existing item that each text repeats, or None.
+
+    No existing item is given to two texts; the closest pairs are served first.
+    """
+    known = [(key, keywords(text)) for key, text in existing.items()]
+    pairs = [
+        (score, place, key)
+        for place, words in enumerate(map(keywords, texts))
+        for key, other in known
+        if (score := similarity(words, other)) >= SAME
+    ]
+    matches: dict[int, K] = {}
+    for _, place, key in sorted(pairs, key=lambda pair: -pair[0]):
+        if place not in matches and key not in matches.values():
+            matches[place] = key
+    return [matches.get(place) for place in range(len(texts))]
+
+
+def keywords(text: str) -> Keywords:
+    """Return the stems of the words that carry a text's meaning."""
+    words = re.findall(r"[a-z0-9]+", fold(text))[:_MOST_WORDS]
+    telling = [word for word in words if word not in vocabulary.FILLERS] or words
+    return frozenset(
+        _ENDING.sub("", word)[:_STEM] if word.isalpha() else word for word in telling
+    )
+
+
+def similarity(one: Keywords, other: Keywords) -> float:
+    """Return from 0 to 1 how likely two texts are to mean the same item.
+
+    Added words cost little, since a review says "send the slides: done last week".
+    Replaced words cost much: "send the slides" is not "send the minutes".
+    """
+    from rapidfuzz import fuzz, process  # noqa: PLC0415 - keeps the start quick
+
+    short, long = sorted((one, other), key=len)
+    shared = len(short & long)
+    if not shared or shared * 2 < len(short):
+        return 0
+    rest = list(long - short)
+    shared += sum(
+        word.isalpha()
+        and bool(process.extractOne(word, rest, scorer=fuzz.ratio, score_cutoff=_TYPO))
+        for word in short - long
+    )
+    if shared == len(short) > 1:
+        return 0.65 + 0.35 * shared / len(long)
+    numbers = [{word for word in each if not word.isalpha()} for each in (short, long)]
+    if numbers[0] - numbers[1] and numbers[1] - numbers[0]:
+        return 0  # chapter 2 and chapter 3
+    return 2 * shared / (len(short) + len(long) + 1) if short != long else 1

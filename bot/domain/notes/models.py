@@ -1,0 +1,67 @@
+"""What the rules find in meeting notes."""
+
+from dataclasses import dataclass
+from datetime import date
+from enum import StrEnum
+
+MAX_ITEMS = 200
+MAX_ITEM_LENGTH = 1000
+
+
+class TextKind(StrEnum):
+    """What a text is. Reports and transcripts only tell who attended."""
+
+    NOTES = "notes"
+    ATTENDANCE_REPORT = "attendance_report"
+    TRANSCRIPT = "transcript"
+
+
+@dataclass(frozen=True, slots=True)
+class Attendee:
+    """A name and an organisation, both as written."""
+
+    name: str
+    organisation: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedDecision:
+    """A decision: ``selected`` if the notes mark it, not if it is a guess."""
+
+    text: str
+    selected: bool = True
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ProposedAction:
+    """An action: ``selected`` if the notes mark it as still to be done.
+
+    ``owners`` are as written. ``is_review`` means that it stands in a review of earlier
+    actions; ``number`` is 13 if the notes call it A-13.
+    """
+
+    text: str
+    owners: tuple[str, ...] = ()
+    due: date | None = None
+    selected: bool = True
+    is_done: bool = False
+    is_review: bool = False
+    number: int | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParsedNotes:
+    """Everything found in a text.
+
+    ``held_on`` and ``meeting`` (4 for M-4) are None unless the text states them.
+    ``is_truncated`` means that it has more than ``MAX_ITEMS`` actions or decisions.
+    """
+
+    kind: TextKind = TextKind.NOTES
+    held_on: date | None = None
+    meeting: int | None = None
+    present: tuple[Attendee, ...] = ()
+    absent: tuple[Attendee, ...] = ()
+    decisions: tuple[ProposedDecision, ...] = ()
+    actions: tuple[ProposedAction, ...] = ()
+    is_truncated: bool = False

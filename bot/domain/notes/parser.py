@@ -1,0 +1,154 @@
+"""Reads a whole text: what kind it is, which meeting it is about, and what it holds."""
+
+import re
+from collections.abc import Sequence
+from datetime import date, timedelta
+
+from bot.domain import dates
+from bot.domain.notes import attendance
+from bot.domain.notes import vocabulary as words
+from bot.domain.notes.actions import ActionReader
+from bot.domain.notes.items import ItemCollector
+from bot.domain.notes.lines import Line, normalised, read_lines
+from bot.domain.notes.models import Attendee, ParsedNotes, TextKind
+from bot.domain.notes.sections import Section, with_sections
+from bot.domain.notes.vocabulary import fold, pattern
+from bot.domain.owners import OwnerIndex
+
+_HEAD_LINES = 15
+_HEAD_WIDTH = 200
+_MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
+_DATE = re.compile(
+    r"\b(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d)"
+    r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\.?(?:,? (?:de )?\d{4})?"
+    r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})\b"
+)
+_SAMPLE = 60_000
+_ANY_DAY = date(2000, 1, 1)
+
+
+def parse_notes(
+    text: str, *, held_on: date, group: OwnerIndex | None = None
+) -> ParsedNotes:
+    """Return the attendance, decisions and actions that a text states.
+
+    Due dates such as "by Friday" count from the date in the notes, or else from
+    ``held_on``. With the ``group``, owners are recognised in more places.
+    """
+    text = normalised(text)
+    if (present := attendance.reported(text)) is not None:
+        return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
+    if (present := attendance.speakers(text)) is not None:
+        return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
+    lines = read_lines(text)
+    # A quoted e-mail holds earlier notes, unless the message itself has none.
+    quoted = next((i for i, line in enumerate(lines) if _starts_quote(line)), 0)
+    if quoted:
+        notes = _parse(lines[:quoted], held_on, group)
+        if any(item.selected for item in notes.actions + notes.decisions):
+            return notes
+    return _parse(lines, held_on, group)
+
+
+def looks_like_notes(text: str) -> float:
+    """Return from 0 to 1 how much a text looks like the record of a meeting.
+
+    From 0.5 it is more likely notes, an attendance report or a transcript than not.
+    """
+    notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
+    if notes.kind is not TextKind.NOTES:
+        return 1.0
+    lines = read_lines(normalised(text[:_SAMPLE]))
+    head = fold("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
+    is_table = sum(bool(line.cells) for line in lines) >= len(lines) - 2
+    actions = [action for action in notes.actions if action.selected and not is_table]
+    evidence = (
+        (0.35, pattern(rf"\b{words.TITLE}\b").search(head)),
+        (0.15, pattern(rf"\b{words.MEETING}\b").search(head) or notes.meeting),
+        (0.1, notes.held_on),
+        (0.35, notes.present),
+        (0.2, notes.absent),
+        (0.2, actions),
+        (0.3, any(action.owners for action in actions)),
+        (0.3, any(decision.selected for decision in notes.decisions)),
+    )
+    return min(1.0, round(sum(weight for weight, holds in evidence if holds), 2))
+
+
+def _starts_quote(line: Line) -> bool:
+    is_short = len(line.text) <= _HEAD_WIDTH
+    return is_short and bool(pattern(words.QUOTED_MAIL).fullmatch(line.folded))
+
+
+def _parse(lines: list[Line], held_on: date, group: OwnerIndex | None) -> ParsedNotes:
+    placed = list(with_sections(lines))
+    present, absent = _attendance(placed)
+    stated = _meeting_date(lines, held_on)
+    names = (fold(each.name).lstrip("@").split() for each in present + absent)
+    reader = ActionReader(
+        held_on=stated or held_on,
+        group=group,
+        attendees=frozenset(name[0] for name in names if name),
+    )
+    items = ItemCollector(reader)
+    for section, line in placed:
+        items.add(section, line)
+    numbers = (_MEETING.search(line) for line in _head(lines))
+    return ParsedNotes(
+        held_on=stated,
+        meeting=next((int(number[1]) for number in numbers if number), None),
+        present=present,
+        absent=absent,
+        decisions=items.decisions(),
+        actions=items.actions(),
+        is_truncated=items.is_truncated,
+    )
+
+
+def _attendance(
+    placed: Sequence[tuple[Section, Line | None]],
+) -> tuple[tuple[Attendee, ...], tuple[Attendee, ...]]:
+    lists: dict[Section, list[Attendee]] = {Section.PRESENT: [], Section.ABSENT: []}
+    for section, line in placed:
+        if (
+            line is None
+            or section not in lists
+            or line.level
+            or line.text.endswith(":")
+        ):
+            continue
+        target = lists[Section.ABSENT if line.checked is False else section]
+        if line.cells:
+            cells = [cell for cell in line.cells if cell[1:] and not cell.isdigit()]
+            if cells and not pattern(words.NAME).fullmatch(fold(cells[0])):
+                target += filter(None, [attendance.attendee(", ".join(cells[:2]))])
+        else:
+            target += attendance.listed(line.text, is_one_entry=not line.label)
+    absent = attendance.unique(lists[Section.ABSENT])
+    return attendance.unique(lists[Section.PRESENT]), absent
+
+
+def _head(lines: Sequence[Line]) -> list[str]:
+    """Return the first lines, without those about other meetings or the e-mail."""
+    head = [line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES]]
+    is_mail = any(pattern(rf"{words.MAIL_SENDER} ?:").match(fold(h)) for h in head)
+    skipped = rf"\b(?:{words.OTHER_MEETING}|{words.ACTION})\b"
+    skipped += rf"|^{words.MAIL_DATE} ?:.*\d:\d\d" if is_mail else ""
+    return [line for line in head if not pattern(skipped).search(fold(line))]
+
+
+def _meeting_date(lines: Sequence[Line], around: date) -> date | None:
+    """Return the date at the top of the notes; without a year, the nearest one."""
+    now = dates.Now(day=max(around, _ANY_DAY) - timedelta(days=300))
+    for place, line in enumerate(_head(lines)):
+        is_about_meeting = place == 0 or pattern(
+            rf"\b(?:{words.TITLE}|{words.MEETING}|date|datum|fecha|when)\b"
+        ).search(fold(line))
+        for match in _DATE.finditer(line):
+            if not is_about_meeting and len(line) > 4 * len(match[0]):
+                continue
+            written = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
+            for reading in (dates.read(written, now), dates.read(match[0], now)):
+                if isinstance(reading, dates.Understood | dates.Past):
+                    return reading.day
+    return None
