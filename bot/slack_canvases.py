@@ -79,7 +79,9 @@ def _in_channel(
         if error.response.get("error") not in _THERE:
             raise
         found: dict[str, Any] = client.conversations_info(channel=channel)["channel"]
-        canvas = (found.get("properties") or {}).get("canvas") or {}
+        canvas_id = _canvas_of(found.get("properties") or {})
+        if canvas_id is None:
+            raise
         text = document["markdown"]
         if not text.startswith("# "):  # its title was that of the canvas
             text = f"# {title}\n\n{text}"
@@ -87,4 +89,15 @@ def _in_channel(
             "operation": "insert_at_start",
             "document_content": document | {"markdown": text},
         }
-        client.canvases_edit(canvas_id=str(canvas.get("file_id")), changes=[change])
+        client.canvases_edit(canvas_id=canvas_id, changes=[change])
+
+
+def _canvas_of(properties: dict[str, Any]) -> str | None:
+    """Return the id of a channel's canvas: its first canvas tab in newer channels."""
+    tabs = (
+        tab.get("data") or {}
+        for tab in properties.get("tabs") or ()
+        if tab.get("type") in {"canvas", "channel_canvas"}
+    )
+    ids = (each.get("file_id") for each in (properties.get("canvas") or {}, *tabs))
+    return next(filter(None, ids), None)

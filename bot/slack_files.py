@@ -2,13 +2,14 @@
 
 import copy
 import logging
+import time
 import urllib.error
 import urllib.request
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from http import HTTPStatus
 from http.client import HTTPException
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from slack_sdk import WebClient
@@ -25,8 +26,12 @@ logger = logging.getLogger(__name__)
 _SECONDS = 8
 # Nothing that anybody brings is larger; what a kind of file may have is its own rule.
 _MOST_BYTES = 10_000_000
+_FILES_PER_UPLOAD = 10
+_SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
 _GONE = {"file_not_found", "file_deleted"}
 _HOSTS = ("slack.com", "slack-gov.com")
+# Downloads can be redirected to signed addresses here, which need no token.
+_SIGNED_HOSTS = ("slack-files.com", "slack-edge.com")
 _NOT_PERMITTED = (
     "I may not read files here. Whoever runs Convenor can add the permission "
     "files:read to the app and install it again."
@@ -89,14 +94,48 @@ class Parcel:
         except (SlackClientError, OSError) as error:
             logger.warning("Progress is not shown: %s", type(error).__name__)
 
-    def upload(self, files: Iterable[File], *, comment: str | None = None) -> Upload:
-        """Put the files there, and say how that went."""
+    def move_to(self, file_name: str) -> None:
+        """Continue in the message that carries this file, and delete the old one."""
+        if self.place is None:
+            return
+        channel, old = self.place
         try:
-            self.client.files_upload_v2(
-                channel=self.place.channel if self.place else None,
-                initial_comment=comment,
-                file_uploads=[each.upload for each in files],
+            if found := self._message_with(file_name, self.place):
+                self.client.chat_delete(channel=channel, ts=old)
+                self.place = Place(channel, found)
+        except (SlackClientError, OSError) as error:
+            logger.info("The progress message stays: %s", type(error).__name__)
+
+    def _message_with(self, file_name: str, after: Place) -> str | None:
+        for pause in _SHARING_PAUSES:  # Slack posts an upload a moment after answering
+            time.sleep(pause)
+            history = self.client.conversations_history(
+                channel=after.channel, oldest=after.ts, limit=20
             )
+            for message in history["messages"]:
+                names = {each.get("name") for each in message.get("files") or ()}
+                if file_name in names:
+                    return str(message["ts"])
+        return None
+
+    def upload(
+        self,
+        files: Iterable[File],
+        *,
+        comment: str | None = None,
+        in_thread: bool = False,
+    ) -> Upload:
+        """Upload the files, below the progress message or into its thread."""
+        channel, ts = self.place or (None, None)
+        uploads = [each.upload for each in files]
+        try:
+            for start in range(0, len(uploads), _FILES_PER_UPLOAD):
+                self.client.files_upload_v2(
+                    channel=channel,
+                    thread_ts=ts if in_thread else None,
+                    initial_comment=None if start else comment,
+                    file_uploads=uploads[start : start + _FILES_PER_UPLOAD],
+                )
         except SlackApiError as error:
             return refused(error)
         except (SlackClientError, OSError) as error:
@@ -171,7 +210,7 @@ def _download(client: WebClient, address: str, seconds: int) -> bytes:
     request = urllib.request.Request(  # noqa: S310 - checked above
         address, headers={"Authorization": f"Bearer {client.token}"}
     )
-    opener = urllib.request.build_opener(_StaysThere)
+    opener = urllib.request.build_opener(_WithinSlack(client))
     try:
         with opener.open(request, timeout=seconds) as answer:
             kind = answer.headers.get_content_type()
@@ -196,13 +235,27 @@ def _is_slacks(client: WebClient, address: str) -> bool:
     there, home = urlsplit(address), urlsplit(client.base_url)
     if (there.scheme, there.netloc) == (home.scheme, home.netloc):
         return True
-    host = there.hostname or ""
-    is_known = any(host == name or host.endswith(f".{name}") for name in _HOSTS)
-    return there.scheme == "https" and is_known
+    return _is_on(address, _HOSTS)
 
 
-class _StaysThere(urllib.request.HTTPRedirectHandler):
-    """Follows no redirection: it could lead the token elsewhere."""
+def _is_on(address: str, domains: Iterable[str]) -> bool:
+    url = urlsplit(address)
+    host = f".{url.hostname}"
+    return url.scheme == "https" and any(host.endswith(f".{e}") for e in domains)
 
-    def redirect_request(self, *_: object) -> None:
-        """Go nowhere."""
+
+class _WithinSlack(urllib.request.HTTPRedirectHandler):
+    """Follows the redirects of Enterprise Grid, but only to Slack's own hosts."""
+
+    def __init__(self, client: WebClient) -> None:
+        self._client = client
+
+    def redirect_request(self, *args: Any) -> urllib.request.Request | None:
+        """Return the next request, or None to stop."""
+        request, address = super().redirect_request(*args), args[-1]
+        if _is_slacks(self._client, address):
+            return request
+        if request is None or not _is_on(address, _SIGNED_HOSTS):
+            return None
+        request.remove_header("Authorization")
+        return request

@@ -4,6 +4,7 @@ import copy
 import logging
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from typing import Any
 
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
@@ -41,6 +42,17 @@ class Names:
             logger.info("A channel's name is not known: %s", type(error).__name__)
             return None
         return str(channel.get("name") or "") or None
+
+
+def account(client: WebClient, user_id: str) -> dict[str, Any]:
+    """Return an account, or nothing if Slack does not answer within a second."""
+    hasty = copy.copy(client)
+    hasty.timeout = _SECONDS
+    try:
+        return dict(hasty.users_info(user=user_id)["user"])
+    except (SlackClientError, OSError) as error:
+        logger.info("An account could not be looked up: %s", type(error).__name__)
+        return {}
 
 
 def permalink(client: WebClient, *, channel: str, ts: str) -> str:

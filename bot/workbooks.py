@@ -13,6 +13,7 @@ from zipfile import BadZipFile, ZipFile
 from bot.domain import returned
 from bot.domain.encodings import PAGES, decode
 from bot.domain.errors import ConvenorError, InvalidInputError
+from bot.domain.practices.outside import markdown
 from bot.domain.practices.outside.answers import find, known_by
 from bot.domain.spreadsheets import finding
 from bot.domain.spreadsheets.finding import MOST_COLUMNS, MOST_ROWS, TOO_LARGE, Sheet
@@ -41,22 +42,57 @@ _RANGE = re.compile(
 _NUMBERED = re.compile(r"[AP]-\d+", re.IGNORECASE)
 # So many of its questions make a table the group's own form: downwards, and across.
 _DOWN, _ACROSS = 3, 15
+_FORM_LINES, _FORM_QUESTIONS = 300, 5
+_INTRODUCTION, _FEW = 250, 3
 
 
 def is_table(data: bytes) -> bool:
     """Whether a file is a table of people's own, or has to be told why it is none."""
     if is_packed(data):
-        return not snapshot_of(data)
+        return not snapshot_of(data) and _is_mostly_tables(data)
     try:
         (sheet,) = sheets(data)
     except ConvenorError:
         return False
     first = sheet.rows[:50]
     begins = "".join(cell for row in first for cell in row).lstrip()
-    if begins.startswith(("{", "---")) or _is_form([" ".join(e) for e in sheet.rows]):
+    lines = [" ".join(each) for each in sheet.rows[:_FORM_LINES]]
+    if begins.startswith(("{", "---")) or _questions_in(lines) > 1:
         return False
     looked_at = Sheet(rows=[row[:MOST_COLUMNS] for row in first])
     return not _is_ours(sheet) and bool(finding.tables_in(looked_at, {}))
+
+
+def _is_mostly_tables(data: bytes) -> bool:
+    """Whether it is a workbook, or a Word file with little text around its tables."""
+    try:
+        with ZipFile(BytesIO(data)) as file:
+            parts = file.namelist()
+        if MAIN not in parts:
+            return not any(name.startswith("ppt/") for name in parts)
+        found = sheets(data)
+        inside = sum(len(cell) for each in found for row in each.rows for cell in row)
+        around = [e.text() for e in _document(data).elements() if e.tag != "table"]
+        has_records = any(finding.tables_in(each, {}) for each in found)
+    except ConvenorError:
+        return False
+    except _DAMAGED:
+        return True  # an old or protected workbook: its reader says what to do
+    # A title, a sentence or two of introduction and a footnote are no prose.
+    is_short = sum(map(len, around)) <= _INTRODUCTION and sum(map(bool, around)) <= _FEW
+    return has_records and (is_short or sum(map(len, around)) <= inside / 5)
+
+
+def is_form(data: bytes) -> bool:
+    """Whether a text or CSV file is our own practice form for people without Slack."""
+    if is_packed(data):
+        return False
+    try:
+        (sheet,) = sheets(data)
+    except ConvenorError:
+        return False
+    lines = decode(data, _SAVE_AS).text.split("\n", _FORM_LINES)
+    return _is_form(lines) or _has_form_layout(sheet)
 
 
 def as_written(name: str, data: bytes) -> tuple[str, bytes]:
@@ -112,18 +148,23 @@ def _require_small(file: ZipFile) -> None:
         raise InvalidInputError({"file": TOO_LARGE})
 
 
-def _is_ours(sheet: Sheet) -> bool:
-    known, rows = known_by(forms_outside.questions(())), sheet.rows[:100]
+def _has_form_layout(sheet: Sheet) -> bool:
+    """Whether the form's questions run down one of the first columns, or across."""
+    known = known_by(forms_outside.questions(()))
     asks = [
         {at for at, e in enumerate(row[:MOST_COLUMNS]) if find(e[:100], known)}
-        for row in rows
+        for row in sheet.rows[:100]
     ]
-    if any(sum(at in row for row in asks) >= _DOWN for at in range(_DOWN + 1)):
-        return True
+    down = (sum(at in row for row in asks) for at in range(_DOWN + 1))
+    return max(down) >= _DOWN or max(map(len, asks), default=0) >= _ACROSS
+
+
+def _is_ours(sheet: Sheet) -> bool:
+    rows = sheet.rows[:100]
     cells = {each.strip() for row in rows for each in row}
     is_numbered = returned.VERSION in cells or any(map(_NUMBERED.fullmatch, cells))
     own = (practice_tables.COLUMNS, action_tables.COLUMNS)
-    return max(map(len, asks), default=0) >= _ACROSS or any(
+    return _has_form_layout(sheet) or any(
         e[0] in cells and (is_numbered or e[1] in cells) and not _has_words(rows, e[0])
         for e in own
     )
@@ -137,9 +178,20 @@ def _has_words(rows: Sequence[Sequence[str]], heading: str) -> bool:
     ) and any(e not in {"", heading} for row in rows for e in row[at : at + 1])
 
 
-def _is_form(lines: Sequence[str]) -> bool:
+def _questions_in(lines: Sequence[str]) -> int:
     known = known_by(forms_outside.questions(()))
-    return sum(bool(find(each[:100], known)) for each in lines[:300]) > 1
+    asked = (find(each[:100], known) for each in lines[:_FORM_LINES])
+    return len({each.name for each in asked if each})
+
+
+def _is_form(lines: Sequence[str]) -> bool:
+    """Whether the lines have many of the form's questions, or its title or hints."""
+    is_marked = any(
+        line.strip().lower() == f"# {markdown.BEGIN}".lower()
+        or line.lstrip().startswith(markdown.HELP)
+        for line in lines[:_FORM_LINES]
+    )
+    return _questions_in(lines) >= (1 if is_marked else _FORM_QUESTIONS)
 
 
 def _document(data: bytes) -> Element:

@@ -171,7 +171,7 @@ def account_of(args: Args, user_id: str) -> Account:
     home = origin_of(args).team_id
     return Account(
         user_id=user_id,
-        team_id=str(known.get("team_id") or home),
+        team_id=workspace_of(known, home) or home,
         zone=known.get("tz"),
     )
 
@@ -185,7 +185,7 @@ def profile_of(args: Args, origin: Origin) -> Profile:
     user = _ask_slack(args, origin.user_id)
     if user is None:
         return Profile()  # a Slack without guests cannot tell them apart
-    team = user.get("team_id")
+    team = workspace_of(user, origin.team_id)
     return Profile(
         is_admin=any(
             user.get(flag) for flag in ("is_admin", "is_owner", "is_primary_owner")
@@ -197,6 +197,15 @@ def profile_of(args: Args, origin: Origin) -> Profile:
         zone=user.get("tz"),
         team_id=team,
     )
+
+
+def workspace_of(account: Mapping[str, Any], home: str) -> str | None:
+    """Return an account's workspace: on Enterprise Grid ``home``, if it has that."""
+    grid = account.get("enterprise_user") or {}
+    if home in (grid.get("teams") or ()):
+        return home
+    team: str | None = account.get("team_id") or grid.get("enterprise_id")
+    return team
 
 
 def _ask_slack(args: Args, user_id: str) -> dict[str, Any] | None:

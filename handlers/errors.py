@@ -18,7 +18,7 @@ from bot.domain.errors import (
     InvalidInputError,
     UnavailableError,
 )
-from handlers import memory
+from handlers import incoming, memory, modals
 from handlers.memory import (
     channel_of,
     group_of,
@@ -51,6 +51,7 @@ _UNREADABLE = (
 
 def register(app: App) -> None:
     """Answer errors of functions that run before the acknowledgement."""
+    incoming.register(app)
 
     @app.error
     def answer(error: Exception, body: dict[str, Any]) -> BoltResponse:
@@ -163,12 +164,27 @@ def open_view(args: Args, view: View) -> None:
         raise UnavailableError(_NO_FORM)
     if is_from_home(args.body):
         view.private_metadata = _from_home(args.body, view.private_metadata)
+    if modals.collect(view):
+        return
     if args.body.get("waiting_view"):
         _replace_waiting(args, view)
         return
     is_above = (args.body.get("view") or {}).get("type") == "modal"
     show = args.client.views_push if is_above else args.client.views_open
     _triggered(args, show, in_place(args.body, view))
+
+
+def in_same_modal(args: Args, work: Callable[[], None]) -> View | None:
+    """Run work for a submitted form; return the modal it opened, to show in its place.
+
+    None closes the form. Errors are told privately, as the form is already saved.
+    """
+    with modals.collecting() as views:
+        guarded(lambda _: work())(args)
+    for earlier in views[:-1]:
+        blocks = earlier.blocks or ()
+        tell_directly(args, messages.Post(text="Convenor", blocks=blocks))
+    return views[-1] if views else None
 
 
 def _triggered(
@@ -195,6 +211,8 @@ def wait_in_view(args: Args, view: View) -> bool:
     Raises:
         UnavailableError: Slack's three seconds were over already.
     """
+    if modals.is_collecting():  # the submitted modal is still open
+        return True
     answer = _triggered(args, args.client.views_open, view)
     if answer is not None:
         args.body["waiting_view"] = str(answer["view"]["id"])
@@ -310,6 +328,8 @@ def _is_told_on_screen(args: Args, post: messages.Post, *, instead: bool) -> boo
     if not asks or not body.get("trigger_id"):
         return False
     shown = messages.as_view(post, _from_home(body, None))
+    if modals.collect(shown):
+        return True
     try:
         args.client.views_open(trigger_id=body["trigger_id"], view=shown)
     except SlackApiError as error:

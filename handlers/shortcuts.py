@@ -5,13 +5,16 @@ from dataclasses import replace
 from functools import partial
 from typing import Any, TypeVar
 
+from slack_sdk.models.views import View
+
 from bot import slack_messages
 from bot.domain.errors import InvalidInputError, SetupNeededError
 from bot.domain.sigs import Sig
 from bot.scopes import ACTION_SHORTCUT, MEETING_SHORTCUT
 from bot.services import home, members, practices
+from handlers import modals
 from handlers.asking import Ask, Asking, Then
-from handlers.errors import wait_in_view
+from handlers.errors import in_same_modal, wait_in_view
 from templates import messages
 from templates.home import answers
 
@@ -68,6 +71,8 @@ def in_waiting_view(ask: Ask, work: Then, *, title: str, said: str) -> None:
     """
 
     def say(sentence: str) -> None:
+        if modals.collect(messages.warning(title, sentence)):
+            return
         ask.args.body["view"] = {"id": ask.args.body["waiting_view"]}
         if not ask.change(messages.warning(title, sentence)):
             ask.tell(messages.sentence(sentence))
@@ -104,12 +109,12 @@ def _chosen(ask: Ask) -> None:
         _do(ask, callback_id, groups[0])
 
 
-def _take(ask: Ask) -> Then:
+def _take(ask: Ask) -> View | None:
     sig_id, callback_id = answers.read_group(ask.view)
     mine = {sig.id: sig for sig in home.where(ask.deps.db, ask.origin)}
     if sig_id not in mine or callback_id not in _ASKS:
         raise InvalidInputError({GROUP: NOT_IN})
-    return partial(_do, ask, callback_id, mine[sig_id])
+    return in_same_modal(ask.args, partial(_do, ask, callback_id, mine[sig_id]))
 
 
 def _do(ask: Ask, callback_id: str, sig: Sig) -> None:

@@ -19,7 +19,7 @@ from templates.messages import sentence
 
 ANSWERS = {
     "sign-in": lambda _: HTMLResponse("<html>Sign in</html>"),
-    "moved": lambda _: RedirectResponse("http://127.0.0.1:9/elsewhere"),
+    "moved": lambda request: RedirectResponse(f"/{request.path_params['rest']}"),
     "forbidden": lambda _: PlainTextResponse("no", 403),
     "broken": lambda _: PlainTextResponse("oops", 503),
     "huge": lambda _: Response(b"x" * (MAX_BYTES + 1), media_type="text/plain"),
@@ -55,7 +55,6 @@ def test_a_file_comes_with_its_name_and_owner(slack, client):
     ("under", "words"),
     [
         ("/sign-in", "I may not read files here."),
-        ("/moved", "I may not read files here."),
         ("/forbidden", "I may not read files here."),
         ("/broken", "Slack did not give me the file just now."),
     ],
@@ -63,6 +62,41 @@ def test_a_file_comes_with_its_name_and_owner(slack, client):
 def test_what_slack_does_not_give_is_said(slack, client, under, words):
     with pytest.raises(UnavailableError, match=words):
         slack_files.fetch(client, a_file(slack, under=under))
+
+
+def test_a_redirect_within_slack_is_followed_with_the_token(slack, client):
+    found = slack_files.fetch(client, a_file(slack, under="/moved"))
+
+    assert found.data == b"## Title"
+
+
+def test_a_redirect_to_another_host_is_not_followed():
+    asked = []
+    note = Route("/elsewhere", lambda request: asked.append(request) or Response())
+    with Playground(extra_routes=[note]) as other:
+        away = RedirectResponse(f"{other.url}/elsewhere")
+        with Playground(extra_routes=[Route("/a/{_:path}", lambda _: away)]) as slack:
+            slack.workspace.add_user(id="U1")
+            client = WebClient(slack.bot_token, base_url=slack.api_url)
+
+            with pytest.raises(UnavailableError):
+                slack_files.fetch(client, a_file(slack, under="/a"))
+
+    assert asked == []
+
+
+def test_many_files_are_uploaded_ten_at_a_time(slack, client):
+    parcel = slack_files.Parcel(client, "U1")
+    parcel.open(sentence("Making them"))
+    files = [
+        File(name=f"{at}.csv", title="A", content=b"x", description="A table.")
+        for at in range(21)
+    ]
+
+    assert parcel.upload(files, comment="Here") is Upload.DONE
+
+    _, *shared = slack.person("U1").direct_messages()
+    assert [(len(e.files), e.text) for e in shared] == [(10, "Here"), (10, ""), (1, "")]
 
 
 def test_a_file_that_is_larger_than_it_says_is_not_read_to_its_end(slack, client):

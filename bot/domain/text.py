@@ -44,6 +44,7 @@ _PLAIN = re.compile(
 )
 _SLACK_TOKEN = re.compile(r"<([^<>\n]+)>")
 _PIPE = "|"
+_SCHEMES = ("http", "https")
 # An account as Slack writes it with escaping switched on: <@U123|name>
 # (https://docs.slack.dev/interactivity/implementing-slash-commands).
 MENTION = re.compile(r"<@([UW][A-Z0-9]+)(?:\|([^<>]*))?>")
@@ -120,5 +121,21 @@ def _token(token: str) -> str:
         return f"{target[0]}{label or target[1:]}"
     if target.startswith("!"):
         return f"@{label or target[1:].partition('^')[0]}".replace("@@", "@")
+    if is_autolink(target, label):
+        return label
     address = target.removeprefix("mailto:")
-    return f"{label} ({address})" if label and label != address else address
+    # Slack shows a long address without its scheme, and cuts its end off.
+    start = label.removesuffix("…")
+    is_shortened = "/" in start and address.partition("://")[2].startswith(start)
+    is_same = is_shortened or label in {"", address}
+    return address if is_same else f"{label} ({address})"
+
+
+def is_autolink(url: str, label: str) -> bool:
+    """Whether Slack made this link of a bare domain or a phone number."""
+    if url.startswith("tel:"):
+        digits = re.sub(r"\D", "", label)
+        return bool(digits) and digits == re.sub(r"\D", "", url)
+    if "/" in label:  # with https:// it was pasted as a whole address
+        return url == f"http://{label}"
+    return url.rstrip("/").lower() in {f"{e}://{label.lower()}" for e in _SCHEMES}

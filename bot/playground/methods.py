@@ -26,6 +26,9 @@ canvases.create (canvases:write)
 canvases.edit (canvases:write): canvas_id changes
     canvas_disabled_user_team canvas_editing_failed canvas_not_found
     free_teams_cannot_edit_standalone_canvases restricted_action
+chat.delete (chat:write): channel ts
+    cant_delete_message channel_not_found compliance_exports_prevent_deletion
+    message_not_found
 chat.getPermalink: channel message_ts
     channel_not_found message_not_found
 chat.postEphemeral (chat:write): channel user

@@ -9,6 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 Json = dict[str, Any]
+ENTERPRISE = "E0PLAYGROUND"
 
 
 @dataclass(slots=True, kw_only=True)
@@ -32,6 +33,12 @@ class User:
     is_bot: bool = False
     deleted: bool = False
     updated: int = 0
+    # On Enterprise Grid: their workspaces. ``team_id`` may be any, or the organisation.
+    teams: tuple[str, ...] = ()
+
+    def belongs_to(self, team: str) -> bool:
+        """Whether they are a member of a workspace."""
+        return team in (self.teams or (self.team_id,))
 
     @property
     def is_guest(self) -> bool:
@@ -41,7 +48,7 @@ class User:
     def to_json(self, *, home_team: str, with_email: bool = False) -> Json:
         """Return the object of `users.info`, as an app of `home_team` sees it."""
         profile = {"real_name": self.real_name, "display_name": self.name}
-        if with_email and self.team_id == home_team:
+        if with_email and self.belongs_to(home_team):
             profile["email"] = self.email or f"{self.name}@example.org"
         shown = {
             "id": self.id,
@@ -53,7 +60,10 @@ class User:
             "is_app_user": False,
             "updated": self.updated,
         }
-        if self.team_id != home_team:
+        if self.teams:
+            grid = {"id": self.id, "enterprise_id": ENTERPRISE, "teams": [*self.teams]}
+            shown["enterprise_user"] = grid
+        elif self.team_id != home_team:
             shown["is_stranger"] = self.is_stranger
         if self.deleted:  # Slack leaves the rest out
             return shown
@@ -169,6 +179,10 @@ class Channel:
         }
         if self.is_im:
             return shown | {"user": self.user, "is_user_deleted": False}
+        tabs: list[Json] = [{"id": "files", "label": "", "type": "files"}]
+        if self.canvas:
+            data = {"file_id": self.canvas}
+            tabs.append({"id": "Ct0", "label": "", "type": "canvas", "data": data})
         return shown | {
             "name": self.name,
             "name_normalized": self.name,
@@ -180,7 +194,7 @@ class Channel:
             "topic": {"value": self.topic, "creator": "", "last_set": 0},
             "purpose": {"value": "", "creator": "", "last_set": 0},
             "num_members": len(self.members),
-            "properties": {"canvas": {"file_id": self.canvas}} if self.canvas else {},
+            "properties": {"tabs": tabs},
         }
 
 
@@ -196,7 +210,7 @@ class File:
     data: bytes = b""
     created: int = 0
     channels: list[str] = field(default_factory=list)
-    shares: dict[str, str] = field(default_factory=dict)  # channel -> message ts
+    shares: dict[str, Json] = field(default_factory=dict)  # by kind, then by channel
 
     @property
     def mimetype(self) -> str:
@@ -226,7 +240,7 @@ class File:
             "channels": [c for c in self.channels if c.startswith("C")],
             "groups": [c for c in self.channels if c.startswith("G")],
             "ims": [c for c in self.channels if c.startswith("D")],
-            "shares": {"public": {c: [{"ts": ts}] for c, ts in self.shares.items()}},
+            "shares": _copied(self.shares),
         }
 
 

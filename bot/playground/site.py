@@ -178,7 +178,7 @@ class Site:
             "token": self.installation.verification_token,
             "team_id": team,
             "context_team_id": team,
-            "context_enterprise_id": None,
+            "context_enterprise_id": self.workspace.enterprise_id,
             "api_app_id": self.installation.app_id,
             "event": body,
             "type": "event_callback",
@@ -186,7 +186,7 @@ class Site:
             "event_time": int(self.workspace.now()),
             "authorizations": [
                 {
-                    "enterprise_id": None,
+                    "enterprise_id": self.workspace.enterprise_id,
                     "team_id": team,
                     "user_id": self.workspace.bot.id,
                     "is_bot": True,

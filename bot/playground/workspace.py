@@ -8,7 +8,16 @@ from contextlib import AbstractContextManager, contextmanager
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.playground.records import Channel, File, Json, Message, Publication, User, View
+from bot.playground.records import (
+    ENTERPRISE,
+    Channel,
+    File,
+    Json,
+    Message,
+    Publication,
+    User,
+    View,
+)
 from bot.playground.schema import completed, state_of
 
 _LOOK_AGAIN = 0.02  # seconds
@@ -40,6 +49,7 @@ class Workspace:
         self.files: dict[str, File] = {}
         self.canvases: dict[str, Json] = {}
         self.is_free = False  # a plan with one canvas for each channel
+        self.enterprise_id: str | None = None  # the organisation on Enterprise Grid
         self.modals: dict[str, list[View]] = {}  # per person, the stack
         self.homes: dict[str, View] = {}
         self.ephemerals: dict[str, list[Message]] = {}
@@ -118,6 +128,8 @@ class Workspace:
         fields.setdefault("real_name", fields["name"].title())
         with self.change():
             user = self.users[fields["id"]] = User(**fields)
+            if user.teams:
+                self.enterprise_id = ENTERPRISE
         return user
 
     def add_channel(self, *, bot_is_member: bool = True, **fields: Any) -> Channel:

@@ -182,7 +182,7 @@ def test_a_free_workspace_has_one_canvas_a_channel(slack, client):
     assert alone == "free_teams_cannot_create_standalone_canvases"
     assert again == "free_team_canvas_tab_already_exists"
     properties = client.conversations_info(channel="CSIG")["channel"]["properties"]
-    assert properties["canvas"]["file_id"] == made
+    assert properties["tabs"][-1]["data"] == {"file_id": made}
 
 
 def test_a_canvas_is_edited_by_one_operation_a_call(slack, client):

@@ -15,6 +15,7 @@ _DOES: Mapping[str, Callable[[Site, Args], Json]] = {
     "canvases.access.set": files.set_access,
     "canvases.create": files.create,
     "canvases.edit": files.edit,
+    "chat.delete": chat.delete,
     "chat.getPermalink": chat.get_permalink,
     "chat.postEphemeral": chat.post_ephemeral,
     "chat.postMessage": chat.post_message,

@@ -61,6 +61,16 @@ def update(site: Site, args: Args) -> Json:
     return _shown(message) | {"text": message.text}
 
 
+def delete(site: Site, args: Args) -> Json:
+    """Delete one of the bot's own messages."""
+    channel = find_channel(site, args.text("channel"))
+    message = _message(channel, args.text("ts"))
+    if message.user != site.workspace.bot.id:
+        raise SlackError("cant_delete_message")
+    site.workspace.remove(message)
+    return {"channel": channel.id, "ts": message.ts}
+
+
 def get_permalink(site: Site, args: Args) -> Json:
     """Return the address of a message."""
     channel = find_channel(site, args.text("channel"))

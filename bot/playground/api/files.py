@@ -13,7 +13,7 @@ from bot.playground.methods import Args, SlackError
 from bot.playground.records import Channel, File, Json
 from bot.playground.site import Site, Upload
 
-_CHANNELS = 100
+_CHANNELS, _FILES = 100, 10
 
 
 def get_upload_url(site: Site, args: Args) -> Json:
@@ -36,6 +36,8 @@ def complete_upload(site: Site, args: Args) -> Json:
     wanted = args.json("files")
     if not isinstance(wanted, list) or not wanted:
         raise SlackError("invalid_arguments", "missing required field: files")
+    if len(wanted) > _FILES:
+        raise SlackError("invalid_arguments", f"no more than {_FILES} files at once")
     files = [_uploaded(site, item) for item in wanted]
     channels = [_shareable(site, given) for given in _targets(args)]
     thread_ts = args.get("thread_ts")
@@ -63,10 +65,14 @@ def info(site: Site, args: Args) -> Json:
 def share(site: Site, files: list[File], channel: Channel, **message: Any) -> None:
     """Show files in a channel as one message."""
     posted = site.workspace.post(channel, files=files, **message)
+    kind = "public" if channel.kind == "channels" else "private"
+    where = {"ts": posted.ts}
+    where |= {"thread_ts": posted.thread_ts} if posted.thread_ts else {}
     with site.workspace.change():
         for file in files:
             file.channels.append(channel.id)
-            file.shares[channel.id] = posted.ts
+            places = file.shares.setdefault(kind, {})
+            places.setdefault(channel.id, []).append(where)
     for file in files:
         event = {"type": "file_shared", "file_id": file.id, "user_id": file.user}
         site.emit(event | {"file": {"id": file.id}, "channel_id": channel.id})

@@ -12,7 +12,8 @@ from bot.playground.site import Site
 
 def command(site: Site, user: User, channel: Channel, *, name: str, text: str) -> Json:
     """Return the form of a slash command."""
-    return {
+    grid = site.workspace.enterprise_id
+    return ({"enterprise_id": grid} if grid else {}) | {
         "token": site.installation.verification_token,
         "team_id": site.workspace.team_id,
         "team_domain": site.workspace.domain,
@@ -127,6 +128,7 @@ def _container(message: Message) -> Json:
 
 
 def _interaction(site: Site, user: User, kind: str) -> Json:
+    grid = site.workspace.enterprise_id
     return {
         "type": kind,
         "user": {
@@ -138,7 +140,7 @@ def _interaction(site: Site, user: User, kind: str) -> Json:
         "api_app_id": site.installation.app_id,
         "token": site.installation.verification_token,
         "team": {"id": site.workspace.team_id, "domain": site.workspace.domain},
-        "enterprise": None,
+        "enterprise": {"id": grid, "name": "Playground"} if grid else None,
         "is_enterprise_install": False,
     }
 

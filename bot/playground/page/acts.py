@@ -209,7 +209,8 @@ def _attach(act: Act) -> Outcome:
 
 def _upload(act: Act) -> None:
     for item in act.items("files"):
-        act.person.upload(act.channel(), _name(item), _bytes(item))
+        thread = act.optional("thread_ts")
+        act.person.upload(act.channel(), _name(item), _bytes(item), thread_ts=thread)
 
 
 def _pass_day(act: Act) -> None:

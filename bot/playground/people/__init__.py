@@ -9,7 +9,7 @@ from bot.playground.delivery.courier import COMMAND, Delivery
 from bot.playground.methods import SlackError
 from bot.playground.people.hands import Hands
 from bot.playground.people.outcome import CannotError, Outcome, outcome
-from bot.playground.people.typing import encoded, rich_text
+from bot.playground.people.typing import encoded, rich_text, with_tables
 from bot.playground.records import Channel, File, Json, Message
 from bot.playground.site import CHANNEL_TYPES
 
@@ -22,9 +22,18 @@ class Person(Hands):
     """Somebody with a Slack client."""
 
     def command(
-        self, name: str, text: str = "", *, channel: str | None = None
+        self,
+        name: str,
+        text: str = "",
+        *,
+        channel: str | None = None,
+        pasted: bool = False,
     ) -> Outcome:
-        """Type a slash command; `@name` and `#channel` in it become references."""
+        """Type a slash command; `@name` and `#channel` in it become references.
+
+        In text that is `pasted`, Slack's editor makes the spaces no-break spaces.
+        """
+        text = text.replace(" ", "\u00a0") if pasted else text
         if not self._is_offered(name, self._site.installation.commands):
             reason = f"{name} is not a valid command."
             return Outcome(ok=False, error="unknown_command", text=reason)
@@ -63,13 +72,18 @@ class Person(Hands):
         return self._open_app("messages")
 
     def say(self, channel: str, text: str, *, thread_ts: str | None = None) -> Message:
-        """Write a message; `@name`, `#channel` and links work as in Slack."""
+        """Write a message; `@name`, `#channel` and links work as in Slack.
+
+        Lines with tabs are cells pasted from a spreadsheet, and become a table.
+        """
         place = self._writable(channel)
+        text, attachments = with_tables(self._space, text)
         message = self._space.post(
             place,
             user=self.id,
             text=encoded(self._space, text),
             blocks=[rich_text(self._space, text)],
+            attachments=attachments,
             thread_ts=thread_ts,
             client_msg_id=str(uuid.uuid4()),
         )
@@ -77,12 +91,20 @@ class Person(Hands):
         return message.snapshot()
 
     def upload(
-        self, channel: str, filename: str, data: bytes, *, comment: str = ""
+        self,
+        channel: str,
+        filename: str,
+        data: bytes,
+        *,
+        comment: str = "",
+        thread_ts: str | None = None,
     ) -> File:
-        """Share a file in a channel, or with the app alone."""
+        """Share a file in a channel or one of its threads, or with the app alone."""
         place = self._writable(channel)
         file = self.new_file(filename, data)
-        share(self._site, [file], place, user=self.id, text=comment)
+        share(
+            self._site, [file], place, user=self.id, text=comment, thread_ts=thread_ts
+        )
         return file
 
     def new_file(self, filename: str, data: bytes) -> File:

@@ -34,7 +34,7 @@ class Viewer:
     @property
     def is_outsider(self) -> bool:
         """Whether they belong to another workspace than the app."""
-        return self.user.team_id != self._space.team_id
+        return not self.user.belongs_to(self._space.team_id)
 
     @property
     def has_commands(self) -> bool:

@@ -8,7 +8,9 @@ around words style them: the signs that Slack's editor takes too
 (https://slack.com/help/articles/202288908-Format-your-messages).
 """
 
+import csv
 import html
+import io
 import re
 from collections.abc import Iterable, Iterator
 from itertools import takewhile
@@ -16,9 +18,15 @@ from itertools import takewhile
 from bot.playground.records import Json
 from bot.playground.workspace import Workspace
 
+# Slack also links e-mail addresses, bare domains and international phone numbers.
 _REFERENCE = (
-    r"(?P<url>https?://[^\s<>|]+)|@(?P<user>{names}[\w.-]*\w)|#(?P<channel>[\w-]+)"
+    r"(?P<url>https?://[^\s<>|]+)"
+    r"|(?<![\w@./+-])(?:(?P<email>[\w.+-]+@[\w-]+(?:\.[\w-]+)+)"
+    r"|(?P<domain>(?:[a-z0-9-]+\.)+(?:com|org|net|eu|be|de|fr|nl)\b(?:/[\w/-]*)?)"
+    r"|(?P<phone>\+\d[\d ]{{7,15}}\d))"
+    r"|@(?P<user>{names}[\w.-]*\w)|#(?P<channel>[\w-]+)"
 )
+_CELLS = re.compile(r"(?:^[^\t\n]*\t.*(?:\n|\Z)){2,}", re.MULTILINE)
 _BROADCASTS = {"here", "channel", "everyone"}
 
 
@@ -41,6 +49,23 @@ def rich_text(space: Workspace, text: str) -> Json:
     return _part("rich_text", [_part("rich_text_section", inline)] if inline else [])
 
 
+def with_tables(space: Workspace, text: str) -> tuple[str, list[Json]]:
+    """Return a text without the cells pasted into it, and those as attachments."""
+    attachments = []
+    for number, found in enumerate(_CELLS.finditer(text), start=1):
+        lines = csv.reader(io.StringIO(found[0]), delimiter="\t")
+        rows = [[_cell(space, each) for each in line] for line in lines]
+        blocks = [{"type": "table", "rows": rows}]
+        fallback = "[no preview available]"
+        attachments.append({"id": number, "blocks": blocks, "fallback": fallback})
+    return (_CELLS.sub("", text).strip() if attachments else text), attachments
+
+
+def _cell(space: Workspace, text: str) -> Json:
+    is_plain = all(each["type"] == "text" for each in _pieces(space, text))
+    return {"type": "raw_text", "text": text} if is_plain else rich_text(space, text)
+
+
 def _pieces(space: Workspace, text: str) -> list[Json]:
     """Take a text apart; people are mentioned by the names that others see, too."""
     pieces = []
@@ -60,6 +85,14 @@ def _words(text: str) -> list[Json]:
 def _referred(space: Workspace, found: re.Match[str]) -> Json:
     if found["url"]:
         return {"type": "link", "url": found["url"]}
+    for kind, scheme in (
+        ("email", "mailto:"),
+        ("domain", "http://"),
+        ("phone", "tel:"),
+    ):
+        if found[kind]:
+            url = scheme + found[kind].replace(" ", "")
+            return {"type": "link", "url": url, "text": found[kind]}
     if found["user"] in _BROADCASTS:
         return {"type": "broadcast", "range": found["user"]}
     if found["user"] and (user := space.user_named(found["user"])):
@@ -71,6 +104,8 @@ def _referred(space: Workspace, found: re.Match[str]) -> Json:
 
 def _code(space: Workspace, piece: Json, *, labels: bool) -> str:
     match piece:
+        case {"url": url, "text": label}:
+            return f"<{escaped(url)}|{escaped(label)}>"
         case {"url": url}:
             return f"<{escaped(url)}>"
         case {"range": everybody}:

@@ -82,7 +82,7 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
   files.addEventListener("change", () => once(send, async () => {
     const added = await encoded(files.files);
     files.value = "";
-    if (added.length) await perform("upload", { files: added });
+    if (added.length) await perform("upload", { files: added, thread_ts: inThread ? here.thread : null });
   }, "Sending…"));
   list.addEventListener("pointerdown", (event) => {
     event.preventDefault(); // the focus stays in the field
@@ -103,7 +103,6 @@ export function composer(id, { inThread = false, commands = () => [] } = {}) {
     else return;
     event.preventDefault();
   });
-  if (inThread) form.querySelectorAll(`[for=${id}-files], #${id}-files`).forEach((node) => node.remove());
   byId(id).append(form);
 
   return {

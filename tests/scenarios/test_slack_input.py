@@ -1,0 +1,141 @@
+"""What Slack really sends: pasted text, tables, links, and Enterprise Grid."""
+
+import json
+from urllib.parse import urlencode
+
+import pytest
+from slack_bolt import BoltRequest
+from slack_sdk.signature import SignatureVerifier
+from who_may.walking import dump
+
+from bot.domain import slack_input
+from bot.domain.text import decode_slack
+from bot.playground.delivery import payloads
+from bot.playground.records import ENTERPRISE
+
+from groups import TEAM
+from processes import wait_for
+from scenarios_forms import answer_welcome, seen
+
+CHANNEL = "CSIG"
+
+
+def record(slack, person, title):
+    person.command("/action", "", channel=CHANNEL)
+    slack.wait_until(lambda: person.view)
+    person.fill({"title": title})
+    assert person.submit().errors == {}
+
+
+def statuses(convenor):
+    return [each.status for each in dump(convenor.deps.db)["action_item"]]
+
+
+@pytest.mark.parametrize(
+    "text", ["done A-1", "done\nA-1", "done\tA-1\nsent", "done *A\u20111*\u200b"]
+)
+def test_a_pasted_command_is_understood(slack, convenor, text):
+    chair = slack.person("UCHAIR")
+    record(slack, chair, "Send the figures")
+
+    chair.command("/action", text, channel=CHANNEL, pasted=True)
+
+    wait_for(lambda: statuses(convenor) == ["done"])
+
+
+def test_a_pasted_command_is_understood_over_http(slack, settings, start, clock):
+    secret = slack.signing_secret
+    signed = type(settings.slack_bot_token)(secret)
+    convenor = start(settings.model_copy(update={"slack_signing_secret": signed}))
+    chair, channel = slack.person("UCHAIR"), slack.workspace.channels[CHANNEL]
+    record(slack, chair, "Send the figures")
+    body = urlencode(
+        payloads.command(
+            slack.site, chair.user, channel, name="/action", text="done\u00a0A-1"
+        )
+    )
+    now = str(int(clock().timestamp()))
+    signature = SignatureVerifier(secret).generate_signature(timestamp=now, body=body)
+    headers = {"x-slack-request-timestamp": now, "x-slack-signature": signature}
+
+    assert (
+        convenor.slack.dispatch(BoltRequest(body=body, headers=headers)).status == 200
+    )
+
+    wait_for(lambda: statuses(convenor) == ["done"])
+
+
+def test_domains_and_phone_numbers_stay_as_they_were_typed(slack, convenor):
+    chair, title = slack.person("UCHAIR"), "update clusters.eu, call +32 2 555 01 00"
+
+    chair.command("/action", title, channel=CHANNEL)
+
+    assert "<http://clusters.eu|" in slack.deliveries[-1].payload["text"]
+    (preview,) = slack.wait_until(lambda: seen(chair, CHANNEL, "update clusters"))
+    assert "http:" not in json.dumps(preview.blocks)
+    assert "tel:" not in json.dumps(preview.blocks)
+
+
+@pytest.mark.parametrize(
+    ("sent", "text"),
+    [
+        ("<http://example.org|example.org>", "example.org"),
+        ("<http://example.org/a|example.org/a>", "example.org/a"),
+        ("<https://example.org/a/b|example.org/a/…>", "https://example.org/a/b"),
+        ("<tel:+3225550100|+32 2 555 01 00>", "+32 2 555 01 00"),
+        (
+            "<http://example.org.test|example.org>",
+            "example.org (http://example.org.test)",
+        ),
+        ("<https://example.org/a|the report>", "the report (https://example.org/a)"),
+    ],
+)
+def test_only_links_that_somebody_made_show_their_address(sent, text):
+    assert decode_slack(sent) == text
+
+
+@pytest.mark.parametrize("is_attached", [True, False])
+def test_a_table_block_becomes_tab_separated_text(is_attached):
+    link = {"type": "link", "url": "https://example.org/j", "text": "Join"}
+    section = {"type": "rich_text_section", "elements": [link]}
+    rows = [
+        [{"type": "raw_text", "text": "R&D\nboard"}, None],
+        [
+            {"type": "raw_number", "value": 0},
+            {"type": "rich_text", "elements": [section]},
+        ],
+    ]
+    blocks = {"blocks": [{"type": "table", "rows": rows}]}
+    message = {"text": "Here"} | ({"attachments": [blocks]} if is_attached else blocks)
+
+    slack_input.normalise_message(message)
+
+    assert message["text"] == (
+        'Here\n\n"R&amp;D\nboard"\t\n0\tJoin (https://example.org/j)'
+    )
+
+
+@pytest.mark.parametrize("named", ["TSISTER", ENTERPRISE])
+def test_a_member_on_enterprise_grid_is_known_under_any_team(slack, convenor, named):
+    space = slack.workspace
+    space.add_user(id="WGRID", team_id=named, teams=("TSISTER", TEAM))
+    space.channels[CHANNEL].members.append("WGRID")
+    member = slack.person("WGRID")
+
+    member.command("/action", "list", channel=CHANNEL)
+    slack.wait_until(lambda: member.view)
+    answer_welcome(member)
+    record(slack, member, "Send the figures")
+
+    people = dump(convenor.deps.db)["person"]
+    assert [each.team_id for each in people if each.user_id == "WGRID"] == [TEAM]
+
+
+def test_somebody_of_a_sister_workspace_only_is_an_outsider(slack, convenor):
+    slack.workspace.add_user(id="WSISTER", team_id="TSISTER", teams=("TSISTER",))
+    slack.workspace.channels[CHANNEL].members.append("WSISTER")
+    outsider = slack.person("WSISTER")
+
+    outsider.say(CHANNEL, "@convenor next meeting")
+
+    slack.wait_until(lambda: seen(outsider, CHANNEL, "invite"))
