@@ -1,0 +1,71 @@
+"""Fills in a practice from a text that somebody already has.
+
+Only what the text clearly states is filled in; when in doubt a field stays empty.
+No word is lost: whatever does not move into a field in full stays in the description.
+"""
+
+from collections.abc import Sequence
+
+from bot.domain.practices.checks import LIMITS
+from bot.domain.practices.extraction import facts, places, sentences
+from bot.domain.practices.extraction.outline import Section, as_text, sections_of
+from bot.domain.practices.extraction.titles import split_title
+from bot.domain.practices.values import PracticeContent
+
+_SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
+# Facts are looked for this far into a text; a practice is much shorter.
+_SEARCHED = 60_000
+
+
+def extract_practice(text: str) -> PracticeContent:
+    """Return the practice in pasted text, or in the text of a document.
+
+    The description is not cut, so it may be longer than its limit.
+    """
+    title, sections = split_title(sections_of(text))
+    whole = as_text(sections)[:_SEARCHED]
+    own = [each for each in sections if each.topic not in {"problem", "plan", "aside"}]
+    prose = sentences.split("\n".join(each.body for each in own)[:_SEARCHED])
+    found = {name: _field(name, sections) for name in _SECTIONS}
+    country, place = places.find(title, sections, whole)
+    start, end = facts.period(sections, prose)
+    organisation = facts.organisation(sections, prose)
+    links = facts.links(sections, whole)
+    moved = {("organisation", organisation), *found.items()}
+    moved |= {(topic, link) for link in links for topic in ("link", "")}
+    moved |= {("place", place), ("region", place)}
+    rest = [each for each in sections if (each.topic, each.body) not in moved]
+    return PracticeContent(
+        title=title,
+        description=as_text(rest or [e for e in sections if e.body not in links]),
+        problem=found["problem"],
+        evidence=found["evidence"] or sentences.results(prose, LIMITS["evidence"]),
+        difficulties=found["difficulties"],
+        transfer=found["transfer"],
+        resources=found["resources"],
+        organisation=organisation,
+        country=country,
+        nuts_name=place,
+        start=start,
+        end=end,
+        funding=facts.funding(sections, prose, country),
+        links=links,
+    )
+
+
+def _field(topic: str, sections: Sequence[Section]) -> str:
+    """Return the first section on a topic, or as many of its sentences as fit."""
+    limit = LIMITS[topic]
+    for body in (each.body for each in sections if each.topic == topic):
+        parts = sentences.split(body[:_SEARCHED])
+        if topic == "evidence" and sentences.is_outlook(parts):
+            continue
+        if len(body) <= limit:
+            found = body
+        elif topic == "evidence":
+            found = sentences.results(parts, limit) or sentences.leading(parts, limit)
+        else:
+            found = sentences.leading(parts, limit)
+        if found:
+            return found
+    return ""

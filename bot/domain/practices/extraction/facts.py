@@ -1,0 +1,184 @@
+"""Finds a practice's dates, money, organisation and web addresses."""
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+
+from bot.domain import money
+from bot.domain.contact_details import contact_details
+from bot.domain.dates import cells, partial
+from bot.domain.practices.checks import LIMITS, MAX_LINKS, check_funding, is_web_link
+from bot.domain.practices.extraction.outline import Section
+from bot.domain.practices.extraction.vocabulary import fold
+from bot.domain.practices.values import Funding
+
+_LONGEST_VALUE = 300
+_YEAR = r"(?:19[5-9]|20[0-5])\d"
+_DATE = re.compile(
+    rf"(?<![\w.,/])(?:{_YEAR}-[01]\d(?:-[0-3]\d)?(?!\d)|(?:\d\d?[./-] ?){{1,2}}{_YEAR}"
+    rf"|(?:\d\d?(?:st|nd|rd|th|er|\.)? (?:de )?)?[^\W\d]{{3,12}}\.? (?:\d\d?, |de )?"
+    rf"{_YEAR}|{_YEAR})(?!\d)"
+)
+_UNTIL = re.compile(r" ?(?:-+|to|until|and|bis|und|au?|et|al|hasta|y|tot|do|till?) ?")
+# These are matched against text in lower case without accents.
+_SUBJECT = re.compile(
+    r"\b(?:we|our|wir|unser\w*|nous|notre|wij|\w*pro[jgy]e[ck]?t\w*|\w*program\w*"
+    r"|pilot\w*|servi[cz]\w+|initiative|platform|ran|runs|running|lauft|lief)\b"
+)
+_SINCE = re.compile(
+    r"\b(?:since|seit|depuis|desde|dal|sinds|siden|sedan|od"
+    r"|(?:launched|started|began|founded|established|introduced|set up) (?:in|on)"
+    r"|startete(?: im)?|(?:lance|cree|demarre)e? en|(?:comenzo|inicio|lanzado) en"
+    r"|(?:avviat|nat)[oa] nel|(?:gestart|startte) in) $"
+)
+_BUDGET = re.compile(
+    r"\b(?:\w*budget|total cost|(?:project|pilot|programme|it) cost|gesamtkosten"
+    r"|projektvolumen|cout total|presupuesto|costo totale|orcamento|begroting|budzet)"
+)
+_NUMBER = r"\d{1,13}(?:[ .,'\u2019]\d{3}(?!\d)){0,4}(?:[.,]\d\d?)?"
+_SCALE = r"(?: ?(?i:mil[a-zóõ]{0,8}|mio|mln|mrd|billion|thousand|tys|bn|m|k)\b\.?)?"
+_AMOUNT = re.compile(
+    rf"(?:[€£$]|\b[A-Z]{{3}}) ?{_NUMBER}{_SCALE}"
+    rf"|(?<![\w.,]){_NUMBER}{_SCALE} ?(?:d[e'i\u2019] ?)?(?:[€£$]|[^\W\d]{{2,8}}\b)"
+)
+_GRANT = re.compile(r"(?i:grant agreement) (?i:no\.?|number|id|n°):? ?(\d{6,9})\b")
+_LED_BY = re.compile(
+    r"\b(?:led|run|coordinated|managed|operated) by (?:the )?"
+    r"([A-Z][\w&'-]*+(?: (?:(?:of|for|the) ){0,2}[A-ZÀ-Þ][\w&'-]*+){0,8})"
+)
+_INSTITUTION = re.compile(
+    r"univers|hospital|clinic|cluster|institut|agency|council|ministry|cent(?:re|er)"
+    r"|foundation|region|authority|trust|association|municipality|city|network"
+)
+_PERSON = re.compile(r"(?:dr|prof|mr|mrs|ms|frau|herr|mme)\b")
+_URL = re.compile(r"(?:https?://|(?<![\w.@/-])www\.)[^\s<>\"|]+", re.IGNORECASE)
+_DOMAIN = re.compile(r"[a-z0-9-]+(?:\.[a-z0-9-]+)*\.[a-z]{2,10}(?:/\S*)?")
+# The address of a meeting lets anybody in, and a wrapped one names its recipient.
+_PRIVATE = re.compile(r"teams\.microsoft\.|zoom\.us/|meet\.google\.|safelinks\.")
+
+
+def values(sections: Sequence[Section], *topics: str) -> Iterator[str]:
+    """Yield the first line under each label for one of the topics."""
+    for section in sections:
+        line = section.body.partition("\n")[0].removeprefix("- ").strip()
+        if section.topic in topics and 0 < len(line) <= _LONGEST_VALUE:
+            yield line
+
+
+def read_date(text: str) -> str | None:
+    """Return a year, month or day as it is stored, if the text is exactly one."""
+    with suppress(ValueError):
+        return partial(text)
+    with suppress(ValueError):
+        english, is_guess = cells.plain(text, ())
+        return None if is_guess else partial(english)
+    return None
+
+
+def period(
+    sections: Sequence[Section], prose: Sequence[str]
+) -> tuple[str | None, str | None]:
+    """Return the start and the end, from labels or else from a sentence."""
+    start, end = (
+        next((e[0] for line in values(sections, topic) for e in _dates(line)), None)
+        for topic in ("start", "end")
+    )
+    for line in values(sections, "period"):
+        dates = [date for date, _ in _dates(line)]
+        if len(dates) == 1 and re.match(r"(?:until|bis|jusqu|hasta|tot)", fold(line)):
+            end = end or dates[0]
+        elif dates:
+            start, end = start or dates[0], end or next(iter(dates[1:]), None)
+    if not start and not end:
+        start, end = next(filter(None, map(_period_in, prose)), (None, None))
+    is_reversed = start and end and end[: len(start)] < start[: len(end)]
+    return (None, None) if is_reversed else (start, end)
+
+
+def _dates(text: str) -> list[tuple[str, str]]:
+    """Return each date, as exact as it can be read, with the text since the last."""
+    found, position = [], 0
+    for each in _DATE.finditer(text):
+        date = read_date(each[0])
+        is_year = not date or (len(date) == len("2021") and each[0][0].isalpha())
+        start = (
+            each.end() - len("2021")
+            if is_year and not each[0][0].isdigit()
+            else each.start()
+        )
+        year = re.findall(_YEAR, each[0])[0]
+        found.append((date or year, fold(text[position:start])))
+        position = each.end()
+    return found
+
+
+def _period_in(sentence: str) -> tuple[str, str | None] | None:
+    if len(sentence) > 2 * _LONGEST_VALUE or not _SUBJECT.search(fold(sentence)):
+        return None
+    dates = _dates(sentence)
+    for index, (date, before) in enumerate(dates):
+        end, between = [*dates, ("", "")][index + 1]
+        is_range = re.search(r"\b(?:from|vo[nm]|d[eu]|dal|van|desde|od|fra) $", before)
+        if is_range and _UNTIL.fullmatch(between):
+            return date, end
+        if _SINCE.search(before):
+            return date, None
+    return None
+
+
+def funding(
+    sections: Sequence[Section], prose: Sequence[str], country: str | None
+) -> Funding | None:
+    """Return the budget, the EU's share, the programme and the grant number."""
+    stated = [each for each in prose if _BUDGET.search(fold(each))]
+    total, currency = _amount([*values(sections, "budget"), *stated], country)
+    share, share_currency = _amount([*values(sections, "eu")], country)
+    if total and share and (share > total or share_currency != currency):
+        share = None
+    grants = (found[1] for each in prose if (found := _GRANT.search(each)))
+    found = Funding(
+        total=total,
+        eu=share,
+        currency=currency or share_currency,
+        programme=next(values(sections, "programme"), None),
+        grant=next(values(sections, "grant"), None) or next(grants, None),
+    )
+    return None if found == Funding() or check_funding(found) else found
+
+
+def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str | None]:
+    """Return the amount in the first text that names any, unless that is ambiguous."""
+    for text in texts:
+        amounts = []
+        for each in _AMOUNT.finditer(text.replace("\xa0", " ").replace("\u202f", " ")):
+            with suppress(ValueError):
+                amount, currencies = money.read(each[0], country)
+                amounts += [(amount, currencies[0])] if len(currencies) == 1 else []
+        # A second, smaller amount is a share of the first: "€2m (€1.5m from the EU)".
+        if amounts and amounts[0] == max(amounts):
+            return amounts[0]
+    return None, None
+
+
+def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
+    """Return the organisation in charge; never a person or contact details."""
+    led = (name for each in prose for name in _LED_BY.findall(each))
+    named = (name for name in led if _INSTITUTION.search(fold(name)))
+    for name in (*values(sections, "organisation"), *named):
+        is_personal = _PERSON.match(fold(name)) or contact_details(name)
+        if len(name) <= LIMITS["organisation"] and not is_personal:
+            return name
+    return ""
+
+
+def links(sections: Sequence[Section], text: str) -> tuple[str, ...]:
+    """Return the first few web addresses, labelled ones first."""
+    labelled = [*values(sections, "link")]
+    found = [each for each in labelled if _DOMAIN.fullmatch(each)]
+    for address in _URL.findall("\n".join([*labelled, text])):
+        bare = address.rstrip(".,;:!?'”»]")
+        is_enclosed = bare.count(")") > bare.count("(")
+        found.append(bare[: bare.rindex(")")].rstrip(".") if is_enclosed else bare)
+    whole = (each if "://" in each else f"https://{each}" for each in found)
+    usable = (each for each in whole if is_web_link(each) and not _PRIVATE.search(each))
+    return tuple(dict.fromkeys(usable))[:MAX_LINKS]

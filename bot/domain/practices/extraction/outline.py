@@ -1,0 +1,214 @@
+"""Splits a text into sections at its headings and labels, and removes Markdown."""
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from bot.domain.practices.extraction.vocabulary import topic_of
+from bot.domain.text import clean_with_tabs
+
+_HEADING = re.compile(r"(#{1,6}) ++(.*)")
+_EMPHASISED = re.compile(r"(\*{1,3}|_{1,2})([^\s*_][^*_]{0,150})\1(:?)")
+_EMPHASIS = re.compile(r"(?<![\w*])(\*{1,3}|__)([^\s*_][^*\n]{0,1000}?)\1(?![\w*])")
+_LINK = re.compile(r"!?\[([^\[\]]{0,300})\]\(([^\s()]{1,1000})(?: \"[^\"]{0,200}\")?\)")
+_RULE = re.compile(r"[-=_*|:\s]{3,}")
+_ITEM = re.compile(r"[-*+•▪◦●\u2013]\s+")
+_NUMBERED = re.compile(r"\d{1,2}[.)] ")
+_LABEL = re.compile(r"([^:\t]{1,60})(?::(?!//)|\t)\s*+(.+)")
+_INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
+_BLANK_LINES = re.compile(r"\n{3,}")
+_SHORTEST_WRAPPED, _LONGEST_HEADING = 55, 60
+# Headings that are only recognised by their look rank below those marked with #.
+_UNMARKED = 7
+# One line or paragraph says all there is to say under these.
+_BRIEF = {
+    *("title", "organisation", "place", "region", "period", "start", "end"),
+    *("budget", "eu", "programme", "grant", "link"),
+}
+
+
+@dataclass(slots=True)
+class Section:
+    """A heading or label and the lines under it; either may be missing.
+
+    ``level`` is 0 for a label or no heading. ``gap`` is what parts it from the
+    section before it.
+    """
+
+    heading: str = ""
+    topic: str = ""
+    level: int = 0
+    lines: list[str] = field(default_factory=list)
+    gap: str = "\n\n"
+
+    @property
+    def body(self) -> str:
+        """The text under the heading."""
+        return _BLANK_LINES.sub("\n\n", "\n".join(self.lines)).strip("\n")
+
+    @property
+    def text(self) -> str:
+        """The heading and the text under it."""
+        between = "\n" if self.level else ": "
+        return between.join(filter(None, (self.heading, self.body)))
+
+    @property
+    def is_marked(self) -> bool:
+        """Whether the text marks the heading as one."""
+        return 0 < self.level < _UNMARKED
+
+
+def as_text(sections: Iterable[Section]) -> str:
+    """Return sections as plain text."""
+    return "".join(each.gap + text for each in sections if (text := each.text)).strip()
+
+
+def sections_of(text: str) -> list[Section]:
+    """Return the sections of a text, in order and without losing a word."""
+    lines = [*_unwrapped(_lines(text))]
+    sections = [Section()]
+    for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
+        current, new = sections[-1], _opened(line, before, after)
+        if new and (new.topic or not _is_under(new, current)):
+            new.gap = "\n" if before and not new.level else "\n\n"
+            sections.append(new)
+        elif line and _is_complete(current, before, line):
+            sections.append(
+                Section(lines=[_plain(line)], gap="\n" + "\n" * (not before))
+            )
+        else:
+            current.lines.append(new.heading if new else _plain(line))
+    return [each for each in sections if each.heading or each.body]
+
+
+def _is_under(heading: Section, current: Section) -> bool:
+    """Return whether an unknown heading is a subheading of a known section."""
+    is_open = bool(current.topic) and current.topic not in {"kind", *_BRIEF}
+    is_deeper = current.is_marked and heading.level > current.level
+    return is_open and (is_deeper or not any(current.lines))
+
+
+def _is_complete(section: Section, before: str, line: str) -> bool:
+    """Return whether a label's value has ended; a heading's text runs on."""
+    if section.topic in _BRIEF:
+        return any(section.lines[-2:]) and not (section.level and _is_item(line))
+    if section.topic and not section.level:
+        return not _is_item(line) and (not before or bool(_LABEL.fullmatch(line)))
+    return False
+
+
+def _opened(line: str, before: str, after: str) -> Section | None:
+    """Return the section that a line opens, if it is a heading or has a known label."""
+    marked = _HEADING.fullmatch(line)
+    emphasised = _EMPHASISED.fullmatch(line)
+    text = _plain(marked[2].rstrip("# ") if marked else line).strip()
+    text = emphasised[2] + emphasised[3] if emphasised else text
+    label = _LABEL.fullmatch(text.removeprefix("- "))
+    topic = topic_of(label[1]) if label else ""
+    is_item = _is_item(line)
+    if label and topic and (topic in _BRIEF or not (is_item or marked)):
+        return Section(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
+    text = text.replace("\t", " ")
+    topic = "" if text.startswith("- ") or text.endswith(".") else topic_of(text)
+    if marked:
+        return Section(text, topic, len(marked[1]))
+    stands_alone = not before and not is_item and len(text) <= _LONGEST_HEADING
+    looks_like_one = text[:1].isupper() and (text[-1].isalnum() or text[-1] == "?")
+    is_heading = stands_alone and looks_like_one and not label and not _is_item(after)
+    if topic or is_heading or (emphasised and not text.endswith(".")):
+        return Section(text, topic, _UNMARKED)
+    return None
+
+
+def _is_item(line: str) -> bool:
+    return bool(_ITEM.match(line.lstrip()) or _NUMBERED.match(line.lstrip()))
+
+
+def _lines(text: str) -> Iterator[str]:
+    """Yield the lines, with table rows and run-in labels as lines of their own."""
+    header: list[str] = []
+    for raw in clean_with_tabs(text).split("\n"):
+        line = raw.strip()
+        if _RULE.fullmatch(line):
+            yield from [""] * ("|" not in line)
+        elif line.startswith("|") and line.endswith("|"):
+            cells = [_plain(cell.strip()) for cell in line[1:-1].split("|")]
+            yield from _row(cells, header)
+            header = cells if _is_header(cells) else []
+        else:
+            yield from filter(None, [" | ".join(header)])
+            header = []
+            yield from _split_at_labels(raw.rstrip() if _is_item(line) else line)
+    yield " | ".join(header)
+
+
+def _is_header(cells: Sequence[str]) -> bool:
+    return len(cells) > 1 and all(topic_of(cell) in _BRIEF for cell in cells)
+
+
+def _row(cells: Sequence[str], header: Sequence[str]) -> Iterator[str]:
+    """Yield a row as labelled lines, if its labels are above it or in it."""
+    if len(header) == len(cells) and not _is_header(cells):
+        pairs = [*zip(header, cells, strict=True)]
+    else:
+        yield from filter(None, [" | ".join(header)])
+        if _is_header(cells):
+            return
+        pairs = [*zip(cells[::2], cells[1::2], strict=False)]
+        if len(cells) % 2 or (len(pairs) > 1 and not all(map(topic_of, cells[::2]))):
+            yield " | ".join(filter(None, cells))
+            return
+    for label, value in pairs:
+        yield f"{label.rstrip(': ')}: {value}" if label and value else label + value
+
+
+def _split_at_labels(line: str) -> Iterator[str]:
+    cuts = [each.end() for each in _INLINE_LABEL.finditer(line) if topic_of(each[1])]
+    for start, end in pairwise([0, *cuts, len(line)]):
+        yield line[start:end].rstrip()
+
+
+def _unwrapped(lines: Iterable[str]) -> Iterator[str]:
+    """Join lines that were only broken to fit a page, as in text copied from a PDF."""
+    parts: list[str] = []
+    is_first = True
+    for line in lines:
+        last = parts[-1] if parts else ""
+        label = _LABEL.fullmatch(line)
+        is_wrapped = (
+            len(last) >= _SHORTEST_WRAPPED
+            and (last[-1].isalnum() or last[-1] == ",")
+            and not last.startswith("#")
+            and "://" not in last[-_SHORTEST_WRAPPED:]
+            and " | " not in last
+            and line[:1].isalnum()
+            and not (_is_item(line) or topic_of(label[1] if label else line))
+            and (line[0].islower() or not (is_first or label or _LABEL.match(last)))
+        )
+        if parts and not is_wrapped:
+            yield " ".join(parts)
+            is_first, parts = is_first and not last, []
+        parts.append(line)
+    yield " ".join(parts)
+
+
+def _plain(line: str) -> str:
+    """Return a line without Markdown's marks; a link's address follows its label."""
+    text = line.lstrip().removeprefix("> ")
+    if item := _ITEM.match(text):
+        indent = line[: len(line) - len(line.lstrip())].replace("\t", "  ")
+        text = f"{indent}- {text[item.end() :]}"
+    text = _EMPHASIS.sub(r"\2", _LINK.sub(_link, text))
+    return (
+        text
+        if text.count("\t") == 1 and topic_of(text.partition("\t")[0])
+        else text.replace("\t", " ")
+    )
+
+
+def _link(found: re.Match[str]) -> str:
+    label, address = found.groups()
+    if found[0].startswith("!") or not address.startswith("http"):
+        return label
+    return address if label in address else f"{label} ({address})"

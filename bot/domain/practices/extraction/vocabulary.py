@@ -1,0 +1,168 @@
+"""The headings and labels of project descriptions in the main European languages."""
+
+import re
+from functools import cache
+
+from anyascii import anyascii
+
+from bot.domain import names
+
+# Besides the fields of a practice: "what" is the description, "plan" is what has not
+# happened yet, "aside" is not about the practice itself, "kind" names the document.
+_TOPICS = """
+title title, name, titel, projekttitel, projektname, titre, nom, intitulé, título,
+  nombre, titolo, nome, naam, projectnaam, tytuł, nazwa, název, nimi, pavadinimas,
+  nosaukums, titlu, cím, naslov, τίτλος, subject, betreff, objet, asunto, oggetto,
+  onderwerp
+problem problem, problems, problem addressed, problem statement, challenge, challenges,
+  need, needs, issue, why, which problem does it solve, what was problem,
+  herausforderung, herausforderungen, ausgangslage, ausgangssituation, problemstellung,
+  problème, problèmes, problématique, défi, défis, enjeu, enjeux, constat, besoin,
+  problema, problemas, reto, retos, desafío, desafíos, necesidad, sfida, sfide, bisogno,
+  probleem, uitdaging, aanleiding, wyzwanie, problém, výzva, udfordring, udfordringen,
+  utmaning, utmaningen, utfordring, problemet, haaste, ongelma, väljakutse, iššūkis,
+  provocare, kihívás, izziv, izazov, πρόβλημα, πρόκληση
+evidence result, results, outcome, outcomes, impact, impacts, evidence, achievements,
+  evidence of success, results achieved, findings, results so far, results to date,
+  what we achieved, what was achieved, what we found, how do you know that it works,
+  ergebnis, ergebnisse, projektergebnisse, resultate, wirkung, erfolge, résultat,
+  résultats, résultats obtenus, bilan, resultado, resultados, resultados obtenidos,
+  resultados alcanzados, resultados alcançados, logros, impacto, risultato, risultati,
+  risultati raggiunti, risultati ottenuti, impatto, resultaat, resultaten, uitkomsten,
+  opbrengst, wyniki, rezultaty, efekty, výsledky, resultater, effekt, tulokset,
+  tulemused, rezultatai, rezultāti, rezultate, rezultati, eredmények, resultats,
+  αποτελέσματα, резултати
+difficulties difficulties, difficulties encountered, challenges encountered,
+  challenges faced, barriers, obstacles, what was difficult, schwierigkeiten, hürden,
+  stolpersteine, hindernisse, difficultés, difficultés rencontrées, freins,
+  dificultades, barreras, obstáculos, dificuldades, difficoltà, criticità, ostacoli,
+  knelpunten, belemmeringen, trudności, bariery, překážky, barrierer, hinder, esteet
+transfer transfer, transferability, potential for learning, potential for transfer,
+  replicability, replication, lessons, lessons learned, lessons learnt, learnings,
+  what we learned, what we learnt, what can others take over, übertragbarkeit,
+  erkenntnisse, transférabilité, reproductibilité, enseignements, transferibilidad,
+  replicabilidad, lecciones aprendidas, lições aprendidas, trasferibilità,
+  replicabilità, lezioni apprese, overdraagbaarheid, geleerde lessen, lærdomme, lärdomar
+resources resources needed, resources required, resources used, ressourcen, aufwand,
+  moyens, ressources nécessaires, recursos necesarios, recursos necessários,
+  risorse necessarie, middelen, zasoby, resurser, resurssit
+organisation organisation, organization, organisation in charge, institution, lead,
+  lead partner, lead organisation, lead organization, coordinator, coordinated by,
+  run by, led by, beneficiary, responsible organisation, träger, konsortialführung,
+  koordination, koordinator, federführung, einrichtung, porteur, porté par, organisme,
+  chef de file, coordinateur, organización, entidad, entidad responsable, coordinador,
+  beneficiario, organizzazione, ente, capofila, coordinatore, organização, entidade,
+  promotor, organisatie, penvoerder, organizacja, beneficjent, lider, organizace,
+  příjemce, projektägare, organisaatio, toteuttaja
+place where, location, place, country, ort, standort, land, wo, lieu, pays,
+  localisation, où, país, lugar, ubicación, localización, dónde, paese, luogo, dove,
+  localização, locatie, plaats, waar, kraj, miejsce, lokalizacja, země, místo, sted,
+  plats, maa, riik, šalis, valsts, țara, ország, država, χώρα
+region region, city, town, stadt, bundesland, projektregion, ville, territoire, ciudad,
+  comunidad autónoma, regione, città, região, cidade, regio, województwo, alue
+period duration, period, timescale, timeframe, time frame, dates, when, runtime,
+  implementation period, laufzeit, projektlaufzeit, zeitraum, förderzeitraum,
+  projektdauer, dauer, durée, période, duración, periodo, periodo de ejecución, durata,
+  duração, looptijd, okres realizacji, czas trwania, doba realizace, projektperiode,
+  projektperiod, projekttid, varighed, kesto, toteutusaika, kestus, trukmė, διάρκεια
+start start, start date, starting date, started, launch, launch date, since, beginn,
+  projektbeginn, projektstart, startdatum, début, date de début, lancement, inicio,
+  fecha de inicio, inizio, data di inizio, data de início, data rozpoczęcia, startdato
+end end, end date, ended, ende, projektende, enddatum, fin, date de fin, fecha de fin,
+  fecha de finalización, fine, data di fine, data de conclusão, einde, einddatum,
+  data zakończenia, slutdato, slutdatum
+budget budget, total budget, overall budget, cost, costs, total cost, total costs,
+  total investment, funding, gesamtbudget, kosten, gesamtkosten, projektvolumen,
+  fördersumme, fördervolumen, förderung, budget total, coût, coût total, montant,
+  financement, presupuesto, presupuesto total, coste, financiación, importe, costo,
+  costo totale, budget totale, finanziamento, importo, orçamento, financiamento,
+  begroting, financiering, budżet, wartość, rozpočet, budjetti, eelarve, biudžetas,
+  buget, προϋπολογισμός
+eu eu contribution, eu funding, eu grant, erdf, erdf contribution, erdf funding,
+  eu förderung, eu beitrag, efre mittel, efre, feder, contribution de ue,
+  aportación de ue, contributo ue, fesr, eu bijdrage, dofinansowanie z ue
+programme programme, program, funding programme, funded by, funder, funding source,
+  förderprogramm, fördergeber, gefördert durch, gefördert von, financé par, financeur,
+  programa, financiado por, entidad financiadora, programma, finanziato da, financier
+grant grant number, grant agreement, grant agreement id, grant agreement no,
+  grant agreement number, förderkennzeichen
+link website, web, web site, link, links, url, homepage, more information,
+  further information, more, webseite, weitere informationen, site web, site internet,
+  en savoir plus, sitio web, página web, más información, sito web, meer informatie,
+  strona internetowa, hjemmeside, webbplats
+what what, solution, solutions, description, detailed description, summary, abstract,
+  short summary, executive summary, overview, introduction, about, approach, method,
+  methods, methodology, activities, implementation, what we did, what we do,
+  what is done, how it works, conclusion, conclusions, partners, stakeholders,
+  target group, lösung, lösungsansatz, beschreibung, projektbeschreibung,
+  kurzbeschreibung, zusammenfassung, einleitung, umsetzung, vorgehen, maßnahmen, fazit,
+  partner, projektpartner, zielgruppe, résumé, présentation, démarche, service, actions,
+  partenaires, solución, descripción, resumen, introducción, metodología, socios,
+  soluzione, descrizione, sintesi, introduzione, attività, solução, descrição, resumo,
+  oplossing, aanpak, beschrijving, samenvatting, inleiding, rozwiązanie, opis, řešení,
+  popis, løsning, løsningen, lösning, beskrivelse, beskrivning, ratkaisu, kuvaus,
+  lahendus, sprendimas, soluție, megoldás, λύση, περιγραφή
+plan aim, aims, goal, goals, objective, objectives, purpose, expected results,
+  expected outcomes, expected impact, next steps, outlook, what next, ziel, ziele,
+  projektziel, zielsetzung, erwartete ergebnisse, ausblick, objectif, objectifs,
+  résultats attendus, stratégie, prochaines étapes, perspectives, objetivo, objetivos,
+  resultados esperados, obiettivo, obiettivi, risultati attesi, doel, doelen,
+  doelstelling, verwachte resultaten, cel, cele, cíl, formål, syfte, mål, tavoite
+aside background, context, contact, contacts, references, sources, author, authors,
+  date, from, to, cc, sent, contents, table of contents, keywords, hintergrund, kontakt,
+  ansprechpartner, literatur, datum, von, an, gesendet, inhalt, inhaltsverzeichnis,
+  contexte, sommaire, contexto, antecedentes, contacto, fecha, índice, contesto,
+  contatti, achtergrond, baggrund, bakgrund, tausta
+kind practice, good practice, best practice, case study, success story, factsheet,
+  fact sheet, press release, news, report, final report, template, draft, confidential,
+  project, project details, project profile, steckbrief, projektsteckbrief, projekt,
+  praxisbeispiel, pressemitteilung, abschlussbericht, projet, fiche, bonne pratique,
+  étude de cas, communiqué de presse, proyecto, buena práctica, caso de éxito, ficha,
+  nota de prensa, progetto, scheda, buona pratica, comunicato stampa, projeto,
+  boa prática, praktijkvoorbeeld, persbericht, dobra praktyka
+"""
+_FILLERS = re.compile(
+    r"\b(?:the|our|a|key|main|of|de[lrn]?|das|die|des|du|unsere?|l[aeo]s?|l|d|el|il|i"
+    r"|het|d[io]|della|notre|nos|nuestr[ao]s?|principa[lu]\w*"
+    r"|(?:good|best)(?= practice)|pro[jgy]e[ck]?t+[ou]?s?|practice)\b"
+)
+_AND = re.compile(r"[&/,(]| (?:and|or|und|et|y|e|ed|en|i|og|och|ja) ", re.IGNORECASE)
+_NUMBER = re.compile(r"^\W*+(?:\d{1,2}|[IVX]{1,4}(?=\.)|[A-Ha-h](?=[.)]))[\d.)]*+\s")
+_NO_LETTERS = re.compile("[^a-z0-9]+")
+_LONGEST = 70
+_LONGEST_SECOND_PART = 3
+
+
+def fold(text: str) -> str:
+    """Return a text in lower-case Latin letters without accents."""
+    return anyascii(text).lower()
+
+
+def topic_of(heading: str) -> str:
+    """Return what a heading or label introduces, or "" if it is not a usual one."""
+    if len(heading) > _LONGEST:
+        return ""
+    heading = _NUMBER.sub("", heading)
+    first, *others = _AND.split(heading)
+    is_pair = bool(others) and (
+        topic_of(others[0])
+        or heading[len(first) :].startswith("(")
+        or len(" ".join(others).split()) < _LONGEST_SECOND_PART
+    )
+    known = _known()
+    return known.get(_key(heading)) or (known.get(_key(first), "") if is_pair else "")
+
+
+def _key(heading: str) -> str:
+    letters = "".join(each if each.isalnum() else " " for each in heading)
+    words = _NO_LETTERS.sub(" ", fold(letters))
+    return " ".join(_FILLERS.sub("", words).split() or words.split()[-1:])
+
+
+@cache
+def _known() -> dict[str, str]:
+    return {
+        _key(word): topic
+        for topic, words in names.table(_TOPICS).items()
+        for word in words.split(", ")
+    }
