@@ -11,6 +11,7 @@ from bot.documents import mail, office, pdf
 from bot.documents.blocks import refused
 from bot.domain.encodings import text_of
 from bot.domain.text import clean_with_tabs
+from bot.sandbox import isolated
 
 _SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
 _OLE = b"\xd0\xcf\x11\xe0"
@@ -21,6 +22,7 @@ _PDF = re.compile(rb"%PDF-\d\.\d")
 _HTML = re.compile(r"\s*+<(?:!doctype html|html)\b", re.IGNORECASE)
 
 
+@isolated
 def read_text(name: str, data: bytes) -> str:
     """Return the text of a file. Its content decides how it is read, not its name.
 

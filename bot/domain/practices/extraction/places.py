@@ -21,9 +21,7 @@ _AMBIGUOUS = {
     *("reunion", "dominica", "india", "mali", "cuba", "togo", "serbi", "rusi", "dania"),
 }
 # What follows "German" where it is the language: "available in German and French".
-_LANGUAGE = re.compile(
-    r"[,.)-]| (?:and|or|language|version|Sprache|text)|$", re.MULTILINE
-)
+_LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
 _LONGEST_NAME = 4
 _OPENING = 300
 _SEARCHED = 20_000

@@ -1,0 +1,265 @@
+"""Runs parsers in child processes, with limits on time and memory.
+
+A file that takes too much costs only its sender: the bot keeps answering. This
+protects against runaway parsing; it is not a security boundary against native code.
+
+A child is reused while files keep coming, because starting one and importing a parser
+takes far longer than parsing a usual file. The kernel enforces the limits, so they
+hold inside C code too, and after the parent has been killed.
+"""
+
+import atexit
+import io
+import logging
+import os
+import pickle
+import resource
+import select
+import signal
+import subprocess
+import sys
+import threading
+import time
+import traceback
+from collections.abc import Callable
+from contextlib import suppress
+from functools import wraps
+from pathlib import Path
+from typing import Any, ParamSpec, TypeVar
+
+from bot.domain.errors import ConvenorError, InvalidInputError, UnavailableError
+
+logger = logging.getLogger(__name__)
+P = ParamSpec("P")
+T = TypeVar("T")
+
+CPU_SECONDS = 30
+MEGABYTES = 1000
+CHILDREN = 2
+# Elapsed time is limited too, generously: a busy machine is not the file's fault.
+_ELAPSED_PER_CPU_SECOND = 10
+_LARGEST_RESULT = 100_000_000
+_IDLE_SECONDS = 60
+# A job that takes longer gives way to the bot, and its child is not reused.
+_USUAL_SECONDS = 3
+_USUAL_MEGABYTES = 250
+_NICE = 10
+_KILLED_BY_LIMIT = {
+    *(-signal.SIGPROF, -signal.SIGALRM),
+    *(-signal.SIGKILL, -signal.SIGSEGV, -signal.SIGABRT),  # out of memory or stack
+}
+_BUSY = "I'm busy reading other files. Please send yours again in a minute."
+_INTERRUPTED = "I was interrupted while reading this file. Please send it again."
+_in_child = threading.Event()
+
+
+class LimitExceededError(InvalidInputError):
+    """Parsing took more time or memory than allowed."""
+
+    def __init__(self) -> None:
+        sentence = (
+            "This file is too large or too complex for me to read. Please send a "
+            "smaller one with only the part you need."
+        )
+        super().__init__({"file": sentence})
+
+
+class Sandbox:
+    """A bounded pool of child processes that any thread may use."""
+
+    def __init__(
+        self,
+        *,
+        seconds: float = CPU_SECONDS,
+        megabytes: int = MEGABYTES,
+        children: int = CHILDREN,
+    ) -> None:
+        self._seconds, self._megabytes = seconds, megabytes
+        self._slots = threading.BoundedSemaphore(children)
+        self._idle: list[_Child] = []
+        atexit.register(self.close)
+
+    def run(self, function: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> T:
+        """Call a module-level function in a child, and return or raise what it does.
+
+        Its arguments and its result must be picklable.
+
+        Raises:
+            LimitExceededError: it took too much time or memory.
+            UnavailableError: no child became free, or the child was stopped.
+        """
+        if _in_child.is_set():
+            return function(*args, **kwargs)
+        job = pickle.dumps((function, args, kwargs))
+        if not self._slots.acquire(timeout=4 * self._seconds):
+            raise UnavailableError(_BUSY)
+        try:
+            answer = self._ask(job)
+        finally:
+            self._slots.release()
+        result: T
+        result, error = pickle.loads(answer)  # noqa: S301 - from our own child
+        if isinstance(error, LimitExceededError):
+            logger.warning("A file took too much memory to read.")
+        if error is not None:
+            raise error
+        return result
+
+    def close(self) -> None:
+        """End the idle children."""
+        while child := self._take():
+            child.close()
+
+    def _take(self) -> "_Child | None":
+        with suppress(IndexError):
+            return self._idle.pop()
+        return None
+
+    def _ask(self, job: bytes) -> bytes:
+        while (child := self._take()) and not child.is_ready():
+            child.close()
+        child = child or _Child(self._seconds, self._megabytes)
+        is_reusable = False
+        try:
+            answer, is_reusable = child.ask(job)
+        finally:
+            if is_reusable:
+                self._idle.append(child)
+            else:
+                child.close()
+        return answer
+
+
+class _Child:
+    def __init__(self, seconds: float, megabytes: int) -> None:
+        program = f"from bot.sandbox import serve; serve({seconds}, {megabytes})"
+        path = os.pathsep.join(str(Path(each).absolute()) for each in sys.path)
+        self._process = subprocess.Popen(  # noqa: S603 - our own program, no shell
+            [sys.executable, "-P", "-c", program],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.DEVNULL,  # libraries quote the file in their warnings
+            env=os.environ | {"PYTHONPATH": path},
+            start_new_session=True,  # Ctrl-C is for the parent to handle
+        )
+        self._pipes: Any = self._process.stdin, self._process.stdout
+        self._last_used = time.monotonic()
+
+    def is_ready(self) -> bool:
+        """Return whether it is alive, and not about to end for being idle."""
+        is_recent = time.monotonic() - self._last_used < _IDLE_SECONDS / 2
+        return is_recent and self._process.poll() is None
+
+    def ask(self, job: bytes) -> tuple[bytes, bool]:
+        """Return the pickled outcome, and whether the child can take another job."""
+        requests, answers = self._pipes
+        try:
+            pickle.dump(job, requests)
+            requests.flush()
+            answer: tuple[bytes, bool] = pickle.load(answers)  # noqa: S301 - as above
+        except (OSError, EOFError, pickle.UnpicklingError):
+            code = self._process.wait()
+            logger.warning("The process that read a file ended with %s.", code)
+            if code in _KILLED_BY_LIMIT:
+                raise LimitExceededError from None
+            raise UnavailableError(_INTERRUPTED) from None
+        self._last_used = time.monotonic()
+        return answer
+
+    def close(self) -> None:
+        """End it; an idle one is given a moment to exit by itself."""
+        for pipe in self._pipes:
+            with suppress(OSError):
+                pipe.close()
+        with suppress(subprocess.TimeoutExpired):
+            self._process.wait(1)
+        self._process.kill()
+        self._process.wait()
+
+
+run = Sandbox().run
+
+
+def isolated(function: Callable[P, T]) -> Callable[P, T]:
+    """Decorate a module-level parser so that every call of it goes through ``run``."""
+
+    @wraps(function)
+    def call(*args: P.args, **kwargs: P.kwargs) -> T:
+        if _in_child.is_set():
+            return function(*args, **kwargs)
+        return run(call, *args, **kwargs)
+
+    return call
+
+
+def serve(seconds: float, megabytes: int) -> None:
+    """Be the child: do the jobs on standard input until it closes or stays silent."""
+    _in_child.set()
+    answers = os.fdopen(os.dup(sys.stdout.fileno()), "wb")
+    os.dup2(sys.stderr.fileno(), sys.stdout.fileno())
+    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
+    with suppress(ValueError, OSError):  # macOS has no such limit; ours may be lower
+        resource.setrlimit(resource.RLIMIT_AS, (megabytes * 10**6,) * 2)
+    with suppress(OSError):  # be the first to go when the machine runs out of memory
+        Path("/proc/self/oom_score_adj").write_text("1000", encoding="ascii")
+    signal.signal(signal.SIGVTALRM, lambda *_: os.nice(_NICE))
+    timers = {
+        signal.ITIMER_VIRTUAL: _USUAL_SECONDS,
+        signal.ITIMER_PROF: seconds,  # the signals of these two end the process
+        signal.ITIMER_REAL: seconds * _ELAPSED_PER_CPU_SECOND,
+    }
+    while select.select([sys.stdin], [], [], _IDLE_SECONDS)[0]:
+        try:
+            job = pickle.load(sys.stdin.buffer)  # noqa: S301 - from our parent
+        except EOFError:
+            return
+        for timer, limit in timers.items():
+            signal.setitimer(timer, limit)
+        answer = _outcome(job)
+        left = [signal.setitimer(timer, 0)[0] for timer in timers]
+        pickle.dump((answer, all(left) and _megabytes() < _USUAL_MEGABYTES), answers)
+        answers.flush()
+
+
+def _megabytes() -> float:
+    """Return the memory that this process holds, where the system tells."""
+    with suppress(OSError):
+        pages = int(Path("/proc/self/statm").read_text("ascii").split()[1])
+        return pages * resource.getpagesize() / 10**6
+    return 0
+
+
+def _outcome(job: bytes) -> bytes:
+    try:
+        function, args, kwargs = pickle.loads(job)  # noqa: S301 - from our parent
+        answer = _pickled((function(*args, **kwargs), None))
+        if len(answer) <= _LARGEST_RESULT:
+            return answer
+    except (MemoryError, RecursionError):
+        pass  # answered below, once the traceback has let go of the memory
+    except Exception as error:  # noqa: BLE001 - raised again in the parent
+        if not isinstance(error, ConvenorError):
+            error.add_note("".join(traceback.format_tb(error.__traceback__)))
+        try:
+            return _pickled((None, error))
+        except (pickle.PicklingError, TypeError, AttributeError):
+            return _pickled((None, RuntimeError(type(error).__name__)))
+    return _pickled((None, LimitExceededError()))
+
+
+class _Pickler(pickle.Pickler):
+    def reducer_override(self, value: Any) -> Any:
+        """Rebuild our errors without their constructors, whose arguments are gone."""
+        if isinstance(value, ConvenorError):
+            return _error, (type(value), value.args), vars(value)
+        return NotImplemented
+
+
+def _pickled(value: object) -> bytes:
+    file = io.BytesIO()
+    _Pickler(file).dump(value)
+    return file.getvalue()
+
+
+def _error(kind: type[Exception], args: tuple[object, ...]) -> Exception:
+    return kind.__new__(kind, *args)
