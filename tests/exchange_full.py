@@ -206,6 +206,7 @@ def the_full_group():
     sections = {each["key"]: each for each in group["white_paper"]["sections"]}
     sections["executive_summary"].update(WRITTEN_BY)
     group["white_paper"]["sections"].append(SECTION)
+    group["white_paper"]["contact"] = "office@example.org"
     group["white_paper"]["editions"] = [EDITION]
     group["white_paper"]["comment_windows"] = WINDOWS
     group["white_paper"]["comments"] = COMMENTS

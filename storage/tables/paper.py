@@ -37,6 +37,7 @@ class WhitePaperRow(Table, WithId, Versioned, table=True):
     key: Made[str | None] = None
     title: Said[str]
     subtitle: Said[str]
+    contact: Said[str | None] = None
     language: Made[str]
     licence: Made[str]
     status: Made[str]

@@ -172,7 +172,7 @@ class PaperRecord(Paper):
     ] = ()
 
 
-lay_out(Paper, "id? title subtitle language licence status version sections")
+lay_out(Paper, "id? title subtitle contact? language licence status version sections")
 lay_out(
     Section,
     "key title mode owner locked? revision? state removed? due? template? body_md?",
@@ -253,6 +253,7 @@ def _completed_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
     return replace(
         new,
         id=old.id,
+        contact=new.contact or old.contact,
         sections=(*written.values(), *left),
         editions=merged(new.editions, old.editions, "version"),
         windows=merged(new.windows, old.windows, "key"),

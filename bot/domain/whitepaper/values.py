@@ -131,6 +131,7 @@ class Paper:
     key: Annotated[str | None, KEY, Named("id")] = None
     title: Annotated[str, Line(200)]
     subtitle: Annotated[str, Line(200)] = ""
+    contact: Annotated[str | None, Line(200)] = None
     language: Annotated[str, LANGUAGE] = "en"
     licence: Annotated[str, Line(40)] = "CC-BY-4.0"
     status: Annotated[str, SLUG] = "drafting"
