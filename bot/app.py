@@ -23,6 +23,7 @@ from bot.domain.errors import ConvenorError, NotSavedError
 from bot.domain.outbox import LATE
 from bot.home_tabs import HomeKeeper
 from bot.hosting import Hosted
+from bot.jobs.leases import JobLeases
 from bot.meter import Meter
 from bot.services import backups, outbox, practices, pulse, sigs
 from bot.services.calendars import feeds
@@ -30,7 +31,7 @@ from bot.services.upkeep import Upkeep
 from bot.settings import Settings
 from bot.socket_mode import SocketConnection
 from bot.workspaces import Only, client
-from handlers import linked
+from handlers import jobs, linked
 from handlers.sigs import look_around
 from storage.database import Database, open_database
 from templates.calendars.invitations import feed
@@ -88,6 +89,8 @@ class Convenor:
         self._can_write = True
         self._is_shared = False
         self._is_closing = False
+        _set_up_with_first_command(self)
+        self._listeners = handlers.register(self.slack, deps)
 
     def start(self) -> None:
         """Start the clock and the connection to Slack; returns at once."""
@@ -205,6 +208,15 @@ class Convenor:
         if self._socket is None and not self._knows_slack:
             self._meet_slack()
         self.beat()
+        self.deps.jobs.renew()
+        self._resume_jobs()
+
+    def _resume_jobs(self) -> None:
+        """Take over interrupted jobs, as many as can start at once."""
+        with suppress(NotSavedError):
+            while self._knows_slack and len(self.deps.jobs.held) < SLOW_THREADS:
+                if self._is_closing or not jobs.resume_next(self._listeners, self.deps):
+                    return
 
     def _meet_slack(self) -> None:
         try:
@@ -235,6 +247,7 @@ class Convenor:
         self._mails.deliver_due()
         self._homes.refresh()
         self._chores.run()
+        self._resume_jobs()
 
     def page(self, token: str, typed: Mapping[str, str]) -> Page:
         """Return the page behind a link in an e-mail, after its form if that came."""
@@ -285,6 +298,7 @@ class Convenor:
         ending = threading.Thread(target=self._end_work, daemon=True)
         ending.start()
         ending.join(timeout=LAST_WORK_SECONDS)
+        self.deps.jobs.release()
         self.deps.db.close()
         return not ending.is_alive()
 
@@ -335,6 +349,7 @@ def build(
         db=db,
         clock=clock,
         slow=slow,
+        jobs=JobLeases(db, clock, lease),
         wake=courier.wake,
         reviews=settings.convenor_reviews,
         public_url=settings.convenor_url,
@@ -343,7 +358,7 @@ def build(
         keeping=settings.keeping,
         meter=meter,
     )
-    convenor = Convenor(
+    return Convenor(
         settings,
         deps=deps,
         delivery=delivery,
@@ -353,9 +368,6 @@ def build(
         upkeep=upkeep,
         homes=homes,
     )
-    _set_up_with_first_command(convenor)
-    handlers.register(convenor.slack, deps)
-    return convenor
 
 
 def _workspaces(settings: Settings, db: Database, clock: Clock) -> Only | Hosted:

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 from bot.domain.clock import Clock
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.privacy import Keeping
+from bot.jobs.leases import JobLeases
 from bot.meter import Meter
 from bot.workspaces import Workspaces
 from storage.database import Database
@@ -31,6 +32,7 @@ class Deps:
     db: Database
     clock: Clock
     slow: Executor
+    jobs: JobLeases
     wake: Callable[[], None]
     reviews: int = DEFAULT_REVIEWS
     public_url: str | None = None

@@ -30,6 +30,8 @@ from storage.tables.personal import Holds
 
 _ABOUT = "about.json"
 _AT_ONCE = 500
+# Rebuilt after a restore, or only meaningful to the processes that are running now.
+_NOT_ARCHIVED = {"practice_search", "pulse", "job"}
 _DAMAGED = (BadZipFile, zlib.error, KeyError, TypeError, ValueError)
 
 
@@ -95,7 +97,7 @@ def _opened(path: Path) -> Iterator[ZipFile]:
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
     """Return our tables as they are there, but for those that are made anew."""
-    found, ours = sa.MetaData(), metadata.tables.keys() - {"practice_search", "pulse"}
+    found, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
     found.reflect(connection, only=lambda name, _: name in ours)
     return found.sorted_tables
 

@@ -8,11 +8,12 @@ from bot.services import (
     outbox,
     pulse,
 )
-from templates import notices, privacy
-from templates.whitepaper import drafting
+from templates import jobs, notices, privacy
+from templates.messages import sentence
 
 RENDER: Mapping[MessageKind, Render] = {
-    MessageKind.DRAFT_INTERRUPTED: lambda *_: drafting.interrupted(),
+    # Only earlier releases wrote this one; a row may still be waiting.
+    MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(jobs.INTERRUPTED),
     MessageKind.ABSENCE: renderer(pulse.for_message, notices.absence),
     MessageKind.RETENTION: lambda _, message: privacy.swept(message.object_id),
     MessageKind.DELIVERY_FAILED: renderer(

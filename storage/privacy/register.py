@@ -20,6 +20,7 @@ _NO_GROUPS = {
     "inbound",
     "erasure",
     "installation",
+    "job",
     "pulse",
     "practice_search",
 }

@@ -8,6 +8,7 @@ from storage.tables.delivery import (
     HomeTabRow,
     InboundRow,
     InstallationRow,
+    JobRow,
     MailboxRow,
     OutboxRow,
     PulseRow,

@@ -173,8 +173,30 @@ class InstallationRow(Table, table=True):
 
 
 class PulseRow(Table, WithId, table=True):
-    """When any process was last able to work; there is one row."""
+    """When any process was last able to work; there is one row.
+
+    ``backup_at`` is the last good nightly backup; ``backup_error`` says why a later
+    one failed.
+    """
 
     __kept__ = Kept(Use.RUNNING)
 
     ready_at: datetime
+    backup_at: datetime | None = None
+    backup_error: Made[str | None] = None
+
+
+class JobRow(Table, table=True):
+    """Long-running work that is not finished yet; see ``JobRecord``."""
+
+    __kept__ = Kept(Use.RUNNING)
+
+    key: Made[str] = Field(primary_key=True)
+    team_id: Made[str | None] = None
+    request: Secret[Json] = json_field(default={})
+    attempts: int = 1
+    claimed_by: Made[str | None] = None
+    lease_until: datetime
+    channel_id: Made[str | None] = None
+    ts: Made[str | None] = None
+    is_uploading: bool = False

@@ -108,7 +108,7 @@ def dump(database: Database) -> Dump:
                 key=repr,
             )
             for table in metadata.sorted_tables
-            if table.name != "pulse"  # it beats whatever people do
+            if table.name not in {"pulse", "job"}  # the server's own bookkeeping
         }
 
 

@@ -1,0 +1,164 @@
+"""A running job, and its progress message, which a restart reuses."""
+
+import logging
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime, timedelta
+from typing import Any
+
+from slack_sdk import WebClient
+from slack_sdk.errors import SlackApiError
+
+from bot.delivery import posting, refusals
+from bot.domain.jobs import JobRecord
+from bot.jobs.leases import JobLeases
+from bot.slack_files import Parcel, Place
+from templates.files import File, Upload
+from templates.messages import Post
+
+logger = logging.getLogger(__name__)
+# Slack's clock decides what is found in a channel, and ours may be ahead.
+_CLOCK_SKEW = timedelta(minutes=10)
+
+
+def press(action_id: str, value: str = "") -> dict[str, Any]:
+    """Return a button press, as the request that resumes a job."""
+    return {"actions": [{"action_id": action_id, "value": value}]}
+
+
+def command(name: str, text: str = "") -> dict[str, Any]:
+    """Return a slash command, as the request that resumes a job."""
+    return {"command": name, "text": text}
+
+
+def is_temporary(error: Exception) -> bool:
+    """Whether a failed call to Slack may succeed later."""
+    return not isinstance(error, SlackApiError) or refusals.read(error).passes
+
+
+@dataclass(slots=True)
+class Job:
+    """One attempt at a job. ``needs_retry``: Slack did not take its latest message."""
+
+    record: JobRecord
+    leases: JobLeases
+    client: WebClient
+    progress: "JobParcel | None" = None
+    needs_retry: bool = False
+
+    @property
+    def started_at(self) -> datetime:
+        """When the first attempt began."""
+        return self.record.created_at
+
+    @property
+    def is_resumed(self) -> bool:
+        """Whether an earlier attempt may have done part of the work."""
+        return self.record.attempts > 1
+
+    def parcel(self, to: str) -> Parcel:
+        """Return the job's progress message for a person or channel."""
+        self.progress = JobParcel(self.client, to, job=self)
+        return self.progress
+
+    def report(self, post: Post) -> bool:
+        """Replace the progress message; False if none was posted."""
+        parcel = self.progress or JobParcel(self.client, "", job=self)
+        parcel.place = parcel.place or self.earlier_message
+        parcel.show(post)
+        return parcel.place is not None
+
+    @property
+    def earlier_message(self) -> Place | None:
+        """The progress message that an earlier attempt recorded."""
+        channel, ts = self.record.channel_id, self.record.ts
+        return Place(channel, ts) if channel and ts else None
+
+    def note(self, **progress: Any) -> bool:
+        """Save progress; False if another process has taken the job over."""
+        return self.leases.note(self.record.key, **progress)
+
+
+@dataclass(slots=True)
+class JobParcel(Parcel):
+    """Posts and uploads once across attempts, and is silent after a takeover."""
+
+    job: Job = field(kw_only=True)
+
+    def start(self, post: Post) -> None:
+        """Post the progress message, or reuse that of an earlier attempt."""
+        job = self.job
+        self.place = job.earlier_message or self._find_message()
+        if self.place is not None:
+            self.show(post)
+        elif job.note():
+            payload = {"key": job.record.key}
+            answer = self.client.chat_postMessage(
+                channel=self.to,
+                metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
+                **post.arguments(),
+            )
+            self.place = Place(str(answer["channel"]), str(answer["ts"]))
+            self._note()
+
+    def show(self, post: Post) -> None:
+        """Change the progress message."""
+        if self.place is None or not self._note():
+            return
+        channel, ts = self.place
+        try:
+            self.client.chat_update(channel=channel, ts=ts, **post.content())
+        except refusals.UNANSWERED as error:
+            logger.warning("Progress is not shown: %s", refusals.word(error))
+            self.job.needs_retry = is_temporary(error)
+        else:
+            self.job.needs_retry = False
+
+    def upload(self, files: Iterable[File], **options: Any) -> Upload:
+        """Upload the files, unless an earlier attempt has."""
+        files = list(files)
+        if self.job.record.is_uploading and self._has_arrived(files):
+            return Upload.DONE
+        if not self._note(is_uploading=True):
+            return Upload.UNCERTAIN
+        return Parcel.upload(self, files, **options)
+
+    def _note(self, **progress: Any) -> bool:
+        """Save where the message is now, too: it may have moved to the files."""
+        channel, ts = self.place or (None, None)
+        return self.job.note(channel_id=channel, ts=ts, **progress)
+
+    def _find_message(self) -> Place | None:
+        """Look for a message that was posted just before the process died."""
+        if not self.job.is_resumed:
+            return None
+        channel = self.to
+        if channel.startswith(("U", "W")):
+            try:
+                channel = self.client.conversations_open(users=channel)["channel"]["id"]
+            except SlackApiError:
+                return None
+        since = f"{(self.job.started_at - _CLOCK_SKEW).timestamp():.6f}"
+        for message in self._history(channel, since):
+            payload = (message.get("metadata") or {}).get("event_payload") or {}
+            if payload.get("key") == self.job.record.key:
+                return Place(channel, str(message["ts"]))
+        return None
+
+    def _has_arrived(self, files: Iterable[File]) -> bool:
+        """Whether they are in the progress message, its thread or a later message."""
+        if self.place is None:
+            return False
+        channel, ts = self.place
+        found = [*self._history(channel, ts), *self._history(channel, "0", thread=ts)]
+        titles = {file.get("title") for each in found for file in each.get("files", ())}
+        return all(each.title in titles for each in files)
+
+    def _history(
+        self, channel: str, since: str, thread: str | None = None
+    ) -> Iterator[Mapping[str, Any]]:
+        try:
+            yield from posting.history(self.client, channel, thread, since)
+        except SlackApiError as error:
+            # Without the permission to look, twice is better than never.
+            logger.info("A job cannot check what it posted: %s", refusals.word(error))

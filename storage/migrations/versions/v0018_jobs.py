@@ -1,0 +1,29 @@
+"""Long-running jobs, and how the last nightly backup went."""
+
+import sqlalchemy as sa
+
+from storage.migrations import growing
+from storage.migrations.growing import MOMENT
+
+revision = "0018"
+down_revision = "0017"
+
+
+def upgrade() -> None:
+    with growing.new("job", "key") as table:
+        table.needed(sa.String(), "key")
+        table.empty(sa.String(), "team_id")
+        table.needed(sa.JSON(), "request")
+        table.needed(sa.Integer(), "attempts")
+        table.empty(sa.String(), "claimed_by")
+        table.needed(MOMENT, "lease_until")
+        table.empty(sa.String(), "channel_id", "ts")
+        table.needed(sa.Boolean(), "is_uploading")
+    with growing.more("pulse") as table:
+        table.empty(MOMENT, "backup_at")
+        table.empty(sa.String(), "backup_error")
+
+
+def downgrade() -> None:
+    growing.drop("pulse", "backup_at", "backup_error")
+    growing.drop_tables("job")
