@@ -33,7 +33,7 @@ _ORIGIN_PARTS = {
 }
 
 
-def start(
+def start_job(
     args: Args, deps: Deps, work: JobWork, resume: Mapping[str, Any] | None = None
 ) -> None:
     """Record a job and queue it. ``resume`` replaces a request that can't be repeated.
