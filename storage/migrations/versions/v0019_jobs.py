@@ -5,8 +5,8 @@ import sqlalchemy as sa
 from storage.migrations import growing
 from storage.migrations.growing import MOMENT
 
-revision = "0018"
-down_revision = "0017"
+revision = "0019"
+down_revision = "0018"
 
 
 def upgrade() -> None:
