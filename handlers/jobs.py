@@ -1,7 +1,7 @@
 """Runs long work as a job, and resumes the jobs of a process that has stopped."""
 
 import logging
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from functools import partial
 from typing import Any
@@ -18,8 +18,9 @@ from bot.jobs.job import Job, is_temporary
 from bot.workspaces import Workspace
 from handlers.errors import guarded, tell
 from handlers.listeners import Listeners
+from templates.files import File, Files, Sending
 from templates.jobs import INTERRUPTED
-from templates.messages import sentence
+from templates.messages import paragraph, sentence
 
 logger = logging.getLogger(__name__)
 
@@ -46,6 +47,27 @@ def start_job(
     team_id = args.context["authorize_result"].team_id
     record = deps.jobs.add(team_id, _stored_request(args.body, resume))
     _submit(deps, args, Job(record, deps.jobs, args.client), work)
+
+
+def deliver_files(
+    args: Args,
+    user: str,
+    make: Callable[[], Iterable[File] | Files],
+    texts: Sending,
+    job: Job,
+) -> None:
+    """Make files and send them to a person, with one message that shows progress."""
+    parcel = job.parcel(user)
+
+    def send(_: Args) -> None:
+        made = make()
+        files = made if isinstance(made, Files) else Files(made=made)
+        parcel.show(texts.delivered(parcel.upload(files.made), trouble=files.trouble))
+
+    if parcel.open(paragraph(texts.making)):
+        guarded(send, failed=lambda _, reason: parcel.show(texts.failed(reason)))(args)
+    elif texts.nowhere:
+        tell(args, paragraph(texts.nowhere))
 
 
 def resume_next(listeners: Listeners, deps: Deps) -> bool:

@@ -1,7 +1,7 @@
 """A running job, and its progress message, which a restart reuses."""
 
 import logging
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Any
@@ -116,12 +116,23 @@ class JobParcel(Parcel):
 
     def upload(self, files: Iterable[File], **options: Any) -> Upload:
         """Upload the files, unless an earlier attempt has."""
-        files = list(files)
-        if self.job.record.is_uploading and self._has_arrived(files):
-            return Upload.DONE
+        arrived = self._arrived() if self.job.record.is_uploading else ()
+        files = [each for each in files if each.title not in arrived]
         if not self._note(is_uploading=True):
             return Upload.UNCERTAIN
         return Parcel.upload(self, files, **options)
+
+    def move_to(self, file_name: str) -> None:
+        """Continue in the message with the files, unless an earlier attempt has."""
+        if self.place is None or not self._note():
+            return
+        if self.job.is_resumed:
+            channel, ts = self.place
+            head = next(self._history(channel, "0", thread=ts), {})
+            if head.get("files"):
+                return
+        Parcel.move_to(self, file_name)
+        self._note()
 
     def _note(self, **progress: Any) -> bool:
         """Save where the message is now, too: it may have moved to the files."""
@@ -145,14 +156,13 @@ class JobParcel(Parcel):
                 return Place(channel, str(message["ts"]))
         return None
 
-    def _has_arrived(self, files: Iterable[File]) -> bool:
-        """Whether they are in the progress message, its thread or a later message."""
+    def _arrived(self) -> Collection[str]:
+        """Return the titles of files in the message, its thread and later messages."""
         if self.place is None:
-            return False
+            return ()
         channel, ts = self.place
         found = [*self._history(channel, ts), *self._history(channel, "0", thread=ts)]
-        titles = {file.get("title") for each in found for file in each.get("files", ())}
-        return all(each.title in titles for each in files)
+        return {file.get("title") for each in found for file in each.get("files", ())}
 
     def _history(
         self, channel: str, since: str, thread: str | None = None
