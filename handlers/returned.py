@@ -10,6 +10,7 @@ from bot.domain.practices.outside import Outside, Reading
 from bot.domain.practices.outside.answers import Place, Problem
 from bot.domain.returned import Change, Returned, is_table
 from bot.domain.whitepaper.markers import require_size
+from bot.sandbox import run
 from bot.services import exchange, practices
 from bot.services.actions import returning, showing
 from bot.slack_files import SharedFile
@@ -83,13 +84,13 @@ def _read(ask: Ask, file: SharedFile) -> Returned:
     if action_tables.is_known(file.data):
         known = ask.read(showing.export)
         names = ask.read(returning.parties)
-        return action_tables.read(file.data, known.found, names, today=known.today)
+        return run(action_tables.read, file.data, known.found, names, today=known.today)
     themes = ask.read(practices.choices).themes
     numbered = ask.read(practices.listed)
     if practice_files.is_exchange(file.data):
         records = exchange.practices_in(*ask.deps.given, caller=ask.who, data=file.data)
         return practice_files.compare(records, numbered, themes)
-    return practice_files.read(file.data, numbered, themes)
+    return run(practice_files.read, file.data, numbered, themes)
 
 
 def _doubts(ask: Ask, change: Change) -> Iterator[Problem | str]:

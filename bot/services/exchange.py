@@ -5,7 +5,7 @@ import shutil
 import tempfile
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
-from datetime import timedelta
+from datetime import date, timedelta
 from pathlib import Path
 
 from bot.domain.actions.states import changed
@@ -28,6 +28,7 @@ from bot.domain.permissions import Permission
 from bot.domain.references import Kind, label
 from bot.domain.returned import Change
 from bot.domain.sigs import Sig
+from bot.sandbox import isolated
 from bot.services.members import Caller, replan, require_permission, today
 from bot.services.practices.reading import may_read
 from bot.services.work import Work
@@ -132,9 +133,8 @@ def practices_in(
     require_permission(clock, caller, Permission.READ_PRACTICES)
     with db.read() as session:
         group = rows.load(session, caller.sig.id)
-    raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
     held = group.known("practices")
-    document, problems, _ = read(raw, group, today=(clock() + _FAR_EAST).date())
+    document, problems = _read_practices(data, group, (clock() + _FAR_EAST).date())
     records = complete(document, group).all(PracticeRecord)
     for each in records:
         if each.number in held and not may_read(clock, caller, held[each.number].value):
@@ -142,6 +142,15 @@ def practices_in(
     if problems:
         raise ImportRejectedError(" ".join(problems[:_FEW]), problems)
     return tuple(records)
+
+
+@isolated
+def _read_practices(
+    data: bytes, group: Document, day: date
+) -> tuple[Document, tuple[str, ...]]:
+    raw = {name: each for name, each in decode(data).items() if name in _PRACTICES}
+    document, problems, _ = read(raw, group, today=day)
+    return document, problems
 
 
 def import_changes(
