@@ -11,6 +11,7 @@ _DEEPEST = 6
 _LONGEST_HEADING = 200
 _LONGEST_BOLD_HEADING = 100
 _LARGER = 1.15
+_OPENING = 12  # the title is the largest of the first so many paragraphs
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,14 +56,15 @@ def with_visual_headings(blocks: Sequence[Block]) -> list[Block]:
         if not block.level and not block.is_row:
             fonts[block.size, block.is_bold] += len(block.text)
     size, is_bold = max(fonts, key=fonts.__getitem__, default=(0, False))
-    largest = max((block.size for block in blocks if block.text.strip()), default=0)
+    opening = [block.size for block in blocks if block.text.strip()][:_OPENING]
+    largest = max(opening, default=0)
 
     def level(block: Block) -> int:
         text = block.text.strip()
         if block.level or block.depth or block.is_row or len(text) > _LONGEST_HEADING:
             return block.level
         if size and block.size > size * _LARGER:
-            return 1 if block.size == largest else 2
+            return 1 if block.size >= largest else 2
         is_short = len(text) <= _LONGEST_BOLD_HEADING and not text.endswith(".")
         return 3 if block.is_bold and not is_bold and is_short else 0
 

@@ -11,11 +11,11 @@ from itertools import pairwise
 from statistics import median
 from typing import Any
 
-from bot.documents.blocks import Block, as_text, refused, with_visual_headings
+from bot.documents.blocks import Block, as_text, refused, row, with_visual_headings
 
 _PASTE = "Please send the original document or paste the text."
 _BULLET = re.compile(r"[•▪●■◦‣➢➤►✓❖\ue000-\uf8ff]\s*|[-\u2013*o·]\s+")
-_NUMBERED = re.compile(r"\d{1,2}[.)]\s")
+_NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
 _PAGE_NUMBER = re.compile(r"\W*+(?:[^\W\d]{1,8}\W*+)?#(?:\W*+[^\W\d]{0,3}\W*+#)?\W*+")
 _DIGITS = re.compile(r"\d+")
@@ -24,6 +24,7 @@ _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi",
 # A scan may carry a little real text, such as a stamp or a page number.
 _LETTERS_PER_PAGE = 10
 _LONGEST_HEADER = 150
+_USUAL_LEADING = 1.2
 _PARAGRAPH_GAP = 1.25
 _SHORT_LINE = 0.75
 
@@ -82,19 +83,34 @@ def _lines(page: Any) -> Iterator[_Line]:
         for index, part in enumerate(text.split("\n")):
             if index:
                 lines.append([])
-            lines[-1].append(_Line(part, x, y - index * size * 1.2, size, is_bold))
+            lines[-1].append(
+                _Line(part, x, y - index * size * _USUAL_LEADING, size, is_bold)
+            )
 
     page.extract_text(visitor_text=visit)
     for pieces in lines:
         if visible := [piece for piece in pieces if piece.text.strip()]:
-            text = "".join(piece.text for piece in pieces).translate(_LIGATURES)
             yield _Line(
-                " ".join(text.split()),
+                _with_tabs(pieces).translate(_LIGATURES),
                 x=visible[0].x,
                 y=visible[0].y,
                 size=max(visible, key=lambda piece: len(piece.text)).size,
                 is_bold=all(piece.is_bold for piece in visible),
             )
+
+
+def _with_tabs(pieces: Sequence[_Line]) -> str:
+    """Return a line's text, with a tab where a gap parts the cells of a table."""
+    cells, end = [""], math.inf
+    for piece in pieces:
+        if piece.text.strip():
+            if piece.x > end and not _BULLET.fullmatch(cells[-1].strip() + " "):
+                cells.append("")
+            # Widths are not known here, so this is a generous estimate.
+            width = len(piece.text) * (0.8 if piece.text.isupper() else 0.6)
+            end = piece.x + piece.size * (width + 1)
+        cells[-1] += piece.text
+    return "\t".join(" ".join(cell.split()) for cell in cells)
 
 
 def _without_furniture(pages: Sequence[Sequence[_Line]]) -> Iterator[list[_Line]]:
@@ -134,9 +150,10 @@ def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
 
 
 def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
-    steps = [(a.y - b.y) / a.size for a, b in pairwise(lines) if a.size]
-    steps = sorted(step for step in steps if step > _SHORT_LINE)
-    leading = min(steps[len(steps) // 4], 2.4) if steps else 1.2
+    # The usual line spacing is that inside sentences.
+    wrapped = [(a, b) for a, b in pairwise(lines) if a.size and b.text[0].islower()]
+    steps = [(a.y - b.y) / a.size for a, b in wrapped if a.y > b.y]
+    leading = max(median(steps), 1) if steps else _USUAL_LEADING
     groups = [[line] for line in lines[:1]]
     for index, line in enumerate(lines[1:], start=1):
         nearby = sorted(len(each.text) for each in lines[max(0, index - 4) : index + 3])
@@ -150,8 +167,11 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
         if bullet := _BULLET.match(text):
             indents = [*(x for x in indents if x < first.x - first.size / 2), first.x]
             yield Block(text[bullet.end() :], depth=len(indents), size=first.size)
+        elif "\t" in text and not _NUMBERED.match(text):
+            yield row(text.split("\t"))
         else:
             indents = []
+            text = text.replace("\t", " ")
             yield Block(text, size=first.size, is_bold=all(e.is_bold for e in group))
 
 
@@ -162,7 +182,7 @@ def _continues(
     last = group[-1]
     if _BULLET.fullmatch(last.text):
         return True
-    if _BULLET.match(line.text) or abs(last.size - line.size) > 1:
+    if _BULLET.match(line.text) or "\t" in line.text or abs(last.size - line.size) > 1:
         return False
     step = last.y - line.y
     is_near = 0 <= step <= last.size * leading * _PARAGRAPH_GAP

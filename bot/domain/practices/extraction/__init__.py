@@ -13,6 +13,7 @@ from bot.domain.practices.extraction.titles import split_title
 from bot.domain.practices.values import PracticeContent
 
 _SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
+_BACKGROUND = {"problem", "aside"}
 # Facts are looked for this far into a text; a practice is much shorter.
 _SEARCHED = 60_000
 
@@ -23,18 +24,18 @@ def extract_practice(text: str) -> PracticeContent:
     The description is not cut, so it may be longer than its limit.
     """
     title, sections = split_title(sections_of(text))
-    whole = as_text(sections)[:_SEARCHED]
-    own = [each for each in sections if each.topic not in {"problem", "plan", "aside"}]
+    own = [each for each in sections if each.topic not in {"plan", *_BACKGROUND}]
     prose = sentences.split("\n".join(each.body for each in own)[:_SEARCHED])
     found = {name: _field(name, sections) for name in _SECTIONS}
-    country, place = places.find(title, sections, whole)
+    country, place = places.find(title, sections)
     start, end = facts.period(sections, prose)
     organisation = facts.organisation(sections, prose)
-    links = facts.links(sections, whole)
+    links = facts.links([each for each in sections if each.topic not in _BACKGROUND])
     moved = {("organisation", organisation), *found.items()}
     moved |= {(topic, link) for link in links for topic in ("link", "")}
     moved |= {("place", place), ("region", place)}
-    rest = [each for each in sections if (each.topic, each.body) not in moved]
+    moved |= {(topic, f"{value}.") for topic, value in moved}
+    rest = [e for e in sections if not e.body or (e.topic, e.body) not in moved]
     return PracticeContent(
         title=title,
         description=as_text(rest or [e for e in sections if e.body not in links]),

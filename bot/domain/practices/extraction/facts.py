@@ -8,7 +8,7 @@ from bot.domain import money
 from bot.domain.contact_details import contact_details
 from bot.domain.dates import cells, partial
 from bot.domain.practices.checks import LIMITS, MAX_LINKS, check_funding, is_web_link
-from bot.domain.practices.extraction.outline import Section
+from bot.domain.practices.extraction.outline import Section, as_text
 from bot.domain.practices.extraction.vocabulary import fold
 from bot.domain.practices.values import Funding
 
@@ -41,6 +41,7 @@ _AMOUNT = re.compile(
     rf"(?:[€£$]|\b[A-Z]{{3}}) ?{_NUMBER}{_SCALE}"
     rf"|(?<![\w.,]){_NUMBER}{_SCALE} ?(?:d[e'i\u2019] ?)?(?:[€£$]|[^\W\d]{{2,8}}\b)"
 )
+_CENTS = re.compile(r"(?<=\d{3})[.,]\d\d(?!\d)")
 _GRANT = re.compile(r"(?i:grant agreement) (?i:no\.?|number|id|n°):? ?(\d{6,9})\b")
 _LED_BY = re.compile(
     r"\b(?:led|run|coordinated|managed|operated) by (?:the )?"
@@ -152,7 +153,7 @@ def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str 
         amounts = []
         for each in _AMOUNT.finditer(text.replace("\xa0", " ").replace("\u202f", " ")):
             with suppress(ValueError):
-                amount, currencies = money.read(each[0], country)
+                amount, currencies = money.read(_CENTS.sub("", each[0]), country)
                 amounts += [(amount, currencies[0])] if len(currencies) == 1 else []
         # A second, smaller amount is a share of the first: "€2m (€1.5m from the EU)".
         if amounts and amounts[0] == max(amounts):
@@ -171,14 +172,23 @@ def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
     return ""
 
 
-def links(sections: Sequence[Section], text: str) -> tuple[str, ...]:
-    """Return the first few web addresses, labelled ones first."""
-    labelled = [*values(sections, "link")]
-    found = [each for each in labelled if _DOMAIN.fullmatch(each)]
-    for address in _URL.findall("\n".join([*labelled, text])):
-        bare = address.rstrip(".,;:!?'”»]")
-        is_enclosed = bare.count(")") > bare.count("(")
-        found.append(bare[: bare.rindex(")")].rstrip(".") if is_enclosed else bare)
-    whole = (each if "://" in each else f"https://{each}" for each in found)
-    usable = (each for each in whole if is_web_link(each) and not _PRIVATE.search(each))
-    return tuple(dict.fromkeys(usable))[:MAX_LINKS]
+def links(sections: Sequence[Section]) -> tuple[str, ...]:
+    """Return the web addresses; of many, only those labelled or on a line alone."""
+    labelled = [each.body for each in sections if each.topic == "link"]
+    bare = [f"https://{e}" for e in values(sections, "link") if _DOMAIN.fullmatch(e)]
+    lines = as_text(sections).split("\n")
+    found = _addresses([*bare, *labelled, *lines])
+    if len(found) > MAX_LINKS:
+        found = _addresses([*bare, *labelled, *filter(_URL.fullmatch, lines)])
+    return found[:MAX_LINKS]
+
+
+def _addresses(texts: Sequence[str]) -> tuple[str, ...]:
+    found = []
+    for written in _URL.findall("\n".join(texts)):
+        address = written.rstrip(".,;:!?'”»]")
+        if address.count(")") > address.count("("):
+            address = address[: address.rindex(")")].rstrip(".")
+        found.append(address if "://" in address else f"https://{address}")
+    usable = (each for each in found if is_web_link(each) and not _PRIVATE.search(each))
+    return tuple(dict.fromkeys(usable))

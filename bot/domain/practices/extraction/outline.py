@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from bot.domain.practices.extraction.vocabulary import topic_of
+from bot.domain.practices.extraction.vocabulary import topic_of, topic_of_subheading
 from bot.domain.text import clean_with_tabs
 
 _HEADING = re.compile(r"(#{1,6}) ++(.*)")
@@ -69,7 +69,9 @@ def sections_of(text: str) -> list[Section]:
     lines = [*_unwrapped(_lines(text))]
     sections = [Section()]
     for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
-        current, new = sections[-1], _opened(line, before, after)
+        current = sections[-1]
+        is_first = len(sections) == 1 and not any(current.lines[-2:])
+        new = _opened(line, before, after, is_first=is_first)
         if new and (new.topic or not _is_under(new, current)):
             new.gap = "\n" if before and not new.level else "\n\n"
             sections.append(new)
@@ -84,9 +86,11 @@ def sections_of(text: str) -> list[Section]:
 
 def _is_under(heading: Section, current: Section) -> bool:
     """Return whether an unknown heading is a subheading of a known section."""
-    is_open = bool(current.topic) and current.topic not in {"kind", *_BRIEF}
-    is_deeper = current.is_marked and heading.level > current.level
-    return is_open and (is_deeper or not any(current.lines))
+    if current.topic in {"", "kind"}:
+        return False
+    if current.is_marked and heading.level > current.level:
+        return current.topic not in _BRIEF or not any(current.lines)
+    return not heading.is_marked and not any(current.lines)
 
 
 def _is_complete(section: Section, before: str, line: str) -> bool:
@@ -98,7 +102,7 @@ def _is_complete(section: Section, before: str, line: str) -> bool:
     return False
 
 
-def _opened(line: str, before: str, after: str) -> Section | None:
+def _opened(line: str, before: str, after: str, *, is_first: bool) -> Section | None:
     """Return the section that a line opens, if it is a heading or has a known label."""
     marked = _HEADING.fullmatch(line)
     emphasised = _EMPHASISED.fullmatch(line)
@@ -110,7 +114,8 @@ def _opened(line: str, before: str, after: str) -> Section | None:
     if label and topic and (topic in _BRIEF or not (is_item or marked)):
         return Section(label[1].strip(), topic, lines=[label[2].replace("\t", " ")])
     text = text.replace("\t", " ")
-    topic = "" if text.startswith("- ") or text.endswith(".") else topic_of(text)
+    lookup = topic_of if is_first or label else topic_of_subheading
+    topic = "" if text.startswith("- ") or text.endswith(".") else lookup(text)
     if marked:
         return Section(text, topic, len(marked[1]))
     stands_alone = not before and not is_item and len(text) <= _LONGEST_HEADING

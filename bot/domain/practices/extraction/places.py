@@ -1,15 +1,15 @@
 """Finds the country and the place of a practice."""
 
 import re
-from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from typing import NamedTuple
 
 from bot.domain import country_names, names
 from bot.domain.practices.extraction.facts import values
 from bot.domain.practices.extraction.gazetteer import ADJECTIVES, PLACES
-from bot.domain.practices.extraction.outline import Section
+from bot.domain.practices.extraction.outline import Section, as_text
 from bot.domain.practices.extraction.vocabulary import fold
 from bot.domain.practices.values import FIELDS
 
@@ -24,6 +24,9 @@ _AMBIGUOUS = {
 _LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
 _LONGEST_NAME = 4
 _OPENING = 300
+# A name in passing weighs 1: "based on a model from Denmark" does not say where it is.
+_ENOUGH = 1.5
+_IN = {"in", "across", "throughout", "en", "au", "a", "em", "na", "i", "w", "v", "u"}
 _SEARCHED = 20_000
 
 
@@ -33,9 +36,7 @@ class _Mention(NamedTuple):
     place: str = ""
 
 
-def find(
-    title: str, sections: Sequence[Section], text: str
-) -> tuple[str | None, str | None]:
+def find(title: str, sections: Sequence[Section]) -> tuple[str | None, str | None]:
     """Return the country's code and the place's name.
 
     A label decides. Without one, a country must be named more than twice as often as
@@ -43,24 +44,27 @@ def find(
     """
     labelled = [*values(sections, "region"), *values(sections, "place")][:_LONGEST_NAME]
     stated = {code for line in labelled for code in _countries(line)}
-    mentions = [*_mentions(title, 2), *_mentions(text[:_SEARCHED], 1)]
-    scores = Counter[str]()
-    for each in mentions:
-        scores[each.country] += each.weight  # type: ignore[assignment]
-    country = None
-    if len(stated) == 1:
-        (country,) = stated
-    elif scores and not stated:
-        ((best, score),) = scores.most_common(1)
-        country = best if score >= 1 and score > 2 * (scores.total() - score) else None
+    if len(stated) > 1:
+        return None, None
+    mentions = [*_mentions(title, 2), *_mentions(as_text(sections)[:_SEARCHED], 1)]
+    country = min(stated, default=_leader((e.country, e.weight) for e in mentions))
     for line in labelled:
         is_name = not line.endswith(".") or len(line.split()) <= _LONGEST_NAME
         fits = len(line) <= FIELDS["nuts_name"].kind.limit and not _ADDRESS.search(line)
-        if is_name and fits and len(stated) <= 1 and not country_names.is_one(line):
-            return country, line
-    places = Counter(e.place for e in mentions if e.place and e.country == country)
-    ((place, count),) = places.most_common(1) or [("", 0)]
-    return country, place if 2 * count > places.total() else None
+        if is_name and fits and not country_names.is_one(line):
+            return country, line.removesuffix(".")
+    inside = (each for each in mentions if each.place and each.country == country)
+    return country, _leader(((each.place, each.weight) for each in inside), lead=1)
+
+
+def _leader(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
+    """Return the name that weighs more than ``lead`` times all the others."""
+    scores = defaultdict[str, float](float)
+    for name, weight in votes:
+        scores[name] += weight
+    best = max(scores, key=scores.__getitem__, default="")
+    others = sum(scores.values()) - scores[best]
+    return best if scores[best] >= _ENOUGH and scores[best] > lead * others else None
 
 
 def _countries(line: str) -> set[str]:
@@ -83,13 +87,13 @@ def _mentions(text: str, weight: float) -> Iterator[_Mention]:
         for position in range(longest, index, -1):
             name = text[word.start() : words[position - 1].end()]
             if found := _named(name, " ".join(keys[index:position])):
-                yield found._replace(weight=factor)
+                yield found._replace(weight=factor + (keys[index - 1] in _IN))
                 break
         else:
             position = index + 1
             is_language = _LANGUAGE.match(text, word.end())
             if (found_ := _adjectives().fullmatch(keys[index])) and not is_language:
-                yield _Mention(str(found_.lastgroup), factor / 2)
+                yield _Mention(str(found_.lastgroup), factor * _ENOUGH / 2)
 
 
 def _named(name: str, key: str) -> _Mention | None:

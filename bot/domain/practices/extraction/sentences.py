@@ -49,7 +49,7 @@ _FUTURE = re.compile(
     r"\b(?:will|would|could|should|shall|may(?! \d)|might|aims?|aimed|goals?|targets?"
     r"|expect\w*|hopes?|plans? to|planned|intend\w*|objectives?|if|by 20[3-9]\d"
     r"|soll\w*|ziel\w*|geplant|erwartet\w*|konnte man|vise\w*|objectifs?|devr\w+"
-    r"|pourr\w+|attendus?|\w{3,}eront|permettra|sera|seran|objetivos?|pretende|preve"
+    r"|souhait\w+|pourr\w+|attendus?|\w{3,}eront|permettra|sera|seran|objetivos?|pretende|preve"
     r"|espera\w*|permitira|obiettiv\w|mira|previst\w+|sara|saranno|zal|zullen|doel"
     r"|verwacht\w*|celem|bedzie|skal|ska|forvent\w+)\b"
 )

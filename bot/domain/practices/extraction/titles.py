@@ -1,11 +1,12 @@
 """Finds the title of a text: a real one, or none."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain import country_names
 from bot.domain.practices.checks import LIMITS
+from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import Section
 from bot.domain.practices.extraction.vocabulary import fold, topic_of
@@ -26,7 +27,6 @@ _SENTENCE = re.compile(
     r"|.*\b(?:the|an|and|of|to|for|with|in|und|der|die|et|de|la|le)$"
 )
 _WORD = re.compile(r"[^\W\d_]{3}")
-_DATED = re.compile(r"(?:[^\W\d]+,? ){0,2}[\d./ -]*(?:[^\W\d]+ )?[\d, ]*\d{4}")
 _NAME = r"[A-ZÀ-Þ][\w@+-]*+(?: [A-ZÀ-Þ\d][\w@+-]*+){0,5}+"
 _NAMED_PROJECT = re.compile(
     rf"(?:The|Our) (?P<before>{_NAME}) (?:project|programme|initiative)\b"
@@ -35,28 +35,36 @@ _NAMED_PROJECT = re.compile(
 )
 _LOOKED_AT = 12
 _MOST_WORDS = 16
+_LETTERHEAD = 200
 _LONGEST_LINE = 300
 
 
 def split_title(sections: Sequence[Section]) -> tuple[str, list[Section]]:
     """Return the title, and the sections without it if it was taken in full."""
-    rest = list(sections)
-    for index, section in enumerate(sections[:_LOOKED_AT]):
-        if section.topic == "title" and (title := _title(section.body, is_sure=True)):
-            if _is_whole(title, section.body):
-                del rest[index]
-            return title, rest
-    for index, section in enumerate(sections[:_LOOKED_AT]):
-        line, after = _first_line(section)
-        if title := _title(line, is_sure=section.is_marked):
-            if _is_whole(title, line):
-                rest[index] = after
-            return title, rest
-        if len(section.body) > LIMITS["title"] or _GREETING.match(fold(line[:30])):
-            break
+    for index, line, without in _candidates(sections[:_LOOKED_AT]):
+        is_sure = sections[index].is_marked or sections[index].topic == "title"
+        if title := _title(line, is_sure=is_sure):
+            kept = without if _bare(line) == title else sections[index]
+            return title, [*sections[:index], kept, *sections[index + 1 :]]
     opening = next((each.body for each in sections if each.body), "")
     named = _NAMED_PROJECT.match(opening)
-    return _title(named["before"] or named["after"]) if named else "", rest
+    return _title(named["before"] or named["after"]) if named else "", [*sections]
+
+
+def _candidates(sections: Sequence[Section]) -> Iterator[tuple[int, str, Section]]:
+    """Yield where a title may be, its line, and the section without it; best first."""
+    for index, section in enumerate(sections):
+        if section.topic == "title":
+            yield index, section.body, Section()
+    top = []
+    for index, section in enumerate(sections):
+        line, without = _first_line(section)
+        top.append((index, line, without))
+        if len(section.body) > _LETTERHEAD or _GREETING.match(fold(line[:30])):
+            break
+    # A main heading wins over the letterhead above it and the subheadings below it.
+    main = [each for each in top if sections[each[0]].level == 1 and each[1]]
+    yield from main or top
 
 
 def _first_line(section: Section) -> tuple[str, Section]:
@@ -68,10 +76,6 @@ def _first_line(section: Section) -> tuple[str, Section]:
         kept = section if section.level else Section()
         return line, replace(kept, lines=others.split("\n"))
     return "", section
-
-
-def _is_whole(title: str, line: str) -> bool:
-    return _bare(line) == title
 
 
 def _bare(line: str) -> str:
@@ -88,22 +92,9 @@ def _title(line: str, *, is_sure: bool = False) -> str:
     kind, *named = _SUBTITLE.split(title, maxsplit=1)
     if named and topic_of(kind) == "kind" and "(" not in title[: len(kind) + 2]:
         title = _bare(named[0])
-    folded = fold(title)
-    if title.endswith((",", ";", "…", "...")) or _GREETING.match(folded):
+    if title.endswith((",", ";", "…", "...")) or _GREETING.match(fold(title)):
         return ""
-    if not is_sure and (
-        title.endswith((".", ":", "!"))
-        or title.startswith("- ")
-        or ". " in title[len("Dr. ") :]
-        or (title.split() or [""])[0].islower()
-        or _SENTENCE.match(folded)
-        or len(title.split()) > _MOST_WORDS + len(named) * _MOST_WORDS
-        or (
-            len(title.split()) < _LOOKED_AT // 2
-            and _DATED.fullmatch(title)
-            and _has_day(title)
-        )
-    ):
+    if _is_date(title) or (not is_sure and _is_sentence(title)):
         return ""
     if len(title) > LIMITS["title"]:
         cuts = [each.start() for each in _SUBTITLE.finditer(title, 0, LIMITS["title"])]
@@ -113,5 +104,20 @@ def _title(line: str, *, is_sure: bool = False) -> str:
     return title if _WORD.search(title) and not is_other else ""
 
 
-def _has_day(line: str) -> bool:
-    return bool(re.search(r"\b\d\d?\b", line)) or bool(read_date(line))
+def _is_sentence(line: str) -> bool:
+    """Return whether a line reads like running text, or a piece of it."""
+    words = _SUBTITLE.split(line)[0].split()
+    return (
+        line.endswith((".", ":", "!"))
+        or line.startswith("- ")
+        or len(sentences.split(line)) > 1
+        or not 0 < len(words) <= _MOST_WORDS
+        or words[0].islower()
+        or bool(_SENTENCE.match(fold(line)))
+    )
+
+
+def _is_date(line: str) -> bool:
+    """Return whether a line is a date, perhaps after a place: Graz, 3 May 2021."""
+    place, _, rest = line.partition(", ")
+    return bool(read_date(line) or (" " not in place and rest and read_date(rest)))

@@ -101,18 +101,22 @@ what what, solution, solutions, description, detailed description, summary, abst
   soluzione, descrizione, sintesi, introduzione, attività, solução, descrição, resumo,
   oplossing, aanpak, beschrijving, samenvatting, inleiding, rozwiązanie, opis, řešení,
   popis, løsning, løsningen, lösning, beskrivelse, beskrivning, ratkaisu, kuvaus,
-  lahendus, sprendimas, soluție, megoldás, λύση, περιγραφή
+  lahendus, sprendimas, soluție, megoldás, λύση, περιγραφή, in brief, at a glance,
+  auf einen blick, en bref, in breve, contact, contacts, kontakt, ansprechpartner,
+  contacto, contatti, thank you, thanks, questions, regards, best regards, kind regards,
+  best wishes, viele grüße, mit freundlichen grüßen, vielen dank, cordialement, merci,
+  saludos, un saludo, gracias, cordiali saluti, grazie, met vriendelijke groet
 plan aim, aims, goal, goals, objective, objectives, purpose, expected results,
   expected outcomes, expected impact, next steps, outlook, what next, ziel, ziele,
   projektziel, zielsetzung, erwartete ergebnisse, ausblick, objectif, objectifs,
   résultats attendus, stratégie, prochaines étapes, perspectives, objetivo, objetivos,
   resultados esperados, obiettivo, obiettivi, risultati attesi, doel, doelen,
   doelstelling, verwachte resultaten, cel, cele, cíl, formål, syfte, mål, tavoite
-aside background, context, contact, contacts, references, sources, author, authors,
-  date, from, to, cc, sent, contents, table of contents, keywords, hintergrund, kontakt,
-  ansprechpartner, literatur, datum, von, an, gesendet, inhalt, inhaltsverzeichnis,
-  contexte, sommaire, contexto, antecedentes, contacto, fecha, índice, contesto,
-  contatti, achtergrond, baggrund, bakgrund, tausta
+aside background, context, references, sources, author, authors, info, information,
+  date, from, to, cc, sent, contents, table of contents, keywords, hintergrund,
+  literatur, datum, von, an, gesendet, inhalt, inhaltsverzeichnis, contexte, sommaire,
+  contexto, antecedentes, fecha, índice, contesto, achtergrond, baggrund,
+  bakgrund, tausta
 kind practice, good practice, best practice, case study, success story, factsheet,
   fact sheet, press release, news, report, final report, template, draft, confidential,
   project, project details, project profile, steckbrief, projektsteckbrief, projekt,
@@ -129,6 +133,16 @@ _FILLERS = re.compile(
 _AND = re.compile(r"[&/,(]| (?:and|or|und|et|y|e|ed|en|i|og|och|ja) ", re.IGNORECASE)
 _NUMBER = re.compile(r"^\W*+(?:\d{1,2}|[IVX]{1,4}(?=\.)|[A-Ha-h](?=[.)]))[\d.)]*+\s")
 _NO_LETTERS = re.compile("[^a-z0-9]+")
+# A heading that goes on: "Results of the first year", "What problem does it solve?"
+_LONGER = {
+    "evidence": re.compile(
+        r"(?:results|outcomes|ergebnisse|resultats|resultados|risultati|resultaten)"
+        r" (?:of|from|after|in|de[lrs]?|du|aus|nach|apres|tras|della|dopo|van|na)\b"
+    ),
+    "problem": re.compile(
+        r"(?:what|which|welches|quel|resume du|que|quale|welk) proble+m[ae]?\b"
+    ),
+}
 _LONGEST = 70
 _LONGEST_SECOND_PART = 3
 
@@ -153,9 +167,20 @@ def topic_of(heading: str) -> str:
     return known.get(_key(heading)) or (known.get(_key(first), "") if is_pair else "")
 
 
-def _key(heading: str) -> str:
+def topic_of_subheading(heading: str) -> str:
+    """Return the same for a heading that cannot be the title, which may say more."""
+    words = _words(_NUMBER.sub("", heading)) if len(heading) <= _LONGEST else ""
+    longer = (topic for topic, pattern in _LONGER.items() if pattern.match(words))
+    return topic_of(heading) or next(longer, "")
+
+
+def _words(heading: str) -> str:
     letters = "".join(each if each.isalnum() else " " for each in heading)
-    words = _NO_LETTERS.sub(" ", fold(letters))
+    return _NO_LETTERS.sub(" ", fold(letters)).strip()
+
+
+def _key(heading: str) -> str:
+    words = _words(heading)
     return " ".join(_FILLERS.sub("", words).split() or words.split()[-1:])
 
 
