@@ -21,6 +21,7 @@ from handlers import shortcuts as chosen
 from handlers.asking import Ask, Asking
 from handlers.listeners import Answer
 from handlers.memory import is_on_home
+from handlers.people import slack_names
 from templates import holding as thread
 from templates.actions import (
     answers,
@@ -86,7 +87,13 @@ def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "", then=lambda ask, _: _open(ask))
     on.action(thread.ACTION, then=_open)
-    on.action(*previews.SAVES, previews.CHANGE, previews.DISCARD, then=_judge)
+    on.action(
+        *previews.SAVES,
+        *previews.SAVES_FOR,
+        previews.CHANGE,
+        previews.DISCARD,
+        then=_judge,
+    )
     on.form(newforms.FORM, take=_record, whole=_whole)
     on.shortcut(SAVE_ACTION_SHORTCUT, then=_save_message)
     # Who asks is known only once the group is.
@@ -163,7 +170,9 @@ def _propose(ask: Ask) -> None:
     """Show what a line says; what fits in no title is shown in the form."""
     body = ask.args.body
     # As Slack sent it: a mention is an account only before it is decoded.
-    found = ask.read(recording.understand, typed=str(body.get("text") or ""))
+    typed = str(body.get("text") or "")
+    names = {} if typed.startswith("<@") else slack_names(ask)
+    found = ask.read(recording.understand, typed=typed, names=names)
     source = f"typed:{uuid.uuid5(uuid.NAMESPACE_OID, body['trigger_id']).hex}"
     helpers = len(found.draft.co_owners)
     if 0 < len(found.whole) <= MAX_TITLE and helpers <= MAX_CO_OWNERS:
@@ -221,7 +230,9 @@ def _go_on(ask: Ask) -> dict[str, Any]:
 
 def _collected(ask: Ask, said: drafts.Said, source: str) -> View:
     """Return the form of a message, or the action item that it is already."""
-    found = ask.read(recording.collect, said=said, source=source)
+    found = ask.read(
+        recording.collect, said=said, source=source, names=slack_names(ask)
+    )
     if found.known is not None:
         return previews.known(found.known)
     problem, remark = previews.problem_of(found), previews.remark_of(found)

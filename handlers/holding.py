@@ -2,7 +2,9 @@
 
 from slack_sdk.models.views import View
 
+from bot.domain.permissions import Permission
 from bot.services import holding
+from handlers import notes
 from handlers.asking import Ask, Asking
 from templates import holding as cards
 from templates.messages import Post
@@ -27,7 +29,13 @@ def _start(ask: Ask, name: str) -> None:
 
 
 def _end(ask: Ask, name: str) -> None:
+    """End a meeting; if its thread has replies, show what they would add."""
+    ask.require(Permission.RUN_MEETING)
+    number = ask.read(holding.material, text=name).meeting.number
+    has_replies = notes.read_thread(ask, number)
     ask.tell(cards.ended(ask.save(holding.end, text=name)))
+    if has_replies:
+        notes.receive(ask, "", held=number)
 
 
 def _note(ask: Ask, text: str) -> None:

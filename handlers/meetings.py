@@ -9,6 +9,7 @@ from bot.domain.dates.cells import day_and_time
 from bot.domain.meetings.schedules import Scope, typed_of_meeting, typed_of_rule
 from bot.domain.meetings.views import Changed, Versions, Which
 from bot.domain.references import Kind, label
+from bot.domain.registers.typed import Values
 from bot.services.actions import showing
 from bot.services.callers import today
 from bot.services.meetings import changing, listing, reshaping, scheduling
@@ -38,6 +39,11 @@ def register(on: Asking) -> None:
     _named(on, cards.CANCEL, "cancel", then=_cancel)
     on.form(form.CALL_OFF, take=_take_cancel)
     _named(on, cards.REOPEN, "reopen", then=_reopen)
+    on.word(COMMAND, "link", then=_link)
+    on.action(
+        cards.LINK, then=lambda ask: _link(ask.of(ask.numbers[0]), str(ask.numbers[1]))
+    )
+    on.form(form.LINK, take=_take_link)
     on.action(*notices.CHOICES, then=_decide_on_holiday)
 
 
@@ -122,6 +128,10 @@ def _take_change(ask: Ask) -> Post | View:
             return form.change(_seen(about, done), done, reader=ask.zone)
         return notices.saved(done, reader=ask.zone)
     found = ask.read(changing.check_move, number=about.number, typed=about.typed)
+    known = typed_of_meeting(found.meeting)
+    changed = {k for k, old in known.items() if (about.typed.get(k) or "") != old}
+    if changed == {"join_url"} and about.typed.get("join_url"):
+        return _save_link(ask, about.number, about.typed)
     rule = typed_of_rule(found.series) if found.series else {}
     return form.rule(replace(about, typed={**rule, **about.typed}))
 
@@ -149,6 +159,25 @@ def _take_rule(ask: Ask) -> Post | View:
     if done.is_stale:
         return previews.reshaping(replace(about, seen=done.seen), done)
     return notices.reshaped(done)
+
+
+def _link(ask: Ask, text: str) -> None:
+    """Save a link that follows the command, or ask for one."""
+    name, scheme, rest = text.partition("https://")
+    found = ask.read(changing.editable, text=name.strip())
+    if scheme:
+        ask.tell(_save_link(ask, found.meeting.number, {"join_url": scheme + rest}))
+    else:
+        ask.open(form.link(_about(ask, found), found.meeting))
+
+
+def _take_link(ask: Ask) -> Post:
+    about = form.read(ask.view)
+    return _save_link(ask, about.number, about.typed)
+
+
+def _save_link(ask: Ask, number: int, typed: Values) -> Post:
+    return notices.link_saved(ask.save(changing.set_link, number=number, typed=typed))
 
 
 def _cancel(ask: Ask, text: str) -> None:

@@ -6,18 +6,23 @@ from slack_sdk.models.views import View
 
 from bot import slack_canvases, slack_files
 from bot.domain.encodings import text_of
-from bot.domain.errors import InvalidInputError
-from bot.domain.meetings import MinutesStatus
+from bot.domain.errors import InvalidInputError, NotFoundError
+from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import Record, Version, fits_form, spaced
 from bot.domain.permissions import Permission
+from bot.domain.references import Kind, is_reference, parse
+from bot.sandbox import run
 from bot.services import holding, minutes, outlook
+from bot.services.meetings import changing
 from bot.slack_canvases import Made
+from handlers import notes
 from handlers.asking import Ask, Asking, Then
+from handlers.people import slack_names
 from templates import minutes as cards
 from templates import uploads
 from templates.holding import MINUTES
 from templates.messages import Post
-from templates.minutes import document
+from templates.minutes import document, requests
 
 COMMAND = "/meeting"
 _SAVE_AS = "Please save it as plain text in UTF-8."
@@ -25,8 +30,12 @@ _SAVE_AS = "Please save it as plain text in UTF-8."
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.word(COMMAND, "minutes", then=_show)
-    on.action(MINUTES, then=lambda ask: _show(ask, str(ask.numbers[0])))
+    notes.register(on)
+    on.word(COMMAND, "minutes", then=_typed)
+    on.action(MINUTES, then=_open)
+    on.action(
+        requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, then=_answer_request
+    )
     on.action(cards.EDIT, then=_edit)
     on.action(cards.UPLOAD, then=_upload)
     on.action(cards.CIRCULATE, then=_circulate)
@@ -43,16 +52,75 @@ def register(on: Asking) -> None:
     on.form(cards.FILE_FORM, take=_take_file)
 
 
+def _typed(ask: Ask, text: str) -> None:
+    """Show the minutes of the meeting that is named, or read the notes that follow."""
+    first, rest = (*text.split(maxsplit=1), "", "")[:2]
+    is_named = is_reference(first, Kind.MEETING)
+    if not rest:
+        _show(ask, text)
+        return
+    # As Slack sent it: a mention is an account only before it is decoded.
+    raw = str(ask.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]
+    pasted = (
+        notes.plain_text(raw, slack_names(ask))
+        if "<@" in raw
+        else rest
+        if is_named
+        else text
+    )
+    notes.receive(ask, pasted, held=parse(first, Kind.MEETING) if is_named else None)
+
+
 def _show(ask: Ask, name: str) -> None:
-    record = ask.read(holding.material, text=name)
+    """Show the minutes; whoever writes them is led to the next step instead."""
     known = ask.listeners.rights(ask.args) or ()
+    may_write = Permission.WRITE_MINUTES in known
+    has_form = may_write and bool(ask.args.body.get("trigger_id"))
+    try:
+        record = ask.read(holding.material, text=name)
+    except NotFoundError:
+        if name or not has_form:
+            raise
+        notes.open_form(ask, None)
+        return
+    number = record.meeting.number
+    if may_write and notes.read_thread(ask, number):
+        notes.receive(ask, "", held=number)
+        return
+    if has_form and record.is_blank and record.meeting.status is MeetingStatus.HELD:
+        notes.open_form(ask, record.meeting)
+        return
     card = cards.card(
         record,
         document.text_of(record),
-        may_write=Permission.WRITE_MINUTES in known,
+        sig_id=ask.who.sig.id,
+        may_write=may_write,
         may_approve=Permission.APPROVE_MINUTES in known,
     )
     ask.tell(card)
+
+
+def _open(ask: Ask) -> None:
+    """Show the minutes; a button in a direct message also names its group."""
+    number, *group = ask.numbers
+    _show(ask.of(group[0]) if group else ask, str(number))
+
+
+def _answer_request(ask: Ask) -> None:
+    """Handle the answers other than notes to the request after a meeting."""
+    sig_id, number = ask.numbers
+    ask = ask.of(sig_id)
+    if ask.pressed == requests.WAIVE:
+        post = requests.waived(sig_id, ask.save(minutes.waive, number=number))
+    elif ask.pressed == requests.NOT_HELD:
+        post = requests.not_held(
+            sig_id, ask.save(changing.mark_not_held, number=number)
+        )
+    else:
+        post = requests.was_held(
+            sig_id, ask.save(changing.reopen, text=str(number)).meeting
+        )
+    ask.tell(post, instead=True)
 
 
 def _read(ask: Ask) -> Record:
@@ -115,11 +183,14 @@ def _take_in(ask: Ask, file_id: str) -> None:
     """Fetch the file, which may take longer than a form may wait."""
     file = slack_files.fetch(ask.args.client, file_id)
     reason = ask.text("reason") or f"From {file.name}"
-    came = _write(ask, text_of(file.data, _SAVE_AS), reason)
+    came = _write(ask, run(text_of, file.data, _SAVE_AS), reason)
     ask.tell(came if isinstance(came, Post) else cards.not_taken(came))
 
 
 def _circulate(ask: Ask) -> None:
+    if notes.read_thread(ask, ask.numbers[0]):  # replies that nobody has checked yet
+        notes.receive(ask, "", held=ask.numbers[0])
+        return
     (number, revision), (base, body) = _pressed(ask), _to_edit(ask)
     sent = ask.save(
         minutes.circulate,

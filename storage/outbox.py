@@ -201,6 +201,15 @@ def cancel(session: Session, *keys: str, reason: str) -> bool:
     return update_rows(session, OutboxRow, ended, key=keys, state=MessageState.PENDING)
 
 
+def lock_pending(
+    session: Session, sig_id: int, kind: MessageKind, *, recipient: str
+) -> bool:
+    """Keep a waiting message from being sent before the commit; False: none waits."""
+    pending = {"state": MessageState.PENDING}
+    where = {"sig_id": sig_id, "kind": kind, "recipient": recipient}
+    return update_rows(session, OutboxRow, pending, **where, **pending)
+
+
 def miss_what_waits_too_long(session: Session, now: datetime) -> int:
     """End what became useless while its group had no channel; return how many."""
     ended = {"state": MessageState.MISSED, "reason": "the group had no channel"}

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
+from bot.domain.agendas import has_vote
 from bot.domain.decisions import DecisionKind, Recorded
 from bot.domain.meetings import (
     AgendaState,
@@ -56,8 +57,8 @@ ITEM_STATES = {
 }
 _END = Sure(
     "End the meeting?",
-    "What is unfinished moves to the next meeting, and the skeleton of the minutes is "
-    "posted. Notes can still be added until the minutes are approved.",
+    "What is unfinished moves to the next meeting, and I post what has been "
+    "recorded. Notes can still be added until the minutes are approved.",
     "End it",
     "Not yet",
 )
@@ -80,8 +81,9 @@ def head(record: Record) -> Post:
         text = f"*{name_of(meeting)}* is over. Its notes are in this thread."
         return paragraph(text, *_after(meeting))
     text = (
-        f"*{name_of(meeting)}* has begun. Notes, decisions and actions go into "
-        "this thread; the minutes are made of them."
+        f"*{name_of(meeting)}* has begun. Reply in this thread to take notes, for "
+        "example “Action: Anna to send the slides by Friday”, or use the buttons. "
+        "Both go into the minutes."
     )
     return Post.of(
         text,
@@ -114,7 +116,7 @@ def noted_in_thread(noted: Noted) -> Post:
 def skeleton(record: Record) -> Post:
     """Say what is known at the end of a meeting; the minutes are made of it."""
     meeting = record.meeting
-    text = f"*{name_of(meeting)}* is over. This is the skeleton of its minutes."
+    text = f"*{name_of(meeting)}* is over. This is what has been recorded so far."
     notes = [f"• {mrkdwn(cut(each.text, _SHORT))}" for each in record.notes]
     parts = {
         "Agenda": [*_agenda(meeting)],
@@ -123,29 +125,28 @@ def skeleton(record: Record) -> Post:
         "Done since the last meeting": [*map(_done, record.read_out)],
         "Notes": some(notes, _NOTES, "_and {} more in the minutes_"),
     }
-    lines = [text, "", *_present(record.present), ""]
+    quorum = [quorum_line(record.present)] if has_vote(meeting) else []
+    lines = [text, "", *_present(record.present), *quorum, ""]
     for heading, found in parts.items():
         lines += [f"*{heading}*", *found, ""] if found else []
-    if missing := [
-        e.lower() for e in ("Decisions", "Actions", "Notes") if not parts[e]
-    ]:
-        lines.append(f"_None recorded: {', '.join(missing)}._")
+    if not any(parts[each] for each in ("Decisions", "Actions", "Notes")):
+        lines.append("_Nothing so far. The minutes will follow._")
     return Post(text=text, blocks=blocks_of(packed(lines)[:40], _after(meeting)))
 
 
 def started(meeting: Meeting) -> Post:
     """Tell whoever started a meeting what to do now."""
     return paragraph(
-        f"{meeting.ref} has begun. Its thread is in the channel; `/meeting note`, "
-        "`/decision` and `/action` work there too."
+        f"{meeting.ref} has begun, and I've opened a thread for it in the channel. "
+        "Replies there go into the minutes."
     )
 
 
 def ended(meeting: Meeting) -> Post:
     """Tell whoever ended a meeting what comes next."""
     text = (
-        f"{meeting.ref} is over, and the skeleton of its minutes is in the thread. "
-        "Look through the minutes, then circulate them."
+        f"{meeting.ref} is over, and I've posted what was recorded. You can "
+        "add your own notes, or circulate the minutes as they are."
     )
     return paragraph(text, *_after(meeting))
 
@@ -250,7 +251,7 @@ def _action(done: Done) -> str:
     action = done.action
     owner = mrkdwn(done.owner) if done.owner else ":warning: needs an owner"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"*{action.ref}* {mrkdwn(cut(action.title, _LINE))} ({owner}{due})"
+    return f"*{done.ref}* {mrkdwn(cut(action.title, _LINE))} ({owner}{due})"
 
 
 def _done(done: Done) -> str:
@@ -260,7 +261,7 @@ def _done(done: Done) -> str:
     if action.done_on:
         facts.append(f"done on {long_date(action.done_on)}")
     said = f" ({', '.join(facts)})" if facts else ""
-    return f"*{action.ref}* {mrkdwn(cut(action.title, _LINE))}{said}"
+    return f"*{done.ref}* {mrkdwn(cut(action.title, _LINE))}{said}"
 
 
 def _present(present: Present) -> Iterator[str]:
@@ -271,7 +272,6 @@ def _present(present: Present) -> Iterator[str]:
             yield f"{title}: {mrkdwn(', '.join(names))}"
     if present.externals:
         yield f"Invited externals: {present.externals}"
-    yield quorum_line(present)
 
 
 def _agenda(meeting: Meeting) -> Iterator[str]:

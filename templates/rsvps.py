@@ -38,23 +38,23 @@ def buttons(meeting: Meeting) -> ActionsBlock:
 
 
 def counts(forecast: Forecast) -> str:
-    """Return how many clusters come, in a line of mrkdwn for the channel."""
-    if not forecast.seats:
-        return "The group has no clusters yet, so there is no quorum to reach."
+    """Return how many clusters are attending, as a line of mrkdwn."""
+    if forecast.seats == len(forecast.silent):
+        return "No replies yet."
     said = f"*Going: {len(forecast.coming)} of {count(forecast.seats, 'cluster')}*"
-    if forecast.maybe:
-        said += f", {len(forecast.maybe)} maybe"
-    return f"{said}. {_quorum(forecast)}"
+    return f"{said}, {len(forecast.maybe)} maybe." if forecast.maybe else f"{said}."
 
 
-def _quorum(forecast: Forecast) -> str:
+def quorum(forecast: Forecast) -> str:
+    """Tell a chair whether enough clusters are attending for a planned vote."""
+    needs = f"The vote on the agenda needs a quorum of {forecast.needed}"
     if forecast.is_met:
-        return f"Enough for the quorum of {forecast.needed}."
+        return f"{needs}: enough clusters are attending."
     if forecast.is_possible:
-        return f"The quorum is {forecast.needed}: {forecast.missing} more needed."
+        return f"{needs}: {forecast.missing} more needed."
     return (
-        f"The quorum is {forecast.needed}, and too many have said no to reach it. The "
-        "chair can move the meeting, or go on without decisions."
+        f"{needs}, and too many clusters have declined. You can move the meeting, or "
+        "hold the vote in writing."
     )
 
 
@@ -144,6 +144,8 @@ def _shown(said: str, replies: Replies) -> Post:
     parts = [f"*{meeting.ref} {mrkdwn(meeting.title)}*", said]
     if replies.is_open or replies.guests:
         parts.append(counts(replies.forecast))
+    if replies.is_open and replies.shows_quorum and replies.forecast.seats:
+        parts.append(quorum(replies.forecast))
     if replies.names:
         parts += _expected(replies.forecast, replies.names)
     if replies.others:

@@ -35,7 +35,10 @@ CARRIED: Mapping[str, Mapping[str, str]] = {
     "contributor_credit": _LOCKED,
     "decision": _LOCKED | _SOURCE | _EXTRA,
     "edition": _PLAIN,
-    "meeting": _LOCKED | _EXTRA | {"thread_channel_id": _THREAD, "thread_ts": _THREAD},
+    "meeting": _LOCKED
+    | _EXTRA
+    | {"thread_channel_id": _THREAD, "thread_ts": _THREAD}
+    | {"minutes_waived": "only stops reminders in Slack"},
     "meeting_note": _LOCKED | _SOURCE,
     "meeting_series": _LOCKED | _SOURCE,
     "membership": _LOCKED
@@ -121,6 +124,7 @@ LEFT_OUT: Mapping[str, str] = {
     "home_tab": "what App Home shows somebody; it is read anew",
     "inbound": "what Slack may send again to this server",
     "installation": "tokens of this server",
+    "job": "work that this server has not finished yet",
     "pulse": "when this server last worked",
     "introduction": "who answered what to an introduction is told to nobody",
     "unsent_form": "what somebody typed and did not send; only they see it",

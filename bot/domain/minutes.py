@@ -2,11 +2,12 @@
 
 import operator
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import astuple, dataclass
 from datetime import date, datetime
 
-from bot.domain.actions import ActionItem
+from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.decisions import Recorded
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
@@ -103,10 +104,16 @@ class Approval:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Done:
-    """An action as the minutes name it; ``owner`` is a title or a cluster's name."""
+    """An action as the minutes name it; ``last`` is its last copy, if it is for all."""
 
     action: ActionItem
     owner: str = ""
+    last: ActionItem | None = None
+
+    @property
+    def ref(self) -> str:
+        """Its number, or the range of numbers of its copies."""
+        return f"{self.action.ref} to {self.last.ref}" if self.last else self.action.ref
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -150,6 +157,12 @@ class Record:
         return self.versions[-1] if self.versions else None
 
     @property
+    def is_blank(self) -> bool:
+        """Whether there are no minutes, and nothing to make them of."""
+        is_written = self.meeting.minutes_status is not MinutesStatus.NONE
+        return not (is_written or self.notes or self.decisions or self.actions)
+
+    @property
     def revision(self) -> int:
         """Which version that is; 0 while there is none."""
         return self.newest.revision if self.newest else 0
@@ -160,7 +173,7 @@ class Record:
         return TakesIn(
             note=max((each.id for each in self.notes), default=0),
             decision=max((each.decision.id for each in self.decisions), default=0),
-            action=max((each.action.id for each in self.actions), default=0),
+            action=max(((e.last or e.action).id for e in self.actions), default=0),
         )
 
     @property
@@ -180,6 +193,33 @@ class Answered:
 
     answer: Answer
     is_new: bool
+
+
+def listed(
+    actions: Iterable[ActionItem],
+    *,
+    names: Mapping[str, str],
+    clusters: Collection[str],
+) -> tuple[Done, ...]:
+    """Return actions as the minutes list them: one line for one that all clusters have.
+
+    ``names`` are those of owners and ``clusters`` the active ones, both by key.
+    """
+    groups: dict[object, list[ActionItem]] = defaultdict(list)
+    for each in actions:
+        if each.status is not ActionStatus.CANCELLED:
+            is_shared = each.owner in clusters and not each.co_owners
+            groups[(each.title, each.meeting) if is_shared else each.number].append(
+                each
+            )
+    lines = []
+    for first, *rest in groups.values():
+        keys = [first.owner, *first.co_owners, *(each.owner for each in rest)]
+        owner = " and ".join(dict.fromkeys(names.get(key, "") for key in keys if key))
+        if rest and set(keys) == set(clusters):
+            owner = f"all {len(clusters)} clusters"
+        lines.append(Done(action=first, owner=owner, last=rest[-1] if rest else None))
+    return tuple(lines)
 
 
 def tidy_note(text: str) -> str:
@@ -269,7 +309,9 @@ def require_started(meeting: Meeting) -> None:
         raise InvalidTransitionError(f"{meeting.ref} was cancelled: no minutes.")
     if meeting.status not in BEGUN:
         raise InvalidTransitionError(
-            f"{meeting.ref} has not begun. Start it with /meeting start {meeting.ref}."
+            f"{meeting.ref} hasn't taken place yet: it's on "
+            f"{meeting.starts_local:%-d %B %Y}. If it was held earlier, send me the "
+            "notes and set the date in the preview."
         )
 
 

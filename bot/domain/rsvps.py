@@ -46,6 +46,7 @@ class Replies:
     others: int = 0
     is_open: bool = False
     may_see_people: bool = False
+    shows_quorum: bool = False
 
 
 def is_open(meeting: Meeting, *, now: datetime) -> bool:

@@ -20,6 +20,7 @@ from bot.services import calendars as enclosing
 from bot.services.actions import common as action_common
 from bot.services.actions import digests, nudging, showing, working
 from bot.services.meetings import listing, reminding, telling
+from bot.services.notes import drafts
 from bot.services.work import Told
 from storage.database import Database
 from templates import agendas as agenda_views
@@ -33,6 +34,8 @@ from templates.actions import newforms as action_views
 from templates.actions import reminders as action_reminders
 from templates.meetings import notices as meeting_notices
 from templates.messages import Post
+from templates.minutes import notes as notes_views
+from templates.minutes import requests
 
 
 def _again(db: Database, message: Message) -> Post | None:
@@ -86,7 +89,10 @@ RENDER: Mapping[MessageKind, Render] = {
     ),
     MessageKind.MEETING_REMINDER: _reminder,
     MessageKind.MINUTES_MISSING: renderer(
-        reminding.missing_minutes_for_message, meeting_notices.missing_minutes
+        reminding.missing_minutes_for_message, requests.request
+    ),
+    MessageKind.MEETING_LINK_MISSING: renderer(
+        reminding.missing_link_for_message, meeting_notices.missing_link
     ),
     MessageKind.MEETING_FILE_NOTE: renderer(enclosing.note_for_message, calendars.note),
     MessageKind.MEETING_ANSWERS: _again,
@@ -119,6 +125,12 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.ACTION_RECORDED: renderer(actions.for_message, action_views.in_thread),
     MessageKind.ACTION_REFRESH: renderer(actions.for_message, action_views.in_thread),
     MessageKind.ACTION_CHANGED: renderer(working.for_notice, action_answers.notice),
+    MessageKind.ACTIONS_ASSIGNED: renderer(
+        nudging.assigned_for_message, action_reminders.assigned
+    ),
+    MessageKind.NOTES_FORWARDED: renderer(
+        drafts.forwarded_for_message, notes_views.forwarded
+    ),
     MessageKind.ACTIONS_CARRIED: renderer(
         showing.for_message, action_reminders.carried
     ),

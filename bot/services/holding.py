@@ -2,10 +2,11 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from datetime import timedelta
+from datetime import datetime, timedelta
 
 from bot.domain import minutes as rules
 from bot.domain.actions import ActionItem
+from bot.domain.clock import Clock
 from bot.domain.errors import InvalidTransitionError, NotAllowedError, NotFoundError
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.minutes import Done, Note, Noted, Present, Record
@@ -13,6 +14,8 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, parse
 from bot.domain.registers import Edited
+from bot.domain.sigs import Sig
+from bot.services import owners
 from bot.services.agendas import carrying
 from bot.services.meetings import asked, count_of, invited, numbered, reminding, told
 from bot.services.work import Asked, Work, earlier, reads, saves, tells
@@ -20,6 +23,8 @@ from storage import actions as action_rows
 from storage import decisions as decision_rows
 from storage import meetings, outbox
 from storage import minutes as minutes_rows
+from storage.database import Database, alone
+from storage.meetings import series as series_rows
 from storage.successions.loading import lineage
 
 # A meeting that nobody ended does not keep the next one from beginning, and one of
@@ -31,6 +36,8 @@ _HALF_A_DAY = timedelta(hours=12)
 def start(work: Asked, *, text: str = "") -> Meeting:
     """Begin a meeting; the channel gets the message under which it is held."""
     meeting = asked(work, text)
+    if meeting.is_assumed_held and work.now < meeting.ends_at + _HALF_A_DAY:
+        meeting = carrying.reopened(work, meeting)  # it starts late
     _require_startable(work, meeting)
     begun = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
     begun = meetings.change(work.session, work.sig.id, begun)
@@ -42,26 +49,58 @@ def start(work: Asked, *, text: str = "") -> Meeting:
 
 @saves(Permission.RUN_MEETING)
 def end(work: Asked, *, text: str = "") -> Meeting:
-    """End a meeting: what is unfinished moves on, the skeleton of minutes is posted."""
-    meeting = _running_or_latest(work, text)
-    rules.require_started(meeting)
-    if meeting.status is MeetingStatus.HELD:
+    """End a meeting: unfinished agenda items move on, and a summary is posted."""
+    meeting = numbered(work, _running_or_latest(work, text).number)
+    rules.require_started(meeting.at(work.now))
+    if meeting.status is MeetingStatus.HELD and not meeting.is_assumed_held:
         raise InvalidTransitionError(
             f"{meeting.ref} has ended already. See /meeting minutes {meeting.ref}."
         )
-    over = replace(meeting, status=MeetingStatus.HELD, ended_at=work.now)
+    over = close(work, meeting, ended_at=work.now)
+    key, thread = f"meeting:{over.id}:ended", thread_of(work, over.id)
+    work.say(MessageKind.MEETING_ENDED, over.id, key=key, thread_key=thread)
+    carrying.carry_over(work, over)
+    return over
+
+
+def close(work: Work, meeting: Meeting, *, ended_at: datetime) -> Meeting:
+    """Store that a meeting was held, and note which actions it left open."""
+    over = replace(meeting, status=MeetingStatus.HELD, ended_at=ended_at)
     head = outbox.by_key(work.session, head_key(meeting.id))
     if head and head.ts and not meeting.thread_ts:
         over = replace(over, thread_channel_id=head.channel_id, thread_ts=head.ts)
     over = meetings.change(work.session, work.sig.id, over)
     work.log("ended", "meeting", over.id)
-    key, thread = f"meeting:{over.id}", head.key if head else None
-    work.say(MessageKind.MEETING_ENDED, over.id, key=f"{key}:ended", thread_key=thread)
-    work.say(MessageKind.MEETING_CLOSED, over.id, key=f"{key}:closed")
-    carrying.carry_over(work, over)
+    if head:
+        work.say(MessageKind.MEETING_CLOSED, over.id, key=f"meeting:{over.id}:closed")
     carrying.close(work, meeting)
+    carrying.pick_up(work)
     reminding.replan(work)
     return over
+
+
+def close_past(db: Database, clock: Clock, sig: Sig) -> None:
+    """Mark the group's meetings as held once their time has passed."""
+    with db.read() as session:
+        if not _past(Work(session=session, sig=sig, now=clock())):
+            return
+    with db.begin() as session:
+        alone(session)
+        work = Work(session=session, sig=sig, now=clock())
+        for meeting in _past(work):
+            close(work, meeting, ended_at=meeting.ends_at)
+
+
+def _past(work: Work) -> list[Meeting]:
+    """Return the meetings to close; one that somebody started may overrun."""
+    numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
+    found = (meetings.find(work.session, work.sig.id, each) for each in numbers)
+    return [
+        each
+        for each in filter(None, found)
+        if each.took_place(work.now)
+        or max(each.ends_at, each.began_at or each.ends_at) + _HALF_A_DAY <= work.now
+    ]
 
 
 def head_key(meeting_id: int) -> str:
@@ -112,7 +151,7 @@ def note(
     ``number`` is the meeting whose form was filled in, else the one that runs. After
     the end of a meeting notes go in until its minutes are approved.
     """
-    meeting = _require_open_meeting(work) if number is None else numbered(work, number)
+    meeting = _require_open_meeting(work) if number is None else current(work, number)
     rules.require_open(meeting)
     new = Note(
         meeting_id=meeting.id,
@@ -183,6 +222,11 @@ def material(work: Asked, *, text: str = "") -> Record:
     return record_of(work, meeting)
 
 
+def current(work: Asked, number: int) -> Meeting:
+    """Return a meeting with the status it has by the clock; for reading only."""
+    return numbered(work, number).at(work.now)
+
+
 def open_meeting(work: Asked) -> Meeting | None:
     """Return the meeting that new notes and decisions go to; None: there is none.
 
@@ -198,9 +242,13 @@ def record_of(work: Work, meeting: Meeting) -> Record:
     who = work.directory()
     known = action_rows.all_actions(session, sig.id, who=who)
 
+    names = owners.printed_names(work) if known else {}
+
     def named(actions: Iterable[ActionItem]) -> tuple[Done, ...]:
-        return tuple(
-            Done(action=e, owner=who.names.get(e.owner or "", "")) for e in actions
+        return rules.listed(
+            actions,
+            names=names,
+            clusters=[e.key for e in work.active_clusters()] if known else (),
         )
 
     return Record(
@@ -220,17 +268,18 @@ def record_of(work: Work, meeting: Meeting) -> Record:
 def _running_or_latest(work: Asked, text: str) -> Meeting:
     """Return the meeting with this name; without one that which runs or was last."""
     if text.strip():
-        return numbered(work, parse(text, Kind.MEETING))
+        return current(work, parse(text, Kind.MEETING))
     found = _latest(work)
     if found is None:
         raise NotFoundError(
-            "No meeting has begun yet. The chair starts one with /meeting start."
+            "No meeting has taken place yet. /meeting list shows the upcoming ones."
         )
     return found
 
 
 def _latest(work: Asked) -> Meeting | None:
-    begun = [each for each in invited(work) if each.status in rules.BEGUN]
+    known = (each.at(work.now) for each in invited(work))
+    begun = [each for each in known if each.status in rules.BEGUN]
     running = [each for each in begun if each.status is MeetingStatus.IN_PROGRESS]
     return max(running or begun, key=lambda e: (e.starts_at, e.number), default=None)
 
@@ -239,8 +288,8 @@ def _require_open_meeting(work: Asked) -> Meeting:
     found = open_meeting(work)
     if found is None:
         raise InvalidTransitionError(
-            "No meeting runs now, and the minutes of the last one are approved. "
-            "The chair starts the next one with /meeting start."
+            "There is no meeting to add this to: none is in progress, and no "
+            "minutes are open. /meeting agenda proposes it for the next one."
         )
     return found
 
@@ -248,8 +297,7 @@ def _require_open_meeting(work: Asked) -> Meeting:
 def _require_startable(work: Work, meeting: Meeting) -> None:
     ref = meeting.ref
     said = {
-        MeetingStatus.IN_PROGRESS: "is running already. Everything goes into its "
-        "thread; /meeting end ends it.",
+        MeetingStatus.IN_PROGRESS: "is running already. /meeting end ends it.",
         MeetingStatus.HELD: f"is over. See /meeting minutes {ref}.",
         MeetingStatus.CANCELLED: "was cancelled. If it takes place after all, type "
         f"/meeting reopen {ref} first.",
@@ -271,7 +319,7 @@ def _require_startable(work: Work, meeting: Meeting) -> None:
 
 def _changeable(work: Asked, note_id: int) -> Noted:
     found = minutes_rows.get(work.session, work.sig.id, note_id)
-    meeting = numbered(work, found.meeting)
+    meeting = current(work, found.meeting)
     rules.require_open(meeting)
     is_own = found.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):

@@ -16,7 +16,7 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers import Edited
 from bot.domain.text import digest, normalise_line
-from bot.services.holding import record_of
+from bot.services.holding import current, record_of
 from bot.services.meetings import numbered, reminding, told
 from bot.services.work import Asked, Work, earlier, reads, saves, tells
 from storage import meetings as meeting_rows
@@ -30,7 +30,7 @@ _CORRECTION_USEFUL = timedelta(days=14)
 @reads(Permission.WRITE_MINUTES)
 def to_edit(work: Asked, *, number: int) -> Record:
     """Return what is known of a meeting whose minutes can be written."""
-    meeting = numbered(work, number)
+    meeting = current(work, number)
     rules.require_open(meeting)
     return record_of(work, meeting)
 
@@ -112,6 +112,37 @@ def circulate(
     return _moved_on(work, number)
 
 
+def publish(
+    work: Asked, record: Record, body: str, *, reason: str, is_posted: bool
+) -> bool:
+    """Store a text as the newest version; return whether the channel gets it now."""
+    meeting, newest, tidied = record.meeting, record.newest, rules.tidy_body(body)
+    if newest is None or newest.body != tidied:
+        reason = normalise_line(reason)[: rules.MAX_REASON]
+        newest = _write(work, meeting, tidied, takes_in=record.takes_in, reason=reason)
+    key = _circulated_key(meeting.id, newest.revision)
+    is_new = is_posted and outbox.by_key(work.session, key) is None
+    if is_new:
+        rows.set_status(work.session, meeting.id, rules.circulated(meeting))
+        work.say(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+        reminding.replan(work, {meeting.number})
+    _changed(work, meeting, "circulated" if is_new else "wrote minutes")
+    return is_new
+
+
+@saves(Permission.WRITE_MINUTES)
+def waive(work: Asked, *, number: int) -> Meeting:
+    """Stop asking for the minutes of a meeting; notes can still be added."""
+    rules.require_started(_locked(work, number))
+    meeting = numbered(work, number)
+    if not meeting.minutes_waived:
+        waived = replace(meeting, minutes_waived=True)
+        meeting = meeting_rows.change(work.session, work.sig.id, waived)
+        work.log("waived minutes", "meeting", meeting.id)
+        reminding.replan(work, {number})
+    return meeting
+
+
 @saves(Permission.APPROVE_MINUTES)
 def approve(work: Asked, *, number: int, revision: int) -> Record:
     """Approve the text that the caller saw; twice is once.
@@ -126,7 +157,8 @@ def approve(work: Asked, *, number: int, revision: int) -> Record:
     running = [
         each.id
         for each in meeting_rows.all_meetings(work.session, work.sig.id)
-        if each.status is MeetingStatus.IN_PROGRESS and each.id != meeting.id
+        if each.at(work.now).status is MeetingStatus.IN_PROGRESS
+        and each.id != meeting.id
     ]
     rows.set_status(work.session, meeting.id, status)
     rows.approve(
@@ -164,7 +196,7 @@ def propose(work: Asked, *, number: int, nonce: str, text: str) -> Answered:
 def settle(work: Asked, *, answer_id: int) -> Answered:
     """Note that a correction was dealt with; twice is once."""
     answer = rows.answer(work.session, work.sig.id, answer_id)
-    meeting = numbered(work, answer.meeting)
+    meeting = current(work, answer.meeting)
     is_new = rows.settle(work.session, answer_id)
     if is_new:
         _changed(work, meeting, "settled")
@@ -194,7 +226,7 @@ def correction_for_message(work: Work, message: Message) -> Answer | None:
 def _locked(work: Asked, number: int) -> Meeting:
     """Return a meeting whose minutes nobody else writes until the commit."""
     rows.lock(work.session, work.sig.id, number)
-    return numbered(work, number)
+    return current(work, number)
 
 
 def _newest(work: Work, meeting: Meeting) -> Version | None:
@@ -223,12 +255,12 @@ def _write(
 def _moved_on(work: Asked, number: int) -> Record:
     """Return the record after the minutes got further; nobody waits for them now."""
     reminding.replan(work, {number})
-    return record_of(work, numbered(work, number))
+    return record_of(work, current(work, number))
 
 
 def _readable(work: Asked, number: int) -> tuple[Meeting, int]:
     """Return a meeting and its newest version; imported ones may have no text."""
-    meeting = numbered(work, number)
+    meeting = current(work, number)
     rules.require_open(meeting)
     newest = _newest(work, meeting)
     if newest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:

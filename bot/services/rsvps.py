@@ -3,6 +3,7 @@
 from datetime import timedelta
 
 from bot.domain import rsvps as rules
+from bot.domain.agendas import has_vote
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
@@ -19,6 +20,7 @@ from storage.rsvps import Reply
 SHOWN_IN = (
     MessageKind.MEETING_ANNOUNCED,
     MessageKind.MEETING_MOVED,
+    MessageKind.MEETING_CHANGED,
     MessageKind.MEETING_REOPENED,
     MessageKind.MEETING_REMINDER,
 )
@@ -162,4 +164,5 @@ def _replies(work: Asked, meeting: Meeting) -> Replies:
         others=sum(each.answer in {Rsvp.YES, Rsvp.REPRESENTED} for each in others),
         is_open=rules.is_open(meeting, now=work.now),
         may_see_people=may_see,
+        shows_quorum=has_vote(meeting) and work.may(Permission.SCHEDULE_MEETINGS),
     )

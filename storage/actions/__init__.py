@@ -255,6 +255,11 @@ def carry(
             )
 
 
+def uncarry(session: Session, meeting_id: int, **where: Any) -> None:
+    """Forget what a meeting left open or read out."""
+    delete_rows(session, ActionCarryRow, meeting_id=meeting_id, **where)
+
+
 def carry_rows(session: Session, meeting_id: int) -> frozenset[int]:
     """Return the ids of what a meeting left open."""
     where = {"meeting_id": meeting_id, "read_out": False}

@@ -114,7 +114,8 @@ def save(
     changed = list(changed)
     who, practices = directory(session, sig_id), practice_ids(session, sig_id)
     networks = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
-    here = {"series_id", "thread_channel_id", "thread_ts"}  # no file knows them
+    # No file knows them.
+    here = {"series_id", "thread_channel_id", "thread_ts", "minutes_waived"}
     said = [values_of(each, MeetingRow, leave=here) for each in changed]
     rows = write_numbered(session, MeetingRow, sig_id, said)
     held: list[tuple[Decision, int | None, int]] = []

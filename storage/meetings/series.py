@@ -11,7 +11,7 @@ from bot.domain.meetings.recurrence import Series
 from bot.domain.meetings.reminders import ASKED_FOR, LADDER, Occasion
 from bot.domain.outbox import MessageKind
 from storage import clusters
-from storage.conditions import After
+from storage.conditions import After, Before
 from storage.mapping import record_of, values_of
 from storage.queries import Query, Records, column, columns, pairs
 from storage.statements import advance, insert_record, update_rows
@@ -80,7 +80,19 @@ def coming(
     return tuple(columns(session, MeetingRow.number, *when, **where))
 
 
-KINDS = (MessageKind.MEETING_REMINDER, MessageKind.MINUTES_MISSING)
+def unfinished(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
+    """Return the numbers of meetings that have started and are not closed, in order."""
+    status = sorted({*COMING, MeetingStatus.IN_PROGRESS})
+    where = {"sig_id": sig_id, "status": status, "starts_at": Before(now)}
+    found = columns(session, MeetingRow.starts_at, MeetingRow.number, **where)
+    return tuple(number for _, number in sorted(map(tuple, found)))
+
+
+KINDS = (
+    MessageKind.MEETING_REMINDER,
+    MessageKind.MINUTES_MISSING,
+    MessageKind.MEETING_LINK_MISSING,
+)
 # Longer than any meeting takes.
 _LONG = timedelta(days=2)
 _MEETINGS = Query(

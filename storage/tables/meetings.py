@@ -69,6 +69,7 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     guests: Said[list[str]] = json_field(default=())
     thread_channel_id: Made[str | None] = None
     thread_ts: Made[str | None] = None
+    minutes_waived: bool = False
     extra: Said[Json | None] = json_field()
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.actions import NUMBERED, Shown
+from bot.domain.actions import ALL_CLUSTERS, NUMBERED, Shown
 from bot.domain.actions.states import MAX_WORDS, Story
 from bot.domain.clusters import Cluster
 from templates import forms
@@ -134,10 +134,16 @@ def assign(shown: Shown, clusters: Sequence[Cluster]) -> View:
 
 
 def or_cluster(
-    clusters: Sequence[Cluster], chosen: str | None, *, hint: str | None = None
+    clusters: Sequence[Cluster],
+    chosen: str | None,
+    *,
+    hint: str | None = None,
+    offers_all: bool = False,
 ) -> list[InputBlock]:
     """Return the menu of the clusters that can own it, where there are some."""
     names = {each.key: each.name for each in clusters}
+    if names and offers_all:
+        names = {ALL_CLUSTERS: "All clusters"} | names
     known = chosen if chosen in names else None
     menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
     return [menu(names, known)] if names else []

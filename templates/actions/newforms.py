@@ -87,7 +87,7 @@ def _inputs(offered: Form) -> list[InputBlock]:
             "title", "What is to be done", title, limit=MAX_TITLE, required=True
         ),
         forms.person("owner", "Who does it", draft.owner or None, hint=hint),
-        *or_cluster(offered.clusters, draft.cluster),
+        *or_cluster(offered.clusters, draft.cluster, offers_all=True),
         forms.field("co_owners", "Who helps", helpers),
         forms.day("due_on", "Until when", draft.due_on),
         *_meeting(offered.meetings, draft),
@@ -139,7 +139,7 @@ def in_thread(shown: Shown) -> Post:
     """Show a new action where everybody sees it."""
     text = f":pushpin: {_said(shown)}"
     names = [words.SHOW]
-    if shown.action.is_open:
+    if shown.action.is_open and not shown.copies:
         names = [words.DONE, words.SNOOZE, *names]
         names += [] if shown.owner else [words.TAKE]
     return paragraph(text, *(words.button(each, shown) for each in names))
@@ -177,7 +177,7 @@ def _said(shown: Shown) -> str:
     helped = words.helpers(shown)
     helping = f" Helped by {helped}." if helped else ""
     due = f" Due {day(action.due_on)}." if action.due_on else ""
-    is_new = action.status is ActionStatus.OPEN
+    is_new = action.status is ActionStatus.OPEN or shown.copies
     state = "" if is_new else f" It is {words.state(action)}."
     title = mrkdwn(cut(action.title, _SHORT))
-    return f"*{action.ref}* {title}\n{owned}{helping}{due}{state}"
+    return f"*{words.ref(shown)}* {title}\n{owned}{helping}{due}{state}"

@@ -9,9 +9,18 @@ from typing import Any
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.actions.drafts import Collected, Concern, Draft, Proposal, Said
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions.drafts import (
+    Collected,
+    Concern,
+    Draft,
+    Proposal,
+    Said,
+    account_of,
+)
 from bot.domain.actions.states import Story
 from bot.domain.dates import Ambiguous, Past, Understood, in_words
+from bot.domain.owners import OwnerMatch
 from bot.domain.sigs import Sig
 from templates import forms
 from templates.actions import cards
@@ -25,6 +34,8 @@ from templates.text import cut, mrkdwn, size
 
 # One for each button that saves: Slack wants them to differ within a block.
 SAVES = ("action_save", "action_save_second", "action_save_third")
+# One for each person or cluster that an ambiguous name may mean.
+SAVES_FOR = tuple(f"action_save_for_{each}" for each in range(5))
 CHANGE = "action_save_changed"
 DISCARD = "action_save_not"
 _BUTTON = 75
@@ -120,7 +131,10 @@ def question(kept: Kept) -> str:
 
 def _who(proposal: Proposal) -> str:
     draft = proposal.draft
-    owner = f"<@{draft.owner}>" if draft.owner else mrkdwn(proposal.cluster)
+    if proposal.ambiguous:
+        return f"Who do you mean by “{mrkdwn(proposal.ambiguous.written)}”?"
+    cluster = "every cluster" if draft.cluster == ALL_CLUSTERS else proposal.cluster
+    owner = f"<@{draft.owner}>" if draft.owner else mrkdwn(cluster)
     helpers = ", ".join(f"<@{each}>" for each in draft.co_owners if each)
     helped = f", helped by {helpers}" if helpers else ""
     return f"{owner}{helped}" if owner else "nobody yet"
@@ -140,7 +154,7 @@ def _warnings(proposal: Proposal) -> Iterator[str]:
             f"I know nobody called @{mrkdwn(proposal.unknown)}. Choose the person from "
             "the list that Slack offers while you type, or press “Change…”."
         )
-    if not draft.owner and not draft.cluster:
+    if not (draft.owner or draft.cluster or proposal.ambiguous):
         yield "It needs an owner: press “Change…”, or save it and say so later."
     for account, concern in proposal.concerns.items():
         yield _CONCERNS[concern].format(account)
@@ -166,8 +180,25 @@ def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
         button(text, name, draft)
         for name, (text, draft) in zip(SAVES, _choices(proposal), strict=False)
     ]
+    if proposal.ambiguous:
+        saves = [
+            button(f"Save for {label}", name, draft)
+            for name, (label, draft) in zip(
+                SAVES_FOR, _owners(changed, proposal.ambiguous), strict=False
+            )
+        ]
     change = button("Change…", CHANGE, changed, words=said)
     return row(*saves, change, button("Discard", DISCARD, whole))
+
+
+def _owners(draft: Draft, match: OwnerMatch) -> Iterator[tuple[str, Draft]]:
+    """Yield the draft for each owner that a name may mean, with their name."""
+    for each in match.candidates:
+        cluster = each.cluster.key if each.cluster else None
+        place = f" ({each.cluster.name})" if each.person and each.cluster else ""
+        account = account_of(each)
+        given = replace(draft, owner=account, cluster=None if account else cluster)
+        yield f"{each.name}{place}", given
 
 
 def _choices(proposal: Proposal) -> Iterator[tuple[str, Draft]]:

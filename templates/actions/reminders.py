@@ -6,7 +6,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.listing import OpenWork, Raised
-from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Nudge, Setting
+from bot.domain.actions.reminders import SHOWN_OTHERS, Assigned, Digest, Nudge, Setting
 from bot.domain.meetings import Meeting
 from bot.domain.sigs import Sig
 from templates import calls as call_cards
@@ -65,6 +65,21 @@ def reminder(found: Nudge) -> Post:
         head = f"{said} ({group})"
         line = words.line(found.shown, found.today, with_owner=False)
     return Post.of(f"{head}\n{line}", words.buttons(found.shown))
+
+
+def assigned(found: Assigned) -> Post:
+    """Tell somebody about their new actions, each with its buttons."""
+    group, total = mrkdwn(cut(found.sig.name, _NAME)), len(found.actions)
+    meetings = {each.action.meeting for each in found.actions}
+    source = f" from M-{meetings.pop()}" if len(meetings) == 1 and all(meetings) else ""
+    new = "a new action" if total == 1 else f"{total} new actions"
+    head = f":pushpin: *You have {new}{source} in {group}*"
+    rows = [
+        (words.line(e, found.today), words.buttons(e)) for e in found.actions[:_MOST]
+    ]
+    more = f"… and {total - _MOST} more on my Home tab." if total > _MOST else ""
+    titles = (_title(each.action) for each in found.actions)
+    return Post.of(head, rows, more, text=spoken(head, *titles))
 
 
 def digest(found: Digest) -> Post:

@@ -15,6 +15,7 @@ from templates.documents.words import long_date
 from templates.text import cut, mrkdwn
 
 _SHORT = 150
+_NAMES = 600
 _TIMES = {1: "once", 2: "twice"}
 NEEDS_OWNER = ":warning: needs an owner"
 NEEDS_DATE = ":warning: needs a date"
@@ -26,7 +27,19 @@ def line(shown: Shown, today: date, *, with_owner: bool = True) -> str:
     action = shown.action
     facts = [owner(shown)] if with_owner and shown.owner else []
     facts += _standing(shown, today) if action.is_open else [state(action)]
-    return f"*{action.ref}* {mrkdwn(cut(action.title, _SHORT))}\n{' · '.join(facts)}"
+    if shown.copies:
+        left = [each for each in shown.copies if each.action.is_open]
+        facts[1:] = [due(left[0].action, today)] if left else []
+        if len(left) < len(shown.copies) and left:
+            names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
+            facts.append(f"still open: {cut(names, _NAMES)}")
+    return f"*{ref(shown)}* {mrkdwn(cut(action.title, _SHORT))}\n{' · '.join(facts)}"
+
+
+def ref(shown: Shown) -> str:
+    """Return its number, or the range of numbers of its copies."""
+    first, *rest = shown.copies or (shown,)
+    return f"{first.action.ref} to {rest[-1].action.ref}" if rest else first.action.ref
 
 
 def _standing(shown: Shown, today: date) -> Iterator[str]:
@@ -46,6 +59,9 @@ def _standing(shown: Shown, today: date) -> Iterator[str]:
 
 def owner(shown: Shown) -> str:
     """Return who does it: the account where there is one, else a title or a name."""
+    if shown.copies:
+        done = sum(not each.action.is_open for each in shown.copies)
+        return f"{len(shown.copies)} clusters, {done} done"
     user = shown.owner_user_id
     return f"<@{user}>" if user else mrkdwn(shown.owner)
 
@@ -133,4 +149,8 @@ def row(shown: Shown, *action_ids: str) -> list[Block]:
 
 def buttons(shown: Shown) -> list[Block]:
     """Return the buttons that every action item has wherever it is shown."""
-    return row(shown, DONE, SNOOZE, SHOW) if shown.action.is_open else row(shown, SHOW)
+    return (
+        row(shown, DONE, SNOOZE, SHOW)
+        if shown.action.is_open and not shown.copies
+        else row(shown, SHOW)
+    )

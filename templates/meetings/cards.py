@@ -2,8 +2,11 @@
 
 from collections.abc import Iterable
 
+from slack_sdk.models.blocks import ButtonElement
+
 from bot.domain.agendas import listed
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.schedules import lacks_link
 from bot.domain.meetings.views import Listed, Shown, Which
 from bot.domain.zones import is_known
 from templates import calendars, meetings, pages, rsvps
@@ -17,6 +20,7 @@ CANCEL = "meeting_cancel"
 REOPEN = "meeting_reopen"
 SHOW = "meeting_show"
 NEW = "meeting_new"
+LINK = "meeting_link"
 PAGES = pages.turns("meeting")
 FILTERS = {which: f"meeting_list_{which}" for which in Which}
 _HEADS = {
@@ -43,12 +47,18 @@ def post(shown: Shown, *, lead: str = "", reader: str | None = None) -> Post:
         rest += rsvps.buttons(meeting), calendars.block(meeting)
     if shown.may_change and meeting.is_coming:
         rest += (
+            link_button(shown.sig_id, meeting) if lacks_link(meeting) else None,
             button("Move or change", MOVE, number),
             button("Cancel it", CANCEL, number),
         )
     elif shown.may_change and meeting.is_cancelled and not shown.is_over:
         rest.append(button("Re-open", REOPEN, number))
     return Post.of(said, rest, text=cut(said, _TEXT))
+
+
+def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
+    """Return the button that asks for a meeting's join link."""
+    return button("Add the link", LINK, sig_id, meeting.number, style="primary")
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:

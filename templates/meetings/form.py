@@ -27,7 +27,8 @@ SCHEDULE = "meeting_schedule"
 CHANGE = "meeting_change"
 RULE = "meeting_rule"
 CALL_OFF = "meeting_call_off"
-_LINK = "An address that starts with https://. It can come later."
+LINK = "meeting_link_form"
+_LINK = "From Teams, Zoom or Meet. You can add it later."
 _ZONE = (
     "The meeting keeps its time on the clocks of this place, in summer and in winter. "
     "Everybody else sees it in their own time."
@@ -128,6 +129,20 @@ def call_off(about: Form, changed: Changed, *, reader: str | None = None) -> Vie
         submit="Cancel the meeting",
         close="Keep it",
     )
+
+
+def link(about: Form, meeting: Meeting) -> View:
+    """Return the form that asks for nothing but the join link."""
+    hint = "It will be used for the whole series." if meeting.series_id else None
+    url = forms.text(
+        "join_url",
+        "Link to join",
+        meeting.join_url,
+        limit=ADDRESS_LIMIT,
+        hint=hint,
+        required=True,
+    )
+    return forms.modal(LINK, about.meta(), url, title=f"Link for {meeting.ref}")
 
 
 def _stale(changed: Changed, reader: str | None) -> str:

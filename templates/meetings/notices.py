@@ -5,9 +5,9 @@ Words such as "tomorrow" are not used: a reminder may be posted late.
 
 from collections.abc import Callable, Iterator, Sequence
 
-from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.meetings import MinutesStatus as Minutes
-from bot.domain.meetings.reminders import MissingMinutes, Reminder, Rung
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.reminders import Reminder, Rung
+from bot.domain.meetings.schedules import lacks_link
 from bot.domain.meetings.views import (
     Changed,
     Choice,
@@ -18,13 +18,14 @@ from bot.domain.meetings.views import (
     Shown,
 )
 from templates import calendars, meetings, rsvps
-from templates.documents.words import count, long_date
+from templates.documents.words import count
 from templates.meetings import cards
 from templates.messages import SECTION_LIMIT, Post, blocks_of, button, paragraph, spoken
 from templates.text import cut, link, mrkdwn
 from templates.times import reader_time
 
 CHOICES = {f"meeting_holiday_{choice}": choice for choice in Choice}
+NO_LINK = "There is no link to join yet."
 _LIST = 2500
 
 
@@ -62,7 +63,7 @@ def cancelled(shown: Shown) -> Post:
 def series(news: SeriesNews) -> Post:
     """Say that the group meets by a new rule."""
     title, replaced = mrkdwn(news.series.title), news.series.replaces_id
-    verb = "meets from now on by another rule" if replaced else "has a new rhythm"
+    verb = "has been rescheduled" if replaced else "has been scheduled"
     said = [f":calendar: *{title}* {verb}: {meetings.rule(news.series)}."]
     said += meetings.remarks(news.series)
     if replaced and (reason := news.meetings[0].note):
@@ -113,7 +114,10 @@ def scheduled(done: Scheduled, *, reader: str | None = None) -> Post:
     else:
         said = ["This is saved already: /meeting list shows it."]
     if done.sig.channel_id is not None and done.meetings:
-        said.append("The channel hears of it from me.")
+        said.append("I'll announce it in the channel.")
+    if done.meetings and lacks_link(first := done.meetings[0]):
+        text = "\n".join((*said, f":warning: {NO_LINK}"))
+        return paragraph(text, cards.link_button(done.sig.id, first))
     return _post(*said)
 
 
@@ -125,7 +129,7 @@ def saved(done: Changed, *, reader: str | None = None) -> Post:
     if meeting.is_cancelled:
         said.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
     if done.is_new:
-        said.append("The channel hears of it from me.")
+        said.append("I'll announce it in the channel.")
     return _post(*said)
 
 
@@ -161,7 +165,7 @@ def _post(*lines: str) -> Post:
 
 
 _TITLE = 200
-_COME = "*Will you come?* Press a button, so that we know whether there is a quorum."
+_COME = "*Will you come?* Please reply below."
 _PROPOSE = (
     "*What should we talk about?* `/meeting agenda` with a few words proposes it."
 )
@@ -192,23 +196,21 @@ def agenda(found: Reminder, posted: Post) -> Post:
     return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 
-def missing_minutes(found: MissingMinutes) -> Post:
-    """Ask whoever writes the minutes for those of a meeting, in private."""
-    meeting, group = found.meeting, mrkdwn(found.sig.name)
-    day = long_date(meeting.starts_local.date())
-    is_draft = meeting.minutes_status is Minutes.DRAFT
-    state = "are still a draft" if is_draft else "are not written yet"
+def missing_link(found: tuple[int, Meeting]) -> Post:
+    """Tell a chair that an online meeting is near and has no link."""
+    sig_id, meeting = found
     text = (
-        f"The minutes of {_name(meeting)} ({day}, {group}) {state}, so nobody in the "
-        f"group has them.\n→ `/meeting minutes {meeting.ref}` in the group's channel "
-        "shows what there is; correct it and send it round.\n"
+        f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
+        "link to join yet. Add it, and I'll include it in the reminders."
     )
-    if meeting.is_coming:
-        text += f"→ Did it not take place? `/meeting cancel {meeting.ref}` says so.\n"
-    elif meeting.status is MeetingStatus.IN_PROGRESS:
-        text += "→ It is still open: `/meeting end` closes it.\n"
-    text += "I ask once each working day until the minutes are sent round."
-    return paragraph(text)
+    return paragraph(text, cards.link_button(sig_id, meeting))
+
+
+def link_saved(changed: Sequence[Meeting]) -> Post:
+    """Confirm which meetings have the new link."""
+    refs = ", ".join(each.ref for each in changed)
+    rest = " and the rest of the series" if len(changed) > 1 else ""
+    return _post(f"The link has been saved for {refs}{rest}.")
 
 
 def _name(meeting: Meeting) -> str:

@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import Fate, Series, Turn
-from bot.domain.meetings.schedules import AHEAD, REASON_LIMIT, Schedule
+from bot.domain.meetings.schedules import AHEAD, REASON_LIMIT, Schedule, lacks_link
 from bot.domain.meetings.views import Reshaping
 from bot.domain.registers.typed import Typed
 from bot.domain.zones import Moment, Shift, local_times, place_of
@@ -15,8 +15,9 @@ from templates import forms, meetings
 from templates.documents.words import MONTHS, count, sentence_case
 from templates.documents.words import series as in_a_row
 from templates.meetings.form import Form
+from templates.meetings.notices import NO_LINK
 from templates.messages import Content, spoken
-from templates.text import cut, mrkdwn
+from templates.text import cut, link, mrkdwn
 from templates.times import WEEKDAYS
 
 PREVIEW = "meeting_preview"
@@ -33,7 +34,11 @@ _STALE = (
 
 def schedule(about: Form, preview: Schedule) -> View:
     """Return the second step of scheduling; *Back* leads to the form, as it was."""
-    blocks: list[Content] = [f"*{mrkdwn(preview.meeting.title)}*"]
+    blocks: list[Content] = [
+        f"*{mrkdwn(preview.meeting.title)}*\n{meetings.where(preview.meeting)}"
+    ]
+    if lacks_link(preview.meeting):
+        blocks.append(f":warning: {NO_LINK} Go back to add it, or add it later.")
     if preview.series is None:
         known = Typed(about.typed).raw("reason")
         note = forms.text("reason", "A note for everybody", known, limit=REASON_LIMIT)
@@ -66,6 +71,8 @@ def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Content]:
     if ladder := in_a_row([meetings.before(each) for each in series.ladder]):
         reminded = f"The channel is reminded {ladder} before."
     rule = f"{sentence_case(meetings.rule(series))}."
+    if isinstance(preview, Reshaping) and (address := link(series.join_url)):
+        rule += f"\nLink to join: <{address}>"
     yield "\n".join((rule, *meetings.remarks(series), reminded))
     meeting = sum(turn.moment is not None for turn in preview.turns)
     heading = "The next meeting" if meeting == 1 else f"The next {meeting} meetings"

@@ -26,6 +26,7 @@ from templates.forms import About
 from templates.holding import MINUTES, name_of
 from templates.messages import Content, Post, Sure, button, paragraph, row, some
 from templates.minutes.document import pieces
+from templates.minutes.requests import add_button
 from templates.text import cut, mrkdwn, plain
 
 EDIT = "minutes_edit"
@@ -85,7 +86,9 @@ _LABEL = 60
 _PART = "part_"
 
 
-def card(record: Record, text: str, *, may_write: bool, may_approve: bool) -> Post:
+def card(
+    record: Record, text: str, *, may_write: bool, may_approve: bool, sig_id: int = 0
+) -> Post:
     """Show the minutes to one person, with what that person can do."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
     more = "_There is more: press Files to read all of it._"
@@ -94,6 +97,8 @@ def card(record: Record, text: str, *, may_write: bool, may_approve: bool) -> Po
         shown.append(f":pencil: *Proposed:* {mrkdwn(cut(each.text, _SHORT))}")
         shown += row(button("Settled", SETTLE, each.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
+    if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
+        buttons.insert(0, add_button(sig_id, record.meeting))
     return Post.of(head, shown, row(*buttons[:5]), buttons[5:])
 
 

@@ -9,6 +9,7 @@ import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from bot.domain.agendas import has_vote
 from bot.domain.decisions import Recorded
 from bot.domain.meetings import AgendaItem, DecisionStatus, Meeting
 from bot.domain.minutes import Done, Note, Record, TakesIn, spaced
@@ -18,8 +19,10 @@ from templates.documents.words import long_date
 from templates.files import File
 from templates.holding import ITEM_STATES, STATES, kind_word, quorum_line, votes_line
 from templates.messages import packed
-from templates.text import markdown_block, markdown_inline, mrkdwn, slug
+from templates.minutes.structure import structured
+from templates.text import HARD_BREAK, markdown_block, markdown_inline, mrkdwn, slug
 
+_PRESENT = "## Present"
 _LATE = "## Added after this text"
 _NOTHING = "*Nothing was recorded.*"
 # Not what would be read as a reference to a character (CommonMark 0.31, 6.2).
@@ -46,9 +49,8 @@ def skeleton(record: Record) -> str:
     """Return minutes made of nothing but what was recorded."""
     meeting = record.meeting
     parts = [
-        f"# Minutes of {meeting.ref}: {markdown_inline(meeting.title)}",
-        f"{markdown_inline(record.group)}, {_when(meeting)}.",
-        "## Present",
+        *_head(record),
+        _PRESENT,
         *_present(record),
         "## Agenda",
         _listed(_item(each) for each in meeting.agenda),
@@ -65,6 +67,41 @@ def skeleton(record: Record) -> str:
             _listed(map(_done, record.read_out)),
         ]
     return spaced("\n\n".join(parts))
+
+
+def compose(record: Record, notes: str) -> str:
+    """Return minutes made of what was recorded, followed by the full text of notes.
+
+    Without such a text, minutes that exist stay as written but for the attendance.
+    """
+    present = "\n\n".join([_PRESENT, *_present(record)])
+    if not notes and record.newest:
+        head, found, rest = text_of(record).partition(f"\n{_PRESENT}\n")
+        _, heading, tail = rest.partition("\n## ")
+        return f"{head}\n{present}\n{heading}{tail}" if found else head
+    meeting = record.meeting
+    sections = {
+        "Agenda": [_item(each) for each in meeting.agenda],
+        "Decisions": [_decision(each) for each in record.decisions],
+        "Actions": [_action(each) for each in record.actions],
+        "Done since the last meeting": [_done(each) for each in record.read_out],
+    }
+    parts = [*_head(record), present]
+    parts += [f"## {name}\n\n{_listed(e)}" for name, e in sections.items() if e]
+    if notes:
+        parts += ["## Notes", structured(notes)]
+    if record.notes:
+        parts += [
+            "## Notes from Slack" if notes else "## Notes",
+            *_notes(record.notes, meeting),
+        ]
+    return spaced("\n\n".join(parts))
+
+
+def _head(record: Record) -> tuple[str, str]:
+    meeting = record.meeting
+    title = f"# Minutes of {meeting.ref}: {markdown_inline(meeting.title)}"
+    return title, f"{markdown_inline(record.group)}, {_when(meeting)}."
 
 
 def _block(text: str) -> str:
@@ -91,7 +128,8 @@ def _present(record: Record) -> Iterator[str]:
         yield f"Guests: {markdown_inline(', '.join(present.guests))}."
     if present.externals:
         yield f"Invited externals: {present.externals}."
-    yield quorum_line(present)
+    if has_vote(record.meeting):
+        yield quorum_line(present)
 
 
 def _listed(lines: Iterable[str]) -> str:
@@ -141,14 +179,14 @@ def _done(done: Done) -> str:
     if action.evidence:
         facts.append(markdown_inline(action.evidence))
     said = f" ({'; '.join(facts)})" if facts else ""
-    return f"**{action.ref}** {markdown_inline(action.title)}{said}"
+    return f"**{done.ref}** {markdown_inline(action.title)}{said}"
 
 
 def _action(done: Done) -> str:
     action = done.action
     owner = markdown_inline(done.owner) if done.owner else "*needs an owner*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"**{action.ref}** {markdown_inline(action.title)} ({owner}{due})"
+    return f"**{done.ref}** {markdown_inline(action.title)} ({owner}{due})"
 
 
 def _late(record: Record, taken: TakesIn) -> list[str]:
@@ -206,7 +244,9 @@ def shown(markdown: str) -> str:
     Character references become the characters they stand for before that, so that
     ``Q&amp;A`` reads as it was typed.
     """
-    return "\n".join(_line(line) for line in markdown.split("\n"))
+    return "\n".join(
+        _line(line) for line in markdown.split("\n") if not line.startswith("| --- ")
+    )
 
 
 def _line(line: str) -> str:
@@ -216,8 +256,8 @@ def _line(line: str) -> str:
     if aside := _ASIDE.fullmatch(text):
         return f"_{_plain(aside['text'])}_"
     if bullet := _BULLET.fullmatch(text):
-        return f"• {_inline(bullet['text'])}"
-    return _inline(text)
+        return f"{line[: len(line) - len(line.lstrip())]}• {_inline(bullet['text'])}"
+    return _inline(text.removesuffix(HARD_BREAK.strip()))
 
 
 def _inline(text: str) -> str:

@@ -1,6 +1,8 @@
 """Action items: who does what until when, and what is derived from that."""
 
-from dataclasses import dataclass
+from collections import defaultdict
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 from typing import Annotated
@@ -35,6 +37,8 @@ class ActionStatus(StrEnum):
 
 
 FINISHED = frozenset({ActionStatus.DONE, ActionStatus.CANCELLED})
+# Stands for an owner until the action is stored, once for each cluster.
+ALL_CLUSTERS = "*"
 # The fields that say by a number what an action item belongs to.
 NUMBERED = {
     "meeting": Kind.MEETING,
@@ -134,7 +138,7 @@ class Shown:
 
     ``helpers`` are the names of those who help, ``helper_user_ids`` their accounts in
     the same order; ``people`` are the ids of the persons who own it or help,
-    ``clusters`` those of the clusters, the owner first.
+    ``clusters`` those of the clusters, the owner first. ``copies``: see ``folded``.
     """
 
     action: ActionItem
@@ -146,3 +150,30 @@ class Shown:
     helper_user_ids: tuple[str | None, ...] = ()
     people: tuple[int, ...] = ()
     clusters: tuple[int, ...] = ()
+    copies: tuple["Shown", ...] = ()
+
+    @property
+    def is_cluster_owned(self) -> bool:
+        """Whether a cluster owns it, and no person has a part in it."""
+        return bool(self.action.owner and self.clusters and not self.people)
+
+
+def folded(actions: Iterable[Shown], among: Iterable[Shown]) -> tuple[Shown, ...]:
+    """Return actions with those that several clusters each have as one entry.
+
+    That entry is the first of them, with all of them from ``among`` as its ``copies``.
+    """
+    groups = defaultdict(list)
+    for each in among:
+        if each.is_cluster_owned and each.action.status is not ActionStatus.CANCELLED:
+            groups[each.action.title, each.action.meeting].append(each)
+    entries: dict[object, Shown] = {}
+    for each in actions:
+        key = each.action.title, each.action.meeting
+        copies = groups.get(key, [])
+        owners = {copy.action.owner for copy in copies}
+        if each in copies and len(owners) == len(copies) > 1:
+            entries.setdefault(key, replace(each, copies=tuple(copies)))
+        else:
+            entries[each.action.number] = each
+    return tuple(entries.values())

@@ -1,8 +1,8 @@
 """An action item before it is recorded: read from a line or a message, or chosen.
 
 ``<@U1> and <@U2> send the figures``: whoever is named first owns it, the others in
-front of the text help. A cluster is named before a colon or "to", or behind an @:
-``Tallinn Health: send the figures``, ``THC to send them``, ``@THC send them``.
+front of the text help. Names are written before a colon or "to", or behind an @:
+``Anna to send the figures``, ``All: send them``, ``@THC send them``.
 """
 
 import re
@@ -19,7 +19,8 @@ from bot.domain.clusters import Cluster
 from bot.domain.dates import Ambiguous, Impossible, Now, Past, Reading, Understood
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Meeting
-from bot.domain.members import same_cluster
+from bot.domain.members import Member
+from bot.domain.owners import Owner, OwnerIndex, OwnerMatch
 from bot.domain.text import MENTION, clean, decode_slack, normalise, normalise_line
 
 MAX_TITLE = 200
@@ -31,13 +32,13 @@ _NAME = re.compile(rf"{_AND}@(\S*[^\s:,;.])", re.IGNORECASE)
 _FOR = re.compile(r"for\s+(?=\S)", re.IGNORECASE)
 # What may stand between whoever does it and what is to be done.
 _BETWEEN = re.compile(r"[\s:,;]*(?:[-\u2013\u2014]\s+)?(?:to\s+(?=\S))?", re.IGNORECASE)
-_MOST_WORDS = 12
 _REF = re.compile(r"A-[0-9]{1,9}", re.IGNORECASE)
 # Words of the command that are verbs too; behind them stands the name of an action.
 VERBS = ("start", "take", "block", "unblock", "cancel", "link", "assign", "show")
 # Behind these stands what to look for, so only an article begins a sentence.
 LISTING_VERBS = ("list", "export")
 _ARTICLES = {"the", "a", "an", "our", "their", "his", "her"}
+_CLAUSES = {"who", "what", "which", "where", "how", "every", "any", "each"}
 NO_DAY = frozenset({"none", "no date", "no", "-", "open", "never"})
 _EXAMPLES = "Write it like 3 December, next Friday, in two weeks or 2027-02-19."
 _UNKNOWN = "I do not know the day “{}”."
@@ -114,6 +115,7 @@ class Proposal:
     concerns: Mapping[str, Concern] = field(default_factory=dict)
     unknown: str = ""
     is_sure: bool = True
+    ambiguous: OwnerMatch | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -137,6 +139,8 @@ class Line:
     co_owners: tuple[str, ...] = ()
     cluster: Cluster | None = None
     unknown: str = ""
+    is_for_all: bool = False
+    ambiguous: OwnerMatch | None = None
 
 
 def is_sentence(word: str, rest: str) -> bool:
@@ -146,7 +150,8 @@ def is_sentence(word: str, rest: str) -> bool:
     """
     first, _, more = rest.strip().partition(" ")
     if word in LISTING_VERBS:
-        return first.casefold() in _ARTICLES and bool(more)
+        is_clause = first.casefold() in _CLAUSES and len(more.split()) > 1
+        return is_clause or (first.casefold() in _ARTICLES and bool(more))
     is_name = any(sign.isdigit() for sign in first)
     return word in VERBS and bool(more.strip()) and not is_name
 
@@ -162,7 +167,11 @@ def accounts(typed: str) -> tuple[str, ...]:
 
 
 def read(
-    typed: str, *, clusters: Collection[Cluster] = (), names: Mapping[str, str]
+    typed: str,
+    *,
+    clusters: Collection[Cluster] = (),
+    members: Collection[Member] = (),
+    names: Mapping[str, str],
 ) -> Line:
     """Read a line; ``names`` are those of accounts that Slack names by id alone."""
     typed = normalise(typed)
@@ -177,7 +186,7 @@ def read(
             co_owners=tuple(others),
             unknown=unread[1] if unread else "",
         )
-    return _of_cluster(_text(typed, names), clusters)
+    return _by_name(_text(typed, names), OwnerIndex(members, clusters))
 
 
 def _leading(typed: str) -> tuple[tuple[str, ...], str]:
@@ -207,24 +216,32 @@ def _text(typed: str, names: Mapping[str, str]) -> str:
     return normalise_line(decode_slack(MENTION.sub(named, typed)))
 
 
-def _of_cluster(text: str, clusters: Collection[Cluster]) -> Line:
-    """Read the name of a cluster in front of a text, where there is one."""
+def _by_name(text: str, group: OwnerIndex) -> Line:
+    """Read the owners that are written out in front of a text, if there are any."""
     bare = text[_end(_FOR, text) :]
-    for name, rest in _splits(bare):
-        known = same_cluster(name.removeprefix("@").strip(), clusters)
-        if known is not None:
-            return Line(title=rest[_end(_BETWEEN, rest) :], cluster=known)
-    at = re.match(r"@(\S*[^\s:,;.])", bare)
-    return Line(title=text, unknown=at[1] if at else "")
+    matches, rest = group.split_line(bare)
+    if not matches:
+        at = re.match(r"@(\S*[^\s:,;.])", bare)
+        return Line(title=text, unknown=at[1] if at else "")
+    first, *others = matches
+    title, owner = rest[_end(_BETWEEN, rest) :], first.owner
+    helpers = tuple(account_of(each.owner) for each in others)
+    if not all(helpers):  # only people can help, so the other names stay in the text
+        names = ", ".join(each.written for each in others)
+        title, helpers = f"{title} (with {names})", ()
+    return Line(
+        title=title,
+        owner=account_of(owner),
+        co_owners=helpers,
+        cluster=owner.cluster if owner and not account_of(owner) else None,
+        is_for_all=first.is_all,
+        ambiguous=first if first.is_ambiguous else None,
+    )
 
 
-def _splits(text: str) -> list[tuple[str, str]]:
-    """Return where a name may end: at a colon, at "to", or anywhere behind an @."""
-    places = [match.start() for match in re.finditer(r":|\sto\s", text, re.IGNORECASE)]
-    if text.startswith("@"):
-        words = list(re.finditer(r"\S+", text))[:_MOST_WORDS]
-        places += sorted((match.end() for match in words), reverse=True)
-    return [(text[:place].strip(), text[place:]) for place in places[:40]]
+def account_of(owner: Owner | None) -> str:
+    """Return an owner's Slack id; a cluster and a person outside Slack have none."""
+    return (owner.person.user_id or "") if owner and owner.person else ""
 
 
 def day_meant(words: str, *, today: date, name: str) -> date | None:

@@ -73,6 +73,15 @@ class Nudge:
     is_waiting: bool = True
 
 
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Assigned:
+    """The new actions of one person."""
+
+    sig: Sig
+    actions: tuple[Shown, ...]
+    today: date
+
+
 def owners(task: Task, members: Iterable[Member]) -> tuple[Member, ...]:
     """Return who is reminded: the owner, or those who speak for the cluster.
 

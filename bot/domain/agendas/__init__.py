@@ -266,3 +266,10 @@ def placed(
 
 def _in_order(items: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
     return tuple(sorted(items, key=lambda each: (each.position, each.id)))
+
+
+def has_vote(meeting: Meeting) -> bool:
+    """Whether a decision is on the agenda, or a vote was taken in the meeting."""
+    items = in_state(meeting, AgendaState.ACCEPTED, AgendaState.DONE)
+    is_planned = any(each.kind == AgendaKind.DECISION for each in items)
+    return is_planned or any(each.kind == "vote" for each in meeting.decisions)

@@ -1,6 +1,6 @@
 """Meetings with their agenda, attendance by cluster, and decisions."""
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import Annotated
@@ -174,6 +174,7 @@ class Meeting:
     (RFC 5545's RECURRENCE-ID); ``uid`` and ``sequence`` are those of its invitation,
     a None ``uid`` is made from the number. ``join_url`` is an https address;
     ``guests`` are those present whom the group does not know, in the chair's words.
+    ``minutes_waived``: somebody said that it needs no minutes.
     """
 
     id: int = 0
@@ -205,7 +206,7 @@ class Meeting:
     occurs_on: Annotated[date | None, Day()] = None
     uid: Annotated[str | None, _UID] = None
     sequence: Annotated[int, Count()] = 0
-    join_url: Annotated[str, Address(), Asks(again=True, says="{}")] = ""
+    join_url: Annotated[str, Address(), Asks(first=True, again=True)] = ""
     place: Annotated[str, Line(200), Asks(again=True, says="{}")] = ""
     cancelled_reason: Annotated[str, Line(300)] = ""
     began_at: Annotated[datetime | None, Moment()] = None
@@ -213,6 +214,7 @@ class Meeting:
     guests: Annotated[tuple[str, ...], Lines(120)] = ()
     thread_channel_id: str | None = None
     thread_ts: str | None = None
+    minutes_waived: bool = False
     version: int = 1
 
     @property
@@ -229,6 +231,25 @@ class Meeting:
     def is_cancelled(self) -> bool:
         """Whether it was called off."""
         return self.status is MeetingStatus.CANCELLED
+
+    @property
+    def is_assumed_held(self) -> bool:
+        """Whether it counts as held only because its time has passed."""
+        is_untouched = self.minutes_status is MinutesStatus.NONE and not self.decisions
+        is_automatic = self.began_at is None and self.ended_at == self.ends_at
+        return self.status is MeetingStatus.HELD and is_automatic and is_untouched
+
+    def at(self, now: datetime) -> "Meeting":
+        """Return it with the status it has by the clock, if nobody started it."""
+        if not self.is_coming or now < self.starts_at:
+            return self
+        if now < self.ends_at:
+            return replace(self, status=MeetingStatus.IN_PROGRESS)
+        return replace(self, status=MeetingStatus.HELD, ended_at=self.ends_at)
+
+    def took_place(self, now: datetime) -> bool:
+        """Whether it is over and was not cancelled."""
+        return self.at(now).status is MeetingStatus.HELD
 
     @property
     def ref(self) -> str:

@@ -6,7 +6,7 @@ the same: a message is known by a key that says what it is about and when that b
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, date, datetime, time, timedelta
+from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
 
@@ -21,9 +21,12 @@ _DAY = 24 * 60
 LADDER = (14 * _DAY, 5 * _DAY, _DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
-# A daily word about minutes ends after two months: who has not written them by then
-# will not, and a group that comes with its history is not asked about the past.
+# Home shows missing minutes for this long; older meetings are history.
 ASKED_FOR = timedelta(days=60)
+# After the request for notes: the two reminders, and when the last one expires.
+_NOTES_REMINDERS = (timedelta(days=3), timedelta(days=8))
+_NOTES_EXPIRE = timedelta(days=14)
+_LINK_WARNING = timedelta(days=3)
 _MORNING = time(9)
 _SATURDAY = 5
 _WITHOUT_MINUTES = {MinutesStatus.NONE, MinutesStatus.DRAFT}
@@ -49,6 +52,9 @@ class Occasion:
     status: MeetingStatus
     minutes_status: MinutesStatus
     ladder: tuple[int, ...] = LADDER
+    minutes_waived: bool = False
+    mode: str = ""
+    join_url: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,10 +97,16 @@ class Reminder:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MissingMinutes:
-    """A meeting that is over, whose minutes nobody has sent round."""
+    """A past meeting without posted minutes; ``step`` 0 is the first request."""
 
     sig: Sig
     meeting: Meeting
+    step: int = 0
+
+    @property
+    def is_last(self) -> bool:
+        """Whether no further reminder follows."""
+        return self.step >= len(_NOTES_REMINDERS)
 
 
 def rung(minutes: int) -> Rung:
@@ -135,46 +147,46 @@ def minutes_of(key: str, meeting: Meeting) -> int | None:
     return minutes if same and meeting.is_coming else None
 
 
-def is_without_minutes(meeting: Meeting | Occasion, now: datetime) -> bool:
-    """Whether a meeting is long over and its minutes were not sent round."""
-    is_over = meeting.ends_at + MINUTES_DUE <= now
-    return is_over and _may_lack_minutes(meeting)
+def lacks_minutes(meeting: Meeting | Occasion) -> bool:
+    """Whether minutes are expected of a meeting and have not been posted."""
+    is_needed = meeting.status is not MeetingStatus.CANCELLED
+    is_needed = is_needed and not meeting.minutes_waived
+    return is_needed and meeting.minutes_status in _WITHOUT_MINUTES
 
 
-def nags(
-    occasion: Occasion, sig: Sig, *, reader_id: int, zone: str | None, now: datetime
+def notes_requests(
+    meeting: Meeting | Occasion, sig: Sig, *, reader_id: int, zone: str | None
 ) -> Iterator[Due]:
-    """Yield today's and tomorrow's word about missing minutes, to one who writes them.
+    """Yield the request for notes at the end of a meeting, then its two reminders.
 
-    On working days in the morning of that person; each is of use until the next one,
-    so that after a break there is one and not one for every day.
+    Each expires when the next is due, so only one is sent after an outage.
     """
-    first = occasion.ends_at + MINUTES_DUE
-    last = occasion.ends_at + ASKED_FOR
-    if not _may_lack_minutes(occasion) or now > last:
+    if not lacks_minutes(meeting):
         return
-    days = _mornings(sig, zone, since=first, around=now)
-    for (day, due), (_, after) in pairwise(days):
-        if after > now and due <= last:
-            key = f"meeting:{occasion.id}:minutes:{day:%F}:{reader_id}"
-            yield Due(key=key, due_at=due, not_after=after)
-            if due > now:
-                return
+    end = meeting.ends_at
+    later = (_working_morning(sig, zone, end + each, 1) for each in _NOTES_REMINDERS)
+    times = (sig.when_awake(end, zone), *later, end + _NOTES_EXPIRE)
+    for step, (due, until) in enumerate(pairwise(times)):
+        key = f"meeting:{meeting.id}:notes:{int(end.timestamp())}:{step}:{reader_id}"
+        yield Due(key=key, due_at=due, not_after=until)
 
 
-def _may_lack_minutes(meeting: Meeting | Occasion) -> bool:
-    is_cancelled = meeting.status is MeetingStatus.CANCELLED
-    return not is_cancelled and meeting.minutes_status in _WITHOUT_MINUTES
+def link_warning(
+    meeting: Occasion, sig: Sig, *, reader_id: int, zone: str | None
+) -> Due:
+    """Return when a chair is told if an online meeting still has no link."""
+    start = meeting.starts_at
+    key = f"meeting:{meeting.id}:link:{int(start.timestamp())}:{reader_id}"
+    due = _working_morning(sig, zone, start - _LINK_WARNING, -1)
+    return Due(key=key, due_at=due, not_after=start)
 
 
-def _mornings(
-    sig: Sig, zone: str | None, *, since: datetime, around: datetime
-) -> Iterator[tuple[date, datetime]]:
-    """Yield the mornings of working days from the one before ``around`` on."""
+def _working_morning(
+    sig: Sig, zone: str | None, moment: datetime, step: int
+) -> datetime:
+    """Return that day's morning; from a weekend, go ``step`` days at a time."""
     clock = sig.clock_of(zone)
-    begin = max(since, around - timedelta(days=5)).astimezone(clock).date()
-    for number in range(16):
-        day = begin + timedelta(days=number)
-        due = sig.when_awake(datetime.combine(day, _MORNING, clock), zone)
-        if day.weekday() < _SATURDAY and due >= since:
-            yield day, due
+    day = moment.astimezone(clock).date()
+    while day.weekday() >= _SATURDAY:
+        day += timedelta(days=step)
+    return sig.when_awake(datetime.combine(day, _MORNING, clock), zone)

@@ -17,7 +17,7 @@ from bot.domain.meetings.recurrence import (
     Turn,
     on_day,
 )
-from bot.domain.meetings.reminders import LADDER
+from bot.domain.meetings.reminders import LADDER, Occasion
 from bot.domain.polls import Poll, Slot
 from bot.domain.records import Worded
 from bot.domain.registers.typed import Typed
@@ -112,6 +112,11 @@ def by_rule(series: Series, turn: Turn) -> dict[str, Any]:
     moment = turn.moment or zones.resolve(wall, series.zone)
     place = {"series_id": series.id, "occurs_on": turn.occurs_on}
     return shared(series) | beginning(moment) | place
+
+
+def lacks_link(meeting: Meeting | Occasion) -> bool:
+    """Whether people are to join online and have no link for it."""
+    return meeting.mode in {Mode.ONLINE, Mode.HYBRID} and not meeting.join_url
 
 
 def is_moved(meeting: Meeting, known: Meeting) -> bool:

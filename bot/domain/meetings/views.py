@@ -45,6 +45,7 @@ class Shown:
     forecast: Forecast = field(default_factory=Forecast)
     may_change: bool = False
     is_over: bool = False
+    sig_id: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

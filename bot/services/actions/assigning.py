@@ -4,7 +4,7 @@ from bot.domain.actions import Shown, states
 from bot.domain.actions.states import Verb, Worked
 from bot.domain.clusters import Cluster
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.members import Member, account_in
+from bot.domain.members import account_in
 from bot.domain.permissions import Permission
 from bot.domain.registers.clusters import ordered
 from bot.services.actions import common
@@ -75,20 +75,13 @@ def _give(work: Asked, old: Shown, owner: str) -> Worked:
         return Worked(shown=old, today=work.today, is_new=False)
     new = common.store(work, given, Verb.ASSIGNED)
     members = work.roster()
-    receivers = _readers(new, members)
-    losers = _readers(old, members) - receivers
+    receivers = common.readers(new, members)
+    losers = common.readers(old, members) - receivers
     common.tell(work, new, Verb.ASSIGNED, receivers)
     common.tell(work, new, Verb.TAKEN_AWAY, losers)
     sponsors = common.sponsors_of(new, members) - receivers - losers
     common.tell(work, new, Verb.SPONSORED, sponsors)
     return Worked(shown=new, today=work.today)
-
-
-def _readers(shown: Shown, members: tuple[Member, ...]) -> set[int]:
-    """Return the person who owns it, or the people of the cluster that does."""
-    if shown.owner_user_id:
-        return {*shown.people[:1]}
-    return {*common.voices(shown.clusters[:1], members)} if shown.owner else set()
 
 
 def _key_of(work: Work, user_id: str) -> str:

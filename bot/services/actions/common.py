@@ -1,11 +1,11 @@
 """What all steps of an action item share: who may, what is stored, who hears of it."""
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date, timedelta
 
 from sqlmodel import Session
 
-from bot.domain.actions import ActionItem, Shown
+from bot.domain.actions import ActionItem, Shown, folded
 from bot.domain.actions.states import Verb
 from bot.domain.dates import today_in
 from bot.domain.errors import NotAllowedError, StaleVersionError
@@ -89,7 +89,17 @@ def of_message(work: Work, message: Message) -> Shown | None:
     return one(work, found) if found else None
 
 
-for_message = tells(of_message)
+@tells
+def for_message(work: Work, message: Message) -> Shown | None:
+    """Return the action that a message in the channel shows, with its copies."""
+    found = of_message(work, message)
+    return with_copies(work, [found])[0] if found else None
+
+
+def with_copies(work: Work, actions: Sequence[Shown]) -> tuple[Shown, ...]:
+    """Return actions with those that all clusters have folded into one entry."""
+    titles = {each.action.title for each in actions if each.is_cluster_owned}
+    return folded(actions, those(work, lambda e: e.title in titles) if titles else ())
 
 
 def those(work: Work, which: Callable[[ActionItem], bool]) -> tuple[Shown, ...]:
@@ -175,11 +185,14 @@ def store(work: Asked, changed: ActionItem, verb: Verb) -> Shown:
     saved = rows.change(session, sig_id, changed)
     work.log(verb, "action", saved.id)
     reminding.replan(work, [saved.number])
-    posted = outbox.by_key(session, recorded_key(saved.id))
+    found = one(work, saved)
+    # Of an action for all clusters, the channel shows the first copy.
+    first = (*with_copies(work, [found])[0].copies, found)[0].action_id
+    posted = outbox.by_key(session, recorded_key(first))
     if posted is not None and work.sig.channel_id is not None:
         key, to = f"action:{saved.id}:refresh:v{saved.version}", posted.recipient
-        work.send(MessageKind.ACTION_REFRESH, saved.id, to=to, key=key, until=_USEFUL)
-    return one(work, saved)
+        work.send(MessageKind.ACTION_REFRESH, first, to=to, key=key, until=_USEFUL)
+    return found
 
 
 def recorded_key(action_id: int) -> str:
@@ -201,6 +214,27 @@ def tell(work: Asked, found: Shown, verb: Verb, whom: Iterable[int | None]) -> N
         to = known.get(person_id)
         key = f"action:{action.id}:{verb}:v{action.version}:{to}"
         work.send(MessageKind.ACTION_CHANGED, action.id, to=to, key=key, until=_USEFUL)
+
+
+def notify_owners(work: Asked, new: Shown, members: tuple[Member, ...]) -> None:
+    """Tell those who own a new action or help with it; once for many at a time.
+
+    A message lists the reader's actions from its own on, so one that is still waiting
+    covers this action too.
+    """
+    kind, known = MessageKind.ACTIONS_ASSIGNED, accounts(work.session, work.sig.id)
+    people = {*new.people, *voices(new.clusters, members)} - {work.caller.person.id}
+    for to in sorted(known[each] for each in people if each in known):
+        if not outbox.lock_pending(work.session, work.sig.id, kind, recipient=to):
+            key = f"action:{new.action_id}:new:{to}"
+            work.send(kind, new.action_id, to=to, key=key, until=_USEFUL)
+
+
+def readers(shown: Shown, members: tuple[Member, ...]) -> set[int]:
+    """Return the person who owns it, or the people of the cluster that does."""
+    if shown.owner_user_id:
+        return {*shown.people[:1]}
+    return {*voices(shown.clusters[:1], members)} if shown.owner else set()
 
 
 def voices(clusters: tuple[int, ...], members: tuple[Member, ...]) -> tuple[int, ...]:

@@ -2,7 +2,7 @@
 
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.listing import OpenWork
-from bot.domain.actions.reminders import Nudge
+from bot.domain.actions.reminders import Assigned, Nudge
 from bot.domain.members import Member
 from bot.domain.outbox import Message, MessageKind
 from bot.services.actions import common
@@ -28,6 +28,24 @@ def for_message(work: Work, message: Message) -> Nudge | None:
     if not is_waiting and message.kind is MessageKind.ACTION_REMINDER:
         return None
     return Nudge(sig=work.sig, shown=shown, today=work.today, is_waiting=is_waiting)
+
+
+@tells
+def assigned_for_message(work: Work, message: Message) -> Assigned | None:
+    """Return the open actions that somebody was given, from the message's own on."""
+    reader = reader_of(work, message)
+    if reader is None:
+        return None
+    me = reader.person.id
+    found = tuple(
+        each
+        for each in common.those(
+            work, lambda e: e.id >= message.object_id and e.is_open
+        )
+        if each.action.recorded_by != me
+        and (me in each.people or common.voices(each.clusters, (reader,)))
+    )
+    return Assigned(sig=work.sig, actions=found, today=work.today) if found else None
 
 
 # The message that a later one brings up to date.

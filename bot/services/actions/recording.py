@@ -2,10 +2,10 @@
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 
 from bot.domain import dates
-from bot.domain.actions import ActionItem, Shown, drafts
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, Shown, drafts
 from bot.domain.actions.drafts import (
     MAX_CO_OWNERS,
     MAX_DETAIL,
@@ -32,16 +32,20 @@ from bot.domain.permissions import Permission, Role
 from bot.domain.registers.clusters import ordered
 from bot.domain.registers.typed import Typed
 from bot.domain.text import normalise_line
+from bot.services import owners
 from bot.services.actions import common, reminding, showing
 from bot.services.actions.common import day_of
 from bot.services.holding import open_meeting, thread_of
 from bot.services.meetings import invited
+from bot.services.owners import SlackNames
 from bot.services.work import Asked, reads, saves
 from storage import actions as rows
 from storage import meetings as meeting_rows
 from storage.mapping import record_of
 
 _MOST_MEETINGS = 50
+# An action recorded later than this is not taken to come from the last meeting.
+_FROM_A_MEETING = timedelta(days=7)
 _NO_TEXT = (
     "Write what is to be done, for example: /action @somebody send the list by 3 "
     "December."
@@ -73,9 +77,8 @@ def to_record(work: Asked, *, draft: Draft) -> Form:
 def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
     """Store an action; one without an owner is flagged wherever it is shown.
 
-    Everybody reads of it in the channel, in the thread of a meeting that it belongs
-    to; whoever sponsors an external that owns it is told. The same ``source`` again
-    is the same action.
+    It is announced in the channel, in its meeting's thread if there is one. One for
+    all clusters is stored once for each. The same ``source`` again is the same action.
     """
     checked, session, sig_id = _checked(draft, day_of(work)), work.session, work.sig.id
     is_new = work.is_first("action", source)
@@ -84,14 +87,27 @@ def record(work: Asked, *, draft: Draft, source: str) -> Recorded:
         return Recorded(shown=common.one(work, known), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That is recorded already."})
-    new = rows.add(session, sig_id, _item(work, checked), source=source)
-    stored = common.one(work, new)
-    _announce(work, stored)
+    item, keys = _item(work, checked), [checked.cluster or ""]
+    if checked.cluster == ALL_CLUSTERS:
+        keys = [each.key for each in ordered(work.active_clusters())]
+        item = replace(item, owner=next(iter(keys), None))
+    first = add(work, item, source=source)
+    for key in keys[1:]:
+        add(work, replace(item, owner=key))
+    _announce(work, first.shown)
+    return replace(first, shown=common.with_copies(work, [first.shown])[0])
+
+
+def add(work: Asked, item: ActionItem, *, source: str | None = None) -> Recorded:
+    """Store a checked action, tell its owners and plan its reminders."""
+    stored = common.one(work, rows.add(work.session, work.sig.id, item, source=source))
+    work.log("recorded", "action", stored.action_id)
     members = work.roster()
     sponsors = common.sponsors_of(stored, members) if stored.owner_user_id else set()
     sponsors -= {work.caller.person.id}
     common.tell(work, stored, Verb.SPONSORED, sponsors)
-    reminding.replan(work, [new.number])
+    common.notify_owners(work, stored, members)
+    reminding.replan(work, [stored.action.number])
     return Recorded(shown=stored, told=len(sponsors))
 
 
@@ -105,7 +121,9 @@ def with_meeting(work: Asked, draft: Draft) -> Draft:
     if draft.belongs:
         return draft
     meeting = open_meeting(work)
-    return replace(draft, meeting=meeting.number if meeting else None)
+    if meeting is None or work.now > meeting.ends_at + _FROM_A_MEETING:
+        return draft
+    return replace(draft, meeting=meeting.number)
 
 
 def _checked(draft: Draft, today: date) -> Draft:
@@ -136,7 +154,7 @@ def _item(work: Asked, draft: Draft) -> ActionItem:
         InvalidInputError: somebody is not in the group, or not there any more.
     """
     who = work.directory()
-    if draft.cluster and draft.cluster not in who.clusters.values():
+    if draft.cluster and draft.cluster not in {ALL_CLUSTERS, *who.clusters.values()}:
         raise InvalidInputError({"cluster": _NO_CLUSTER})
     people = {each.person.user_id: each for each in work.roster()}
 
@@ -158,7 +176,6 @@ def _item(work: Asked, draft: Draft) -> ActionItem:
 
 
 def _announce(work: Asked, stored: Shown) -> None:
-    work.log("recorded", "action", stored.action_id)
     meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
     about, thread = stored.action_id, thread_of(work, meeting.id) if meeting else None
     kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(about)
@@ -166,20 +183,17 @@ def _announce(work: Asked, stored: Shown) -> None:
 
 
 @reads(Permission.RECORD_ACTION)
-def understand(work: Asked, *, typed: str) -> Proposal:
+def understand(work: Asked, *, typed: str, names: SlackNames | None = None) -> Proposal:
     """Return what a line is understood as; nothing is stored.
 
     ``typed`` is the line as Slack sends it, with accounts as ``<@U1>``.
     """
     day = day_of(work)
-    wanted = set(drafts.accounts(typed))
-    people = {
-        each.person.user_id: each
-        for each in work.roster()
-        if each.person.user_id in wanted
-    }
-    clusters = work.active_clusters()
-    line = drafts.read(typed, clusters=clusters, names=_names(work, people))
+    people = {e.person.user_id: e for e in work.roster() if e.person.user_id}
+    members, clusters = owners.named_members(work, names or {}), work.active_clusters()
+    line = drafts.read(
+        typed, clusters=clusters, members=members, names=_names(work, people)
+    )
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     found = dates.find(line.title, _seen_from(work, meetings, work.now))
     draft = with_meeting(work, _draft(line, found))
@@ -195,16 +209,18 @@ def understand(work: Asked, *, typed: str) -> Proposal:
         concerns={account: each for account, each in concerns.items() if each},
         unknown=line.unknown,
         is_sure=found.is_sure,
+        ambiguous=line.ambiguous,
     )
 
 
 def _draft(line: Line, found: dates.Found) -> Draft:
     sure = found.reading if isinstance(found.reading, Understood) else None
+    cluster = line.cluster.key if line.cluster else None
     return Draft(
         title=found.title,
         owner=line.owner,
         co_owners=line.co_owners,
-        cluster=line.cluster.key if line.cluster else None,
+        cluster=ALL_CLUSTERS if line.is_for_all else cluster,
         due_on=sure.day if sure else None,
     )
 
@@ -248,7 +264,9 @@ def _seen_from(work: Asked, meetings: Iterable[Meeting], moment: datetime) -> No
 
 
 @reads(Permission.RECORD_ACTION)
-def collect(work: Asked, *, said: Said, source: str) -> Collected:
+def collect(
+    work: Asked, *, said: Said, source: str, names: SlackNames | None = None
+) -> Collected:
     """Return what the form of a message shows: who does what until when.
 
     It is read as a typed line is. Words such as "by Friday" are read as of the day, for
@@ -260,7 +278,12 @@ def collect(work: Asked, *, said: Said, source: str) -> Collected:
     known = showing.story(work, common.one(work, found)) if found else None
     roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_there(m, day)}
-    line = drafts.read(said.line, clusters=work.active_clusters(), names={})
+    line = drafts.read(
+        said.line,
+        clusters=work.active_clusters(),
+        members=owners.named_members(work, names or {}),
+        names={},
+    )
     meetings = meeting_rows.all_meetings(session, sig_id)
     written = _seen_from(work, meetings, min(said.written_at, work.now))
     today = _seen_from(work, meetings, work.now)

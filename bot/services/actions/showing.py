@@ -1,6 +1,7 @@
 """Shows action items: one in full, those of a thing, lists, what the chair hears."""
 
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from bot.domain.actions import NUMBERED, ActionItem, Shown
 from bot.domain.actions.listing import (
@@ -84,7 +85,7 @@ def around(work: Asked, *, kind: Kind, number: int) -> Around:
         return is_own or action.decision in decided
 
     return Around(
-        actions=_seen(work, belongs),
+        actions=common.with_copies(work, _seen(work, belongs)),
         decisions=decisions,
         today=work.today,
         points={each.id: each.title for each in meeting.agenda} if meeting else {},
@@ -101,7 +102,10 @@ def around_section(work: Asked, *, key: str) -> Around:
 @reads(Permission.READ_ACTIONS)
 def listed(work: Asked, *, chosen: Filter) -> Listing:
     """Return the action items of a list; externals see their own."""
-    return _listed(work, chosen)
+    found = _listed(work, chosen)
+    if chosen.is_mine or chosen.cluster:
+        return found
+    return replace(found, found=common.with_copies(work, found.found))
 
 
 @reads(Permission.READ_ACTIONS)
@@ -164,7 +168,11 @@ def for_message(work: Work, meeting: Meeting, _: Message) -> Raised | None:
     ids = rows.carry_rows(work.session, meeting.id)
     again = common.those(work, lambda it: it.id in ids and it.carried == RAISED_AFTER)
     if found := [each for each in again if each.action.is_open]:
-        return Raised(meeting=meeting.ref, actions=found, today=work.today)
+        return Raised(
+            meeting=meeting.ref,
+            actions=common.with_copies(work, found),
+            today=work.today,
+        )
     return None
 
 

@@ -5,6 +5,7 @@ and what was read out in it, so that nothing is read out twice and the chair hea
 what is carried over again and again.
 """
 
+from dataclasses import replace
 from datetime import timedelta
 from zoneinfo import ZoneInfo
 
@@ -23,6 +24,8 @@ from storage.database import alone
 
 _CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
 _USEFUL = timedelta(days=14)
+# Time for the notes to come in: they may report the actions as done.
+_NOTES_EXPECTED = timedelta(days=3)
 
 
 def carry_over(work: Work, meeting: Meeting) -> tuple[AgendaItem, ...]:
@@ -74,11 +77,23 @@ def close(work: Work, meeting: Meeting) -> None:
         left_open=[each.id for each in left],
         read_out=[each.id for each in heard],
     )
+    due = work.now if meeting.began_at else work.now + _NOTES_EXPECTED
     if any(each.carried + 1 == RAISED_AFTER for each in left if each.id not in already):
         for person in work.people_with(_CHAIRS):
             kind, to = MessageKind.ACTIONS_CARRIED, person.user_id
             key = f"meeting:{meeting.id}:carried:{to}"
-            work.send(kind, meeting.id, to=to, key=key, until=_USEFUL)
+            work.send(kind, meeting.id, to=to, key=key, due=due, until=_USEFUL)
+
+
+def reopened(work: Work, meeting: Meeting) -> Meeting:
+    """Undo ``close`` for a meeting that was only assumed to have been held.
+
+    The caller stores the returned meeting.
+    """
+    if not meeting.is_assumed_held:
+        return meeting
+    action_rows.uncarry(work.session, meeting.id)
+    return replace(meeting, status=MeetingStatus.SCHEDULED, ended_at=None)
 
 
 def reading_out(

@@ -11,11 +11,14 @@ from bot.domain.meetings.views import Changed, Choice
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
-from bot.services import agendas
+from bot.services import agendas, calendars
+from bot.services.agendas import carrying
 from bot.services.meetings import asked, numbered, reminding, series_of, telling
 from bot.services.work import Asked, Work, reads, saves
 from storage import meetings as rows
+from storage.meetings import series as series_rows
 
+NOT_HELD = "It did not take place."
 _WHICH = "Which one? /meeting list cancelled shows those that were cancelled."
 
 
@@ -49,7 +52,8 @@ def move(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
         return Changed(meeting=stored, is_stale=True)
     kind = MessageKind.MEETING_CHANGED
     if is_moved(new, stored):
-        kind = MessageKind.MEETING_MOVED
+        kind, again = MessageKind.MEETING_MOVED, carrying.reopened(work, stored)
+        new = replace(new, status=again.status, ended_at=again.ended_at)
         new = replace(new, moved_from=stored.moved_from or stored.starts_local.date())
     saved = apply(work, replace(new, note=reason or stored.note), kind=kind)
     return Changed(meeting=saved, is_new=True)
@@ -74,7 +78,54 @@ def cancel(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
     _require_coming(stored)
     if stored.version != version:
         return Changed(meeting=stored, is_stale=True)
+    stored = carrying.reopened(work, stored)
     return Changed(meeting=call_off(work, stored, reason=reason), is_new=True)
+
+
+@saves(Permission.SCHEDULE_MEETINGS)
+def mark_not_held(work: Asked, *, number: int) -> Meeting:
+    """Cancel a past meeting without an announcement; its agenda moves to the next."""
+    stored = numbered(work, number)
+    if stored.is_cancelled:
+        return stored
+    _require_coming(stored)
+    if stored.starts_at > work.now:
+        raise InvalidTransitionError(
+            f"{stored.ref} has been moved to {stored.starts_local:%-d %B %Y}. To "
+            f"cancel it, type /meeting cancel {stored.ref}."
+        )
+    stored = carrying.reopened(work, stored)
+    return call_off(work, stored, reason=NOT_HELD, is_told=False)
+
+
+@saves(Permission.SCHEDULE_MEETINGS)
+def set_link(work: Asked, *, number: int, typed: Values) -> tuple[Meeting, ...]:
+    """Set a meeting's join link; return the meetings that have it now.
+
+    Its series gets the link too, except for meetings that have one of their own.
+    """
+    meeting, form = numbered(work, number), Typed(typed)
+    _require_coming(meeting)
+    url = form.address("join_url", None) or ""
+    if not url:
+        form.complain("join_url", "Paste the link from Teams, Zoom or Meet.")
+    form.require()
+    changed, series = [meeting], series_of(work, meeting)
+    if series and meeting.join_url in {"", series.join_url}:
+        series_rows.change(work.session, replace(series, join_url=url))
+        changed = [
+            each
+            for each in telling.meetings_of(work, series)
+            if each.id == meeting.id
+            or (each.is_coming and each.join_url in {"", series.join_url})
+        ]
+    for each in (e for e in changed if e.join_url != url):
+        linked = replace(each, join_url=url)
+        if each.sequence or calendars.announced_at(each, now=work.now) <= work.now:
+            apply(work, linked, kind=MessageKind.MEETING_CHANGED)
+        else:  # its announcement is still to come, and will have the link
+            rows.change(work.session, work.sig.id, linked)
+    return tuple(changed)
 
 
 @saves(Permission.SCHEDULE_MEETINGS)
@@ -86,12 +137,13 @@ def reopen(work: Asked, *, text: str) -> Changed:
     if not stored.is_cancelled:
         _require_coming(stored)
         return Changed(meeting=stored)
-    if stored.starts_at <= work.now:
+    is_undone = stored.cancelled_reason == NOT_HELD
+    if stored.starts_at <= work.now and not is_undone:
         raise InvalidTransitionError(
             f"The time of {stored.ref} is over. /meeting schedule plans another."
         )
     again = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
-    saved = apply(work, again, kind=MessageKind.MEETING_REOPENED)
+    saved = apply(work, again, kind=MessageKind.MEETING_REOPENED, is_told=not is_undone)
     return Changed(meeting=saved, is_new=True)
 
 
@@ -172,8 +224,8 @@ def _read(work: Work, meeting: Meeting, typed: Values) -> tuple[Meeting, str]:
 
 
 def _require_coming(meeting: Meeting) -> None:
-    """Let a meeting pass that has not begun."""
-    if meeting.is_coming:
+    """Raise unless a meeting can still be moved or cancelled."""
+    if meeting.is_coming or meeting.is_assumed_held:
         return
     said = {
         MeetingStatus.CANCELLED: "was cancelled. /meeting reopen "

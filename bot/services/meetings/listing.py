@@ -34,6 +34,7 @@ def show(work: Asked, *, text: str) -> Shown:
         forecast=rsvps.forecast_of(work, meeting),
         may_change=work.may(Permission.SCHEDULE_MEETINGS),
         is_over=meeting.ends_at <= work.now,
+        sig_id=work.sig.id,
     )
 
 

@@ -9,9 +9,11 @@ from collections.abc import Collection, Iterator
 from dataclasses import replace
 
 from bot.domain.clock import Clock
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import COMING, Meeting
 from bot.domain.meetings import reminders as rules
 from bot.domain.meetings.reminders import MissingMinutes, Occasion, Reminder
+from bot.domain.meetings.schedules import lacks_link
+from bot.domain.members import Member, first_with
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Role
 from bot.domain.sigs import Person, Sig
@@ -26,6 +28,7 @@ from storage.sigs import all_sigs
 
 # Whoever writes the minutes; where there is no secretariat, the chair.
 _WRITERS = ((Role.SECRETARIAT,), (Role.CHAIR,), (Role.VICE_CHAIR,))
+_HOSTS = ((Role.CHAIR,), (Role.VICE_CHAIR, Role.SECRETARIAT))
 
 
 def replan(work: Work, numbers: Collection[int] | None = None) -> None:
@@ -80,12 +83,29 @@ def for_message(work: Work, meeting: Meeting, message: Message) -> Reminder | No
 def missing_minutes_for_message(
     work: Work, meeting: Meeting, message: Message
 ) -> MissingMinutes | None:
-    """Return the meeting whose minutes are missing, or None when they are not."""
-    asked = {each.user_id for each in _writers(work)}
-    is_missing = rules.is_without_minutes(meeting, message.due_at)
-    if not is_missing or message.recipient not in asked:
-        return None
-    return MissingMinutes(sig=work.sig, meeting=meeting)
+    """Return the meeting whose notes are asked for; None once that is settled."""
+    for reader in writers(work):
+        asked = rules.notes_requests(
+            meeting, work.sig, reader_id=reader.id, zone=reader.zone
+        )
+        for step, due in enumerate(asked):
+            if due.key == message.key:
+                return MissingMinutes(sig=work.sig, meeting=meeting, step=step)
+    return None
+
+
+@told
+def missing_link_for_message(
+    _: Work, meeting: Meeting, message: Message
+) -> tuple[int, Meeting] | None:
+    """Return a group's id and its upcoming meeting, while that has no link."""
+    is_missing = meeting.is_coming and lacks_link(meeting)
+    return (message.sig_id, meeting) if is_missing else None
+
+
+def writers(work: Work) -> list[Person]:
+    """Return who writes the minutes and can be reached in Slack."""
+    return first_with(work.roster(), *_WRITERS)
 
 
 def _plan(
@@ -94,31 +114,31 @@ def _plan(
     """Compare what is wanted with what is planned; what was begun stays as it is."""
     session, sig, now = work.session, work.sig, work.now
     found = rows.occasions(session, sig.id, numbers=numbers, now=now, lock=is_change)
-    writers = _writers(work)
-    wanted = [message for each in found for message in _wanted(work, each, writers)]
+    roster = work.roster()
+    wanted = [message for each in found for message in _wanted(work, each, roster)]
     planned = still_waiting(session, sig.id, rows.KINDS, [each.id for each in found])
     return compared(session, wanted, planned, change=changes, now=now)
 
 
 def _wanted(
-    work: Work, meeting: Occasion, writers: Collection[Person]
+    work: Work, meeting: Occasion, roster: Collection[Member]
 ) -> Iterator[Message]:
-    """Yield the reminders of a meeting to the group's channel, if it has one.
-
-    And a word to each who writes minutes, while those of the meeting are missing.
-    """
-    sig, now, missing = work.sig, work.now, MessageKind.MINUTES_MISSING
+    """Yield the channel's reminders, the link warning and the requests for notes."""
+    sig, now = work.sig, work.now
     for due in rules.reminders(meeting) if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
-    for each in writers:
-        for due in rules.nags(meeting, sig, reader_id=each.id, zone=each.zone, now=now):
-            said = due.message(missing, sig, meeting.id, each.user_id)
-            yield replace(said, due_at=max(due.due_at, now))
-
-
-def _writers(work: Work) -> tuple[Person, ...]:
-    """Return who writes the minutes and can be reached in Slack."""
-    for roles in _WRITERS:
-        if reachable := tuple(e for e in work.people_with(roles) if e.user_id):
-            return reachable
-    return ()
+    if meeting.status in COMING and lacks_link(meeting):
+        for each in first_with(roster, *_HOSTS):
+            due = rules.link_warning(meeting, sig, reader_id=each.id, zone=each.zone)
+            yield due.message(
+                MessageKind.MEETING_LINK_MISSING, sig, meeting.id, each.user_id
+            )
+    for each in first_with(roster, *_WRITERS) if meeting.starts_at <= now else ():
+        for due in rules.notes_requests(
+            meeting, sig, reader_id=each.id, zone=each.zone
+        ):
+            if due.not_after > now:
+                said = due.message(
+                    MessageKind.MINUTES_MISSING, sig, meeting.id, each.user_id
+                )
+                yield replace(said, due_at=max(due.due_at, now))

@@ -11,6 +11,7 @@ from bot.domain.meetings.views import Changed, Reshaping, Versions
 from bot.domain.outbox import MessageKind
 from bot.domain.permissions import Permission
 from bot.domain.registers.typed import Typed, Values
+from bot.services.agendas import carrying
 from bot.services.meetings import changing, numbered, reminding, series_of, telling
 from bot.services.meetings.scheduling import next_turns, people_by_zone, top_up
 from bot.services.work import Asked, Work, reads, saves
@@ -70,9 +71,11 @@ def end(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
         return Changed(meeting=meeting, is_stale=True)
     rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
     called_off = tuple(
-        changing.call_off(work, each, reason=reason, is_told=False)
+        changing.call_off(
+            work, carrying.reopened(work, each), reason=reason, is_told=False
+        )
         for each in telling.meetings_of(work, old)
-        if each.is_coming and _day_of(each) >= first
+        if (each.is_coming or each.is_assumed_held) and _day_of(each) >= first
     )
     news = telling.of_series(work, old, MessageKind.SERIES_ENDED)
     for each in called_off:

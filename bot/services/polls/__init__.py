@@ -11,6 +11,7 @@ from bot.domain.errors import (
     NotFoundError,
     StaleVersionError,
 )
+from bot.domain.meetings import Rsvp
 from bot.domain.meetings.schedules import beginning, new_meeting, shared
 from bot.domain.permissions import Permission
 from bot.domain.polls import Board, Poll, PollAnswer, PollState, Sheet, Slot
@@ -33,7 +34,9 @@ from bot.services.polls.planning import (
 )
 from bot.services.work import Asked, Work, reads, saves
 from storage import polls as rows
+from storage import rsvps as rsvp_rows
 from storage import sigs
+from storage.rsvps import Reply
 
 _NUMBER = re.compile(r"(?:poll\s*)?#?0*([1-9]\d{0,8})", re.ASCII | re.IGNORECASE)
 _WHICH = "Which poll? Write its number, for example /meeting poll 3."
@@ -48,6 +51,11 @@ _STATES: Mapping[PollState, str] = {
     PollState.DECIDED: "{ref} is decided already. /meeting poll {number} shows what "
     "came of it.",
     PollState.CANCELLED: "{ref} was cancelled, so there is nothing to answer any more.",
+}
+_REPLIES = {
+    PollAnswer.YES: Rsvp.YES,
+    PollAnswer.IF_NEED_BE: Rsvp.MAYBE,
+    PollAnswer.NO: Rsvp.NO,
 }
 
 
@@ -168,6 +176,7 @@ def cancel(work: Asked, *, poll_id: int) -> Board:
 def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
     """Make a meeting of one of the times; once it is made, nothing changes any more.
 
+    The answers for that time become the replies to the meeting.
     Of two chairs who choose at the same moment the second sees what the first chose.
     """
     poll = rows.lock(work.session, work.sig.id, poll_id)
@@ -175,6 +184,15 @@ def decide(work: Asked, *, poll_id: int, slot_id: int) -> Board:
         return board(work, poll)
     slot = _choosable(work, poll.at(work.now), slot_id)
     made = changing.create(work, new_meeting(**shared(poll), **beginning(slot)))
+    clusters = {each.person.id: each.place.cluster_id for each in work.roster()}
+    for each in rows.ballots(work.session, work.sig.id, poll.id):
+        if each.slot_id == slot.id and each.person_id in clusters:
+            reply = Reply(
+                person_id=each.person_id,
+                cluster_id=clusters[each.person_id],
+                answer=_REPLIES[each.answer],
+            )
+            rsvp_rows.answer(work.session, made.id, reply)
     decided = replace(poll, state=PollState.DECIDED, meeting=made.number)
     return board(work, _save(work, decided, "decided", meeting_id=made.id))
 

@@ -1,0 +1,1 @@
+"""Meeting notes: read into a draft, corrected in a preview, and saved as minutes."""

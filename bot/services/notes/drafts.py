@@ -1,0 +1,213 @@
+"""Keeps a draft of notes while its preview is checked and corrected."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from datetime import date, timedelta
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.errors import NotFoundError
+from bot.domain.meetings import Meeting
+from bot.domain.minutes_drafts import MAX_DECISION, Item, ItemKind, NotesDraft, Preview
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import Permission
+from bot.domain.registers.clusters import ordered
+from bot.domain.registers.typed import Typed, Values
+from bot.services.actions import common
+from bot.services.meetings import reminding
+from bot.services.notes import reading
+from bot.services.owners import SlackNames
+from bot.services.work import Asked, Work, reads, saves, tells
+from storage import meetings as meeting_rows
+from storage import minutes as minutes_rows
+from storage import minutes_drafts as rows
+from storage.database import alone
+
+_GONE = (
+    "This preview is no longer open: it has been saved, discarded or replaced, or is "
+    "over 30 days old. /meeting minutes shows the minutes."
+)
+_FORWARD_USEFUL = timedelta(days=14)
+
+
+@reads(Permission.READ_MINUTES)
+def read(
+    work: Asked,
+    *,
+    text: str,
+    names: SlackNames,
+    file_name: str = "",
+    held: int | date | None = None,
+) -> NotesDraft:
+    """Return the draft of a text; ``held`` is its meeting's number or day, if known."""
+    return replace(
+        reading.read(work, text, names=names, held=held), file_name=file_name
+    )
+
+
+@saves(Permission.READ_MINUTES)
+def keep(work: Asked, *, draft: NotesDraft) -> Preview:
+    """Store the caller's draft; whoever may not write minutes can only forward it."""
+    return _stored(work, draft)
+
+
+@saves(Permission.WRITE_MINUTES)
+def tick(work: Asked, *, token: str, ticks: Mapping[int, bool]) -> Preview:
+    """Tick or untick items, by their index, and return the preview."""
+    return _stored(work, load(work, token).ticked(ticks))
+
+
+@saves(Permission.WRITE_MINUTES)
+def choose_owner(work: Asked, *, token: str, index: int, key: str) -> Preview:
+    """Answer the question who an ambiguous name means."""
+    draft = load(work, token)
+    item = draft.items[index]
+    if key in item.candidates:
+        item = replace(item, owners=(key, *item.owners), written="", candidates={})
+    return _stored(work, draft.with_item(index, item))
+
+
+@saves(Permission.WRITE_MINUTES)
+def correct(work: Asked, *, token: str, index: int, typed: Values) -> Preview:
+    """Correct and tick an item; an index past the end adds one."""
+    draft, form = load(work, token), Typed(typed)
+    kinds = [ItemKind.DECISION.value, ItemKind.ACTION.value]
+    kind = ItemKind(form.choice("kind", kinds) or ItemKind.ACTION)
+    text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
+    keys = form.choices("owners", [ALL_CLUSTERS, *work.directory().names])
+    item = Item(kind=kind, text=text, due=form.day("due"))
+    form.require()
+    if kind is ItemKind.ACTION:
+        item = replace(item, owners=(ALL_CLUSTERS,) if ALL_CLUSTERS in keys else keys)
+    if index < len(draft.items) and (old := draft.items[index]).kind is kind:
+        item = replace(item, numbers=old.numbers, written="" if keys else old.written)
+    return _stored(work, draft.with_item(index, item))
+
+
+@saves(Permission.WRITE_MINUTES)
+def change_meeting(
+    work: Asked, *, token: str, typed: Values
+) -> tuple[Preview, int | date | None]:
+    """Correct the attendance or the meeting.
+
+    Also returns the number or day of another meeting for which the text has to be read
+    again, since its dates and its known actions depend on the meeting.
+    """
+    draft, form = load(work, token), Typed(typed)
+    clusters = list(work.directory().clusters.values())
+    present, apologies = (form.choices(e, clusters) for e in ("present", "apologies"))
+    held = _held(work, form)
+    is_other = held != (draft.meeting or draft.held_on)
+    if is_other and not (draft.text or draft.is_attendance_only):
+        form.complain("meeting", "These replies belong to this meeting's thread.")
+    form.require()
+    excused = tuple(each for each in apologies if each not in present)
+    attendance = replace(draft.attendance, present=present, apologies=excused)
+    draft = replace(draft, attendance=attendance)
+    if is_other and draft.is_attendance_only:
+        meeting = reading.chosen(reading.past_meetings(work), held)
+        day = meeting.starts_local.date() if meeting else form.day("day")
+        number = meeting.number if meeting else None
+        draft = replace(draft, meeting=number, held_on=day or work.today)
+    return _stored(work, draft), held if is_other and draft.text else None
+
+
+@saves(Permission.READ_MINUTES)
+def discard(work: Asked, *, token: str) -> None:
+    """Delete the caller's draft."""
+    rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+
+
+@saves(Permission.READ_MINUTES)
+def forward(work: Asked, *, token: str) -> tuple[str, ...]:
+    """Hand a draft to those who write the minutes; return their Slack ids."""
+    draft, writers = load(work, token), reminding.writers(work)
+    if not writers:
+        raise NotFoundError("The group has no chair or secretariat in Slack right now.")
+    rows.delete(work.session, work.sig.id, work.caller.person.id, token)
+    for each in writers:
+        rows.save(work.session, work.sig.id, each.id, draft)
+        kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{each.id}"
+        work.tell(each, kind, work.caller.person.id, key=key, until=_FORWARD_USEFUL)
+    return tuple(str(each.user_id) for each in writers)
+
+
+@tells
+def forwarded_for_message(work: Work, message: Message) -> tuple[str, Preview] | None:
+    """Return the sender's Slack id and the draft that they forwarded."""
+    _, token, reader = message.key.split(":")
+    draft = rows.find(work.session, work.sig.id, int(reader), token)
+    sender = common.accounts(work.session, work.sig.id).get(message.object_id, "")
+    return (sender, preview_of(work, draft)) if draft else None
+
+
+@reads(Permission.WRITE_MINUTES)
+def owner_choices(work: Asked, *, names: SlackNames) -> dict[str, str]:
+    """Return everybody who can own an action, as labels by key."""
+    who = work.directory()
+    choices = {ALL_CLUSTERS: "All clusters"}
+    for each in work.roster():
+        if each.is_active and (key := who.people.get(each.person.id)):
+            name = names.get(each.person.user_id or "") or each.person.display_name
+            cluster = who.names.get(who.clusters.get(each.place.cluster_id or 0, ""))
+            choices[key] = (name or who.names[key]) + (
+                f" ({cluster})" if cluster else ""
+            )
+    return choices | {each.key: each.name for each in ordered(work.active_clusters())}
+
+
+def load(work: Asked, token: str) -> NotesDraft:
+    """Return the caller's draft; nobody else changes it until the commit."""
+    alone(work.session)
+    draft = rows.find(work.session, work.sig.id, work.caller.person.id, token)
+    if draft is None:
+        raise NotFoundError(_GONE)
+    return draft
+
+
+def preview_of(work: Work, draft: NotesDraft) -> Preview:
+    """Return a draft with what its preview shows of the group."""
+    who, past = work.directory(), reading.past_meetings(work)
+    meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
+    people = [each.person for each in work.roster() if each.person.id in who.people]
+    named = {who.people[e.id]: e.display_name for e in people if e.display_name}
+    notes = minutes_rows.of_meeting(work.session, meeting.id) if meeting else ()
+    return Preview(
+        sig_id=work.sig.id,
+        draft=draft,
+        today=work.today,
+        meeting=meeting,
+        meetings=past,
+        next_meeting=next_meeting(work, meeting),
+        names=who.names | named,
+        accounts={who.people[each.id]: each.user_id for each in people if each.user_id},
+        clusters=tuple(each.key for each in ordered(work.active_clusters())),
+        replies=len(notes),
+        may_save=not isinstance(work, Asked) or work.may(Permission.WRITE_MINUTES),
+    )
+
+
+def next_meeting(work: Work, meeting: Meeting | None) -> date | None:
+    """Return the day of the next meeting, on which undated actions are due."""
+    after = max(work.now, meeting.starts_at) if meeting else work.now
+    days = (
+        each.starts_local.date()
+        for each in meeting_rows.all_meetings(work.session, work.sig.id)
+        if each.is_coming and each.starts_at > after
+    )
+    return min(days, default=None)
+
+
+def _held(work: Work, form: Typed) -> int | date:
+    """Read the meeting's number from the form, or else its day."""
+    number = form.raw("meeting")
+    if number in {str(each.number) for each in reading.past_meetings(work)}:
+        return int(number)
+    day = form.day("day", missing="Please choose the day of the meeting.")
+    if day and day > work.today:
+        form.complain("day", "That day is in the future. When did you meet?")
+    return day or work.today
+
+
+def _stored(work: Asked, draft: NotesDraft) -> Preview:
+    rows.save(work.session, work.sig.id, work.caller.person.id, draft)
+    return preview_of(work, draft)

@@ -1,0 +1,90 @@
+"""Looks up owners and attendees by name.
+
+The names in Slack profiles are not stored: callers fetch them and pass them in.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+
+from bot.domain.externals import is_over
+from bot.domain.members import Member
+from bot.domain.owners import Owner, OwnerIndex
+from bot.domain.privacy import Consent
+from bot.services.work import Asked, Work, reads
+from storage import externals
+from storage.directory import Directory
+from storage.privacy import finding
+
+# Full names by Slack user id.
+SlackNames = Mapping[str, str]
+
+
+@reads(None)
+def accounts(work: Asked) -> tuple[str, ...]:
+    """Return the Slack ids of the group's people, to look up their names."""
+    return tuple(
+        e.person.user_id for e in work.roster() if e.is_active and e.person.user_id
+    )
+
+
+def index_of(work: Work, names: SlackNames) -> OwnerIndex:
+    """Return the index of everybody who can be given an action today."""
+    return OwnerIndex(named_members(work, names), work.active_clusters())
+
+
+def named_members(work: Work, names: SlackNames) -> list[Member]:
+    """Return the group's current people, each under the name that Slack has."""
+    members = []
+    for each in work.roster():
+        name = names.get(each.person.user_id or "") or each.person.display_name
+        if not is_over(each.place, work.today):
+            members.append(
+                replace(each, person=replace(each.person, display_name=name))
+            )
+    return members
+
+
+def key_of(owner: Owner, who: Directory) -> str:
+    """Return the key under which an action stores this owner."""
+    if owner.person:
+        return who.people[owner.person.id]
+    return owner.cluster.key if owner.cluster else ""
+
+
+def label_of(owner: Owner) -> str:
+    """Return a name that tells candidates apart: a person with their cluster."""
+    if owner.person and owner.cluster:
+        return f"{owner.name or 'Member'} ({owner.cluster.name})"
+    return owner.name or "Member"
+
+
+def clusters_by_key(work: Work) -> dict[str, str]:
+    """Return the cluster of each person who has one, and of each cluster, by key."""
+    who = work.directory()
+    people = {
+        who.people[each.person.id]: who.clusters[each.place.cluster_id]
+        for each in work.roster()
+        if each.place.cluster_id and each.person.id in who.people
+    }
+    return people | {key: key for key in who.clusters.values()}
+
+
+def printed_names(work: Work) -> dict[str, str]:
+    """Return how minutes name each owner, by key.
+
+    A person appears as their organisation, else their role; their name is added only
+    if they have agreed to have it printed.
+    """
+    who, session, sig_id = work.directory(), work.session, work.sig.id
+    names, organisations = dict(who.names), externals.organisations(session, sig_id)
+    for each in work.roster():
+        person, key = each.person, who.people.get(each.person.id)
+        if key is None:
+            continue
+        cluster = who.clusters.get(each.place.cluster_id or 0, "")
+        place = organisations.get(person.id) or who.names.get(cluster) or names[key]
+        is_named = person.display_name and finding.given(
+            session, sig_id, person.id
+        ).get(Consent.NAME)
+        names[key] = f"{person.display_name}, {place}" if is_named else place
+    return names

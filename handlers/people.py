@@ -1,0 +1,19 @@
+"""Fetches the names of a group's people from Slack, to recognise them in a text."""
+
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+
+from bot import slack_messages
+from bot.services import owners
+from bot.services.owners import SlackNames
+from handlers.asking import Ask
+
+_AT_ONCE = 8
+
+
+def slack_names(ask: Ask) -> SlackNames:
+    """Return full names by Slack id; somebody whom Slack does not name is left out."""
+    ids = ask.read(owners.accounts)
+    with ThreadPoolExecutor(_AT_ONCE) as pool:
+        found = pool.map(partial(slack_messages.names_of, ask.args.client), ids)
+        return {user: each[0] for user, each in zip(ids, found, strict=True) if each}

@@ -1,0 +1,171 @@
+"""The forms and short messages around the preview of notes."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from typing import Annotated
+
+from slack_sdk.models.blocks import RichTextInputElement
+from slack_sdk.models.views import View
+
+from bot.domain.meetings import Meeting
+from bot.domain.minutes_drafts import MAX_DECISION, Imported, Item, ItemKind, Preview
+from templates import forms, uploads
+from templates.documents.words import count, long_date, series
+from templates.forms import Remembered, Under
+from templates.holding import MINUTES
+from templates.meetings import named
+from templates.messages import Post, button, paragraph
+from templates.minutes import requests
+
+FORM = "notes_form"
+ITEM_FORM = "notes_item"
+MEETING_FORM = "notes_meeting_form"
+FORWARD = "notes_forward"
+REVIEW = "notes_review"
+DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
+IN_MESSAGES = paragraph("I've sent you the preview: see the *Messages* tab.")
+READING = paragraph("Reading the notes…")
+THREAD_UNREAD = paragraph(
+    ":warning: Slack didn't let me read the meeting's thread, so replies there may be "
+    "missing from the minutes. Please try again in a minute."
+)
+_ENDINGS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
+_OTHER_DAY = "other"
+_MOST_MEETINGS = 50
+
+
+@dataclass(frozen=True, kw_only=True)
+class NotesState(Remembered):
+    """What a form remembers; ``response_url`` leads to the preview that it corrects."""
+
+    sig_id: Annotated[int, Under("g")] = 0
+    number: Annotated[int, Under("i")] = 0
+    token: Annotated[str, Under("n")] = ""
+    index: Annotated[int, Under("x")] = 0
+    response_url: Annotated[str, Under("r")] = ""
+
+
+def form(state: NotesState, meeting: Meeting | None) -> View:
+    """Ask for the notes, as text or as a file."""
+    lead = (
+        f"{named(meeting)}, {long_date(meeting.starts_local.date())}" if meeting else ""
+    )
+    # Unlike a plain text input, this one is not limited to 3,000 characters.
+    text = RichTextInputElement(action_id=forms.VALUE)
+    hint = "Word, PDF, text or e-mail. An attendance report or a transcript works too."
+    return forms.modal(
+        FORM,
+        state,
+        lead,
+        forms.field("text", "Paste your notes or the recap", text),
+        uploads.ask("file", "Or add a file", _ENDINGS, hint=hint),
+        forms.note("Replies in the meeting's thread are included automatically."),
+        title="Add notes",
+        submit="Preview",
+    )
+
+
+def item_form(state: NotesState, found: Preview, owners: Mapping[str, str]) -> View:
+    """Ask for the text, owner and date of one item, or of a new one."""
+    items = found.draft.items
+    is_new = state.index >= len(items)
+    item = Item(kind=ItemKind.ACTION, text="") if is_new else items[state.index]
+    kinds = {ItemKind.ACTION.value: "Action", ItemKind.DECISION.value: "Decision"}
+    who = f"The notes say “{item.written[:200]}”." if item.written else None
+    when = "Leave it empty for the next meeting." if found.next_meeting else None
+    return forms.modal(
+        ITEM_FORM,
+        state,
+        forms.radios("kind", "Type", kinds, item.kind.value, required=True),
+        forms.text(
+            "text", "Text", item.text, limit=MAX_DECISION, lines=True, required=True
+        ),
+        forms.many("owners", "Owner (for an action)", owners, item.owners, hint=who),
+        forms.day("due", "Due date (for an action)", item.due, hint=when),
+        title="Add an item" if is_new else "Correct an item",
+        submit="Done",
+    )
+
+
+def meeting_form(state: NotesState, found: Preview) -> View:
+    """Ask which meeting the notes belong to, and who attended."""
+    draft = found.draft
+    meetings = {
+        str(
+            each.number
+        ): f"{each.ref}, {long_date(each.starts_local.date())}: {each.title}"
+        for each in found.meetings[:_MOST_MEETINGS]
+    } | {_OTHER_DAY: "A meeting that isn't listed"}
+    chosen = str(draft.meeting or _OTHER_DAY)
+    listed = (*found.clusters, *draft.attendance.present, *draft.attendance.apologies)
+    clusters = {key: found.names.get(key, key) for key in listed}
+    return forms.modal(
+        MEETING_FORM,
+        state,
+        forms.menu("meeting", "Meeting", meetings, chosen, required=True),
+        forms.day(
+            "day",
+            "If it isn't listed: its day",
+            None if draft.meeting else draft.held_on,
+        ),
+        forms.many("present", "Present", clusters, draft.attendance.present),
+        forms.many("apologies", "Apologies", clusters, draft.attendance.apologies),
+        title="Meeting and attendance",
+        submit="Done",
+    )
+
+
+def saved(done: Imported) -> Post:
+    """Say what was saved, and offer the next step."""
+    meeting = done.record.meeting
+    read = button("Open the minutes", MINUTES, meeting.number, done.sig_id)
+    if done.is_attendance_only:
+        present = count(len(meeting.attendance.present), "cluster")
+        text = f"The attendance of {named(meeting)} has been saved: {present} present."
+        is_written = done.record.newest is not None
+        return paragraph(
+            text, read if is_written else requests.add_button(done.sig_id, meeting)
+        )
+    counts = [
+        done.decisions and count(done.decisions, "new decision"),
+        done.actions and count(done.actions, "new action"),
+        done.updated and f"{done.updated} updated",
+        done.done and f"{done.done} marked as done",
+    ]
+    changes = series([each for each in counts if each])
+    text = f":white_check_mark: The minutes of {named(meeting)} have been posted"
+    if not done.is_posted:
+        text = f"The minutes of {named(meeting)} are already up to date"
+    text += f": {changes}." if changes else "."
+    unowned = [e.ref for e in done.record.actions if e.action.needs_owner]
+    if done.actions > len(unowned):
+        text += " I'm letting the owners know."
+    if unowned:
+        text += f"\nStill without an owner: {series(unowned[:20])}."
+    return paragraph(text, read)
+
+
+def not_allowed(found: Preview) -> Post:
+    """Offer somebody who may not write minutes to pass their notes on."""
+    text = (
+        "These look like meeting notes. Only the chair, the secretariat and editors "
+        "can post minutes, so I've kept your text. Shall I pass it on?"
+    )
+    place = found.sig_id, found.draft.token, 0
+    return paragraph(text, button("Pass it on", FORWARD, *place, style="primary"))
+
+
+def passed_on(user_ids: Iterable[str]) -> Post:
+    """Say who gets the notes."""
+    names = series([f"<@{each}>" for each in user_ids])
+    return paragraph(f"Thank you. I've passed your notes on to {names}.")
+
+
+def forwarded(found: tuple[str, Preview]) -> Post:
+    """Tell whoever writes the minutes that a member has sent notes."""
+    sender, preview = found
+    who = f"<@{sender}>" if sender else "A member"
+    about = f" of {named(preview.meeting)}" if preview.meeting else " of a meeting"
+    place = preview.sig_id, preview.draft.token, 0
+    review = button("Review them", REVIEW, *place, style="primary")
+    return paragraph(f":memo: {who} has sent you notes{about}.", review)

@@ -1,0 +1,270 @@
+"""The preview of notes: meeting, attendance, and the proposals to tick."""
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from slack_sdk.models.blocks import (
+    ActionsBlock,
+    ButtonElement,
+    CheckboxesElement,
+    StaticSelectElement,
+)
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.meetings import MinutesStatus
+from bot.domain.minutes_drafts import Item, ItemKind, Preview
+from bot.domain.notes import TextKind
+from templates.documents.words import count, long_date
+from templates.forms import note
+from templates.meetings import named
+from templates.messages import Content, Post, Sure, button, section
+from templates.options import option
+from templates.text import cut, mrkdwn
+
+SAVE = "notes_save"
+TICK = "notes_tick"
+OWNER = "notes_owner"
+CORRECT = "notes_correct"
+NEW_ITEM = "notes_new_item"
+MEETING = "notes_meeting"
+PAGES = ("notes_previous", "notes_next")
+DISCARD = "notes_discard"
+# An item takes up to two of the 50 blocks that a message may have.
+PAGE_SIZE = 15
+_TEXT = 400
+_NAMES = 700
+_HEADINGS = {
+    ItemKind.DECISION: "Decisions",
+    ItemKind.ACTION: "Actions",
+    ItemKind.DONE: "Reported as done",
+    ItemKind.CANCEL: "Saved earlier, but not in these notes",
+}
+_SOURCES = {
+    TextKind.ATTENDANCE_REPORT: "From this report I keep only who attended.",
+    TextKind.TRANSCRIPT: (
+        "This is a transcript. I keep only who spoke. For decisions and actions, send "
+        "me the recap from Teams, Zoom or Meet, or your own notes."
+    ),
+}
+_DISCARD = Sure(
+    "Discard these notes?", "Nothing from them will be saved.", "Discard", "Keep"
+)
+
+
+class Place(NamedTuple):
+    """Which draft an element belongs to, and to which of its items."""
+
+    sig_id: int
+    token: str
+    item: int = 0
+
+    @classmethod
+    def read(cls, value: str) -> "Place":
+        """Read it from a button's value or a block id."""
+        sig_id, token, item, *_ = value.split(":")
+        return cls(int(sig_id), token, int(item))
+
+
+def preview(found: Preview, *, at: int = 0) -> Post:
+    """Show what saving would do; ``at`` is the index of an item on the page to show."""
+    draft = found.draft
+    start = max(0, min(at, len(draft.items) - 1)) // PAGE_SIZE * PAGE_SIZE
+    what = "attendance" if draft.is_attendance_only else "minutes"
+    head = f"*Check the {what}.* Nothing has been saved yet."
+    change = button("Change", MEETING, *_place(found, start))
+    return Post.of(
+        head,
+        section("\n".join(_meeting(found)), change),
+        "\n".join(f":warning: {each}" for each in _warnings(found)),
+        _items(found, start),
+        note(" ".join(_remarks(found, start))),
+        _corrections(found, start),
+        _buttons(found, start),
+    )
+
+
+def read_ticks(body: Mapping[str, Any]) -> dict[int, bool]:
+    """Read which items are ticked in the message that was used, by their index."""
+    values = (body.get("state") or {}).get("values") or {}
+    states = {block: each[TICK] for block, each in values.items() if TICK in each}
+    states |= {e["block_id"]: e for e in body["actions"] if e["action_id"] == TICK}
+    return {
+        Place.read(block).item: bool(state.get("selected_options"))
+        for block, state in states.items()
+    }
+
+
+def _place(found: Preview, index: int) -> Place:
+    return Place(found.sig_id, found.draft.token, index)
+
+
+def _block_id(found: Preview, index: int, what: str) -> str:
+    """Return an id that changes with each correction: Slack keeps a block's state."""
+    return ":".join(map(str, (*_place(found, index), found.draft.revision, what)))
+
+
+def _meeting(found: Preview) -> Iterator[str]:
+    draft = found.draft
+    name = named(found.meeting) if found.meeting else "*A new meeting*"
+    yield f"{name}, {long_date(draft.held_on)}"
+    attendance = draft.attendance
+    present = _names(found, (*attendance.present, *attendance.external_present))
+    yield f"*Present:* {present or 'not stated'}"
+    if attendance.apologies:
+        yield f"*Apologies:* {_names(found, attendance.apologies)}"
+    if draft.strangers:
+        yield f"*Not recognised:* {cut(mrkdwn(', '.join(draft.strangers)), _NAMES)}"
+
+
+def _warnings(found: Preview) -> Iterator[str]:
+    draft, meeting = found.draft, found.meeting
+    if draft.stated_meeting not in {None, draft.meeting}:
+        is_past = any(each.number == draft.stated_meeting for each in found.meetings)
+        why = "" if is_past else ", which hasn't taken place"
+        yield f"These notes seem to be for M-{draft.stated_meeting}{why}."
+    if meeting is None:
+        other = "another meeting or day" if found.meetings else "another day"
+        yield (
+            f"I have no meeting on {long_date(draft.held_on)}, so saving will add one. "
+            f"Press *Change* for {other}."
+        )
+    elif found.is_locked:
+        yield (
+            f"The minutes of {meeting.ref} have been approved and can't be changed. If "
+            "this is another meeting, press *Change*."
+        )
+    else:
+        if draft.stated_on and draft.stated_on != draft.held_on:
+            yield (
+                f"This is dated {long_date(draft.stated_on)}, but {meeting.ref} was on "
+                f"{long_date(draft.held_on)}. If it's another meeting, press *Change*."
+            )
+        if draft.text and meeting.minutes_status is not MinutesStatus.NONE:
+            yield (
+                f"{meeting.ref} already has minutes. These will replace them; the "
+                "earlier version is kept."
+            )
+    if draft.is_truncated:
+        yield "I've listed only the first 200 decisions and actions."
+
+
+def _remarks(found: Preview, start: int) -> Iterator[str]:
+    draft = found.draft
+    if draft.is_attendance_only:
+        yield _SOURCES[draft.kind]
+        return
+    if len(draft.items) > PAGE_SIZE:
+        last = min(start + PAGE_SIZE, len(draft.items))
+        yield f"Items {start + 1} to {last} of {len(draft.items)}, on several pages."
+    if not draft.items:
+        yield "I found no decisions or actions. You can add them below."
+    elif not all(each.selected for each in draft.items):
+        yield "Only ticked items are saved; I don't tick what I'm unsure of."
+    if found.replies:
+        yield f"Includes {count(found.replies, 'note')} from Slack."
+    yield "The minutes will include the full text."
+
+
+def _items(found: Preview, start: int) -> Iterator[Content]:
+    kind = None
+    for index, item in _page(found, start):
+        heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
+        kind, box = item.kind, option("on", _tick_label(item))
+        tick = CheckboxesElement(
+            action_id=TICK,
+            options=[box],
+            initial_options=[box] if item.selected else None,
+        )
+        text = f"{heading}*{index + 1}.* {cut(mrkdwn(item.text), _TEXT)}"
+        if item.kind is ItemKind.ACTION:
+            text += f"\n{_owner(found, item)} · {_due(found, item)}"
+        yield section(text, tick, block_id=_block_id(found, index, "item"))
+        if item.candidates:
+            menu = _menu(OWNER, "Who is meant?", item.candidates)
+            yield ActionsBlock(
+                block_id=_block_id(found, index, "owner"), elements=[menu]
+            )
+
+
+def _page(found: Preview, start: int) -> list[tuple[int, Item]]:
+    return list(enumerate(found.draft.items))[start : start + PAGE_SIZE]
+
+
+def _tick_label(item: Item) -> str:
+    letter = "D" if item.kind is ItemKind.DECISION else "A"
+    refs = " to ".join(
+        f"{letter}-{each}" for each in (*item.numbers[:1], *item.numbers[1:][-1:])
+    )
+    if item.kind is ItemKind.DONE:
+        return f"Mark {refs} as done"
+    if item.kind is ItemKind.CANCEL:
+        return f"Cancel {refs}"
+    return f"Already saved as {refs}: update it" if refs else f"Save this {item.kind}"
+
+
+def _owner(found: Preview, item: Item) -> str:
+    parts = [_names(found, item.owners)] if item.owners else []
+    if ALL_CLUSTERS in item.owners:
+        parts = [f"All {count(len(found.clusters), 'cluster')}"]
+    if item.written:
+        written = cut(mrkdwn(item.written), _TEXT)
+        why = "could be several" if item.candidates else "isn't in the group"
+        parts.append(f":grey_question: “{written}” {why}")
+    return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
+
+
+def _due(found: Preview, item: Item) -> str:
+    if item.due:
+        past = " :warning: in the past" if item.due < found.today else ""
+        return f"due {long_date(item.due)}{past}"
+    if item.numbers:
+        return "same date"
+    if found.next_meeting:
+        return f"due {long_date(found.next_meeting)} (next meeting)"
+    return "no date"
+
+
+def _names(found: Preview, keys: Iterable[str]) -> str:
+    names = (
+        f"<@{found.accounts[key]}>"
+        if key in found.accounts
+        else mrkdwn(found.names.get(key, ""))
+        for key in keys
+    )
+    return cut(", ".join(filter(None, names)), _NAMES)
+
+
+def _corrections(found: Preview, start: int) -> Content:
+    if found.draft.is_attendance_only:
+        return None
+    choices = {
+        str(index): f"{index + 1}. {item.text}"
+        for index, item in _page(found, start)
+        if item.kind in {ItemKind.DECISION, ItemKind.ACTION}
+    }
+    add = button("Add an item", NEW_ITEM, *_place(found, len(found.draft.items)))
+    menus = [_menu(CORRECT, "Correct an item", choices)] if choices else []
+    return ActionsBlock(
+        block_id=_block_id(found, start, "correct"), elements=[*menus, add]
+    )
+
+
+def _menu(
+    action_id: str, label: str, choices: Mapping[str, str]
+) -> StaticSelectElement:
+    options = [option(*each) for each in list(choices.items())[:100]]
+    return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
+
+
+def _buttons(found: Preview, start: int) -> Iterator[ButtonElement]:
+    draft = found.draft
+    if not found.is_locked:
+        label = (
+            "Save attendance" if draft.is_attendance_only else "Save and post minutes"
+        )
+        yield button(label, SAVE, *_place(found, start), style="primary")
+    if start:
+        yield button("Previous", PAGES[0], *_place(found, start - PAGE_SIZE))
+    if start + PAGE_SIZE < len(draft.items):
+        yield button("Next", PAGES[1], *_place(found, start + PAGE_SIZE))
+    yield button("Discard", DISCARD, *_place(found, start), sure=_DISCARD)

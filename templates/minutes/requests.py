@@ -1,0 +1,67 @@
+"""The message that asks for a meeting's notes, and the answers to its buttons."""
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.meetings.reminders import MissingMinutes
+from templates.documents.words import long_date
+from templates.holding import MINUTES
+from templates.meetings import named
+from templates.messages import Post, button, paragraph
+from templates.text import mrkdwn
+
+ADD = "notes_add"
+WAIVE = "minutes_waive"
+NOT_HELD = "meeting_not_held"
+WAS_HELD = "meeting_was_held"
+
+
+def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
+    """Return the button that opens the form for notes."""
+    return button("Add notes", ADD, sig_id, meeting.number, style="primary")
+
+
+def request(found: MissingMinutes) -> Post:
+    """Ask whoever writes the minutes for the notes of a past meeting."""
+    meeting, sig = found.meeting, found.sig
+    day = long_date(meeting.starts_local.date())
+    name = f"{named(meeting)} ({day}, {mrkdwn(sig.name)})"
+    lead = "There are no minutes yet for" if found.step else "Do you have notes from"
+    text = (
+        f":memo: {lead} {name}{'.' if found.step else '?'}\nPaste your notes here, or "
+        "send me the Word file, the PDF or the recap from Teams or Zoom. I'll turn "
+        "them into minutes and actions for you to check."
+    )
+    if found.is_last:
+        text += " This is my last reminder."
+    buttons = [add_button(sig.id, meeting)]
+    if meeting.minutes_status is MinutesStatus.DRAFT:
+        buttons.append(button("Open the draft", MINUTES, meeting.number, sig.id))
+    buttons.append(button("No minutes needed", WAIVE, sig.id, meeting.number))
+    if meeting.is_coming or meeting.is_assumed_held:
+        buttons.append(
+            button("It did not take place", NOT_HELD, sig.id, meeting.number)
+        )
+    return paragraph(text, *buttons)
+
+
+def waived(sig_id: int, meeting: Meeting) -> Post:
+    """Confirm that no minutes are expected."""
+    text = f"OK, I won't ask again about {named(meeting)}. You can still add notes."
+    return paragraph(text, add_button(sig_id, meeting))
+
+
+def not_held(sig_id: int, meeting: Meeting) -> Post:
+    """Confirm that a meeting no longer counts as held."""
+    text = (
+        f"{named(meeting)} has been marked as cancelled. Anything on its agenda moves "
+        "to the next meeting."
+    )
+    return paragraph(text, button("Undo", WAS_HELD, sig_id, meeting.number))
+
+
+def was_held(sig_id: int, meeting: Meeting) -> Post:
+    """Confirm that a meeting counts as held again."""
+    return paragraph(
+        f"{named(meeting)} counts as held again.", add_button(sig_id, meeting)
+    )
