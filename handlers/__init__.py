@@ -13,10 +13,13 @@ from handlers import (
     calls,
     clusters,
     decisions,
+    entrance,
     errors,
     greetings,
     holding,
     home,
+    inbox,
+    incoming,
     mailboxes,
     matching,
     meetings,
@@ -32,7 +35,6 @@ from handlers import (
     reviews,
     rsvps,
     schemes,
-    shared_files,
     shortcuts,
     sigs,
     spreadsheets,
@@ -64,7 +66,8 @@ FEATURES = (
     pictures,
     returned,
     spreadsheets,
-    shared_files,
+    entrance,
+    inbox,
     reviews,
     meetings,
     calendars,
@@ -90,6 +93,7 @@ def register(app: App, deps: Deps) -> Listeners:
     An event that nobody answers would be delivered again three times, and failed
     deliveries can cost an app its subscriptions.
     """
+    incoming.register(app)
     errors.register(app)
     listeners = Listeners(app, rights=callers.rights(deps), meter=deps.meter)
     for feature in FEATURES:

@@ -9,8 +9,9 @@ from slack_sdk.models.views import View
 from bot.domain.registers.typed import Values
 from bot.services import members
 from bot.services.members import AccountNews
-from handlers.asking import Ask, Asking, Options, Then
+from handlers.asking import Ask, Asking, Options
 from handlers.callers import NewcomerError, newcomer
+from handlers.errors import in_same_modal
 from handlers.listeners import asked
 from templates import members as messages
 from templates.members import forms
@@ -52,6 +53,9 @@ def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -
         zone=newcomer.zone,
         asked=wanted,
     )
+    if not (found.clusters or found.shows_notice):  # there is nothing to choose from
+        ask.open(forms.not_listed(about))
+        return
     view = forms.view(
         about,
         group=found.sig.name,
@@ -66,14 +70,16 @@ def _find_cluster(ask: Ask, typed: str) -> Options:
     return forms.found(members.search_clusters(ask.deps.db, ask.origin, typed))
 
 
-def _take_welcome(ask: Ask) -> View | Then:
+def _take_welcome(ask: Ask) -> View | None:
     chosen = forms.read_chosen(ask.view)
     if chosen.is_unlisted:
         return forms.not_listed(read_about(ask.view))
     return _join(ask, chosen.cluster_id)
 
 
-def _join(ask: Ask, cluster_id: int | None, proposed: Values | None = None) -> Then:
+def _join(
+    ask: Ask, cluster_id: int | None, proposed: Values | None = None
+) -> View | None:
     about = read_about(ask.view)
     joined = members.join(
         *ask.deps.given,
@@ -83,7 +89,7 @@ def _join(ask: Ask, cluster_id: int | None, proposed: Values | None = None) -> T
         cluster_id=cluster_id,
         proposed=proposed,
     )
-    return partial(_go_on, ask, joined)
+    return in_same_modal(ask.args, partial(_go_on, ask, joined))
 
 
 def _go_on(ask: Ask, joined: members.Joined) -> None:
@@ -91,11 +97,17 @@ def _go_on(ask: Ask, joined: members.Joined) -> None:
     if joined.is_repeated:
         return
     ask.deps.wake()
-    if joined.has_changed or joined.has_proposed:
-        voter = joined.voice.user_id if joined.voice else None
-        is_new = joined.has_proposed
-        ask.tell(forms.come_in(joined.cluster, voter=voter, has_proposed=is_new))
     wanted = read_about(ask.view).asked
+    if joined.has_changed:
+        voter = joined.voice.user_id if joined.voice else None
+        ask.tell(
+            forms.come_in(
+                joined.cluster,
+                voter=voter,
+                has_proposed=joined.has_proposed,
+                sig_id=0 if wanted else joined.caller.sig.id,
+            )
+        )
     if wanted:
         ask.again(wanted)
     elif wanted is not None:
@@ -103,7 +115,7 @@ def _go_on(ask: Ask, joined: members.Joined) -> None:
 
 
 def _decide(ask: Ask) -> None:
-    """Let a proposed cluster in, or not."""
+    """Confirm a new cluster's vote, or decline the cluster."""
     sig_id, proposal_id, version = ask.numbers
     is_added = ask.pressed == messages.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster

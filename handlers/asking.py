@@ -18,11 +18,20 @@ from bot.domain.permissions import Permission
 from bot.services import unsent
 from bot.services.callers import Caller, Origin, require_permission
 from bot.services.work import UseCase
-from bot.slack_files import Parcel, SharedFile
+from bot.slack_files import SharedFile
 from handlers.callers import caller, is_in_modal, origin_of
-from handlers.errors import AnyView, guarded, is_private, open_view, tell, update_view
+from handlers.errors import (
+    AnyView,
+    guarded,
+    in_same_modal,
+    is_private,
+    open_view,
+    tell,
+    update_view,
+)
+from handlers.jobs import JobWork, deliver_files, start_job
 from handlers.listeners import Answer, FileKind, Listeners
-from handlers.memory import channel_of
+from handlers.memory import channel_of, is_from_home
 from templates import forms, growing, pages
 from templates.files import File, Files, Sending
 from templates.forms import About
@@ -179,27 +188,18 @@ class Ask:
         """Attempt it in the small pool, so that nobody else waits for it."""
         self.deps.slow.submit(self.attempt, work, failed)
 
+    def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
+        """Do long work in the small pool; after a restart this request is repeated."""
+        start_job(self.args, self.deps, work, resume)
+
     def send_files(
         self, make: Callable[[], Iterable[File] | Files], said: Sending
     ) -> None:
         """Make files and send them to this person; one message shows how far it is."""
-        parcel = Parcel(self.args.client, str(self.who.person.user_id))
-
-        def send() -> None:
-            made = make()
-            files = made if isinstance(made, Files) else Files(made=made)
-            upload = parcel.upload(files.made)
-            parcel.show(said.delivered(upload, trouble=files.trouble))
-
-        def run() -> None:
-            if parcel.open(paragraph(said.making)):
-                self.attempt(send, lambda why: parcel.show(said.failed(why)))
-            elif said.nowhere:
-                self.tell(paragraph(said.nowhere))
-
+        user = str(self.who.person.user_id)
         if said.coming:
             self.tell(paragraph(said.coming))
-        self.later(run)
+        self.run_job(partial(deliver_files, self.args, user, make, said))
 
 
 # What a menu offers to whoever types in it.
@@ -275,7 +275,7 @@ class Asking:
         then: Callable[[Ask, SharedFile], None],
         is_it: Callable[[bytes], bool] | None = None,
     ) -> None:
-        """Bind a kind of file that is sent to the bot; without ``is_it``, any other."""
+        """Bind files that ``is_it`` recognises before they are classified, or all."""
 
         def run(args: Args, who: Caller, file: SharedFile) -> None:
             then(self.ask(args, who), file)
@@ -327,6 +327,8 @@ class Asking:
             if not anybody:
                 ask = replace(ask, found=who(ask) if who else ask.who)
             came = take(ask)
+            if isinstance(came, Post) and is_from_home(args.body) and not came.is_short:
+                came = in_same_modal(args, partial(_say, self.ask(args), came))
             if isinstance(came, View | dict):
                 args.ack(**_shown(came, ask.form, above=above))
                 return

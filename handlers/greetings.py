@@ -4,14 +4,12 @@ import re
 from dataclasses import replace
 from functools import partial
 
-from slack_bolt import Args
-
-from bot import workbooks
+from bot.domain.content import is_content
 from bot.domain.sigs import Sig
-from bot.domain.text import decode_slack
+from bot.domain.text import MENTION, decode_slack
 from bot.services import home, members
 from bot.services.members import Origin
-from bot.slack_files import SharedFile
+from handlers import entrance
 from handlers.asking import Ask, Asking
 from handlers.callers import profile_of
 from templates import help as helps
@@ -75,7 +73,10 @@ def _hear(ask: Ask) -> None:
         "answer_in": {"channel": channel, "thread_ts": event.get("thread_ts")},
     }
     heard = ask.as_if(body)
-    heard.attempt(lambda: _answer(heard, text))
+    if _is_content(text):
+        heard.attempt(lambda: entrance.receive(heard, event))
+    else:
+        heard.attempt(lambda: _answer(heard, text))
 
 
 def _answer(ask: Ask, text: str) -> None:
@@ -109,9 +110,7 @@ def _answer_in(ask: Ask, sig: Sig, text: str) -> None:
         _invite(ask, origin, sig, asks)
         return
     members.require_access(ask.deps.clock, who)
-    if table := _table_in(ask.args):
-        ask.give(who, table)
-    elif not wishes:
+    if not wishes:
         ask.tell(short.screen(home.read(*ask.deps.given, caller=who, places={})))
     elif asks is None:
         ask.tell(answers.understood(sig, wishes))
@@ -142,12 +141,8 @@ def _turn_away(ask: Ask, origin: Origin) -> None:
     ask.tell(answers.NOWHERE)
 
 
-def _table_in(args: Args) -> SharedFile | None:
-    """Return a message as a file, where it is a table that somebody pasted."""
-    text = str(args.body.get("text") or "")
-    rows = [line for line in text.split("\n") if re.search(r"[\t|;]|,\S", line)]
-    cells = ("\t".join(map(decode_slack, row.split("\t"))) for row in text.split("\n"))
-    data = "\n".join(cells).encode(errors="replace")
-    if len(rows) > 1 and workbooks.is_table(data):
-        return SharedFile(name="", user=args.body["user_id"], data=data)
-    return None
+def _is_content(text: str) -> bool:
+    """Whether a message is a long text, a link or a pasted table."""
+    plain = decode_slack(MENTION.sub("", text)).strip()
+    rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
+    return is_content(plain) or len(rows) > 1

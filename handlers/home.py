@@ -2,19 +2,25 @@
 
 from dataclasses import replace
 
+from bot import slack_history
 from bot.domain.errors import NotAllowedError
+from bot.domain.permissions import Permission
 from bot.home_tabs import HomeTabs
-from bot.services import home
+from bot.services import first_steps, home, members
 from bot.services.callers import Caller, Origin
 from handlers.asking import Ask, Asking
+from handlers.callers import profile_of
 from handlers.errors import tell_directly
 from handlers.memory import is_on_home
 from handlers.shortcuts import NOT_IN
 from templates.home import answers, buttons, short
+from templates.home import first_steps as checklist
 from templates.messages import paragraph
 
 # What tells where the answer to a press belongs.
 _PRESSED = ("view", "container", "message", "response_url", "type")
+# Slack is asked about each person, and allows about a hundred such calls a minute.
+_MOST_INVITED = 100
 
 
 def register(on: Asking) -> None:
@@ -25,6 +31,7 @@ def register(on: Asking) -> None:
     on.action(buttons.BEFORE, buttons.AFTER, then=_turn)
     on.action(buttons.START, then=_start)
     on.action(buttons.HELP, buttons.MORE, then=_hello)
+    on.action(checklist.INVITE, then=_invite)
     on.action(*buttons.COMMANDS, then=_command)
 
 
@@ -63,6 +70,26 @@ def _start(ask: Ask) -> None:
     _show(ask, "")
     if not is_on_home(ask.args.body):
         ask.tell(short.screen(home.read(*ask.deps.given, who, places={})))
+
+
+def _invite(ask: Ask) -> None:
+    """Invite everybody in the group's channel who could join by themselves."""
+    ask = replace(ask, found=_pressed(ask)[0])
+    ask.require(Permission.MANAGE_MEMBERS)
+    client, sig = ask.args.client, ask.who.sig
+    in_channel = slack_history.members(client, str(sig.channel_id))
+    user_ids = [each for each in in_channel[:_MOST_INVITED] if _may_join(ask, each)]
+    ask.tell(checklist.invited(ask.save(first_steps.invite, user_ids=user_ids)))
+
+
+def _may_join(ask: Ask, user_id: str) -> bool:
+    try:
+        members.require_welcome(
+            profile_of(ask.args, replace(ask.origin, user_id=user_id))
+        )
+    except NotAllowedError:
+        return False
+    return True
 
 
 def _hello(ask: Ask) -> None:

@@ -10,7 +10,7 @@ from typing import Any
 
 from slack_bolt import App, Args, BoltResponse
 
-from bot.domain.content import ContentKind
+from bot.domain.content import ContentKind, is_content
 from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Permission
 from bot.domain.text import decode_slack
@@ -27,6 +27,8 @@ logger = logging.getLogger(__name__)
 Answer = Callable[[Args, str], None]
 # What is done with a file, and who gave it to the bot.
 Receive = Callable[[Args, Caller, SharedFile], None]
+# The same for content that has been classified, with its readable text.
+ReceiveText = Callable[[Args, Caller, SharedFile, str], None]
 # What the sender may do, without asking Slack; None for somebody unknown.
 Rights = Callable[[Args], Collection[Permission] | None]
 Welcome = Callable[[Args, NewcomerError], None]
@@ -42,27 +44,39 @@ _OF_NOW = ("user", "user_id", "team", "team_id", "trigger_id", "waiting_view")
 ANYTHING = re.compile(r".*", re.DOTALL)
 # After these words any text is something to look for.
 _TAKES_ANY_TEXT = {"search", "find"}
+_NUMBER, _START = re.compile(r"\b[A-Za-z]-\d"), 20
 
 
 def _asks_help(word: str, rest: str) -> bool:
     return rest.strip().lower() == "help" and word.lower() not in _TAKES_ANY_TEXT
 
 
+def _is_pasted(word: str, typed: str) -> bool:
+    """Whether it is a text such as "Review of medication…", not a typed command."""
+    return word.istitle() and is_content(typed) and not _NUMBER.search(typed[:_START])
+
+
 @dataclass(slots=True)
 class Command:
-    """What a slash command understands: words, and what to do with other text."""
+    """What a slash command understands: words, and what to do with other text.
+
+    With ``takes_pasted_text`` a long text is other text whichever word it starts with.
+    """
 
     name: str
     rights: Rights
     words: dict[str, Answer] = field(default_factory=dict)
     otherwise: Answer | None = None
+    takes_pasted_text: bool = False
 
     def __call__(self, args: Args) -> None:
         """Do what the typed word asks; an unknown word is answered by the help."""
         typed = decode_slack(str(args.body.get("text") or "")).strip()
         word, rest, *_ = (*typed.split(maxsplit=1), "", "")
         about = word.lower() if _asks_help(word, rest) else None
-        if about in self.words:
+        if self.otherwise and self.takes_pasted_text and _is_pasted(word, typed):
+            self.otherwise(args, typed)
+        elif about in self.words:
             tell(args, helps.show(self.name, self.rights(args), word=about))
         elif word.lower() in self.words:
             self.words[word.lower()](args, rest.strip())
@@ -104,9 +118,7 @@ class Listeners:
     welcomes: list[Welcome] = field(default_factory=list)
     homes: list[Home] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
-    contents: dict[ContentKind, Callable[[Args, Caller, SharedFile, str], None]] = (
-        field(default_factory=dict)
-    )
+    contents: dict[ContentKind, ReceiveText] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         """Take from Bolt whatever is bound under a name."""

@@ -1,13 +1,15 @@
-"""`/practice review`: my queue, the form of ten questions, what reviewers said."""
+"""`/practice review`: the inbox, the review form, and what reviewers said."""
 
 from slack_sdk.models.views import View
 
+from bot.domain.permissions import Permission
 from bot.domain.practices import Verdict
 from bot.domain.practices.practice import PracticeEvent
-from bot.services import reviews
+from bot.services import inbox, reviews
 from bot.services.reviews import Sent
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, has_moved_on, pressed
+from templates import inbox as inbox_views
 from templates import reviews as views
 from templates.messages import Post
 from templates.practices import buttons
@@ -26,9 +28,14 @@ def register(on: Asking) -> None:
 def _review(ask: Ask, name: str) -> None:
     if name:
         _open(ask, find(ask, name).id)
-    else:
-        waiting = ask.read(reviews.queue)
-        ask.tell(views.queue([(task.practice, task.review) for task in waiting]))
+        return
+    asked = [(task.practice, task.review) for task in ask.read(reviews.queue)]
+    decides = ask.who.may(ask.deps.clock, Permission.ACCEPT_PRACTICE)
+    if asked or not decides:
+        ask.tell(views.queue(asked))
+    pending = ask.read(inbox.read)
+    if decides and (pending or not asked):
+        ask.tell(inbox_views.listing(pending))
 
 
 def _open_pressed(ask: Ask) -> None:

@@ -23,12 +23,13 @@ from bot.domain.setup import typed_of
 from bot.domain.sigs import ChannelStatus, Sig, Sighting, SigState
 from bot.hosting import Hosted
 from bot.scopes import REMOVAL
-from bot.services import members, sigs
+from bot.services import first_steps, members, sigs
 from bot.services.sigs import Founder
 from bot.workspaces import Workspace
 from handlers.asking import Ask, Asking, Options, Then
 from handlers.callers import profile_of
 from templates import sigs as views
+from templates.home import first_steps as checklist
 from templates.sigs import form
 from templates.sigs.form import Form
 
@@ -57,11 +58,9 @@ _LOOKING: defaultdict[str, threading.Lock] = defaultdict(threading.Lock)
 
 
 def register(on: Asking) -> None:
-    """Bind the command, the steps of the form, its buttons, and the events."""
+    """Bind the command, the forms, their buttons, and the events."""
     on.word(COMMAND, "setup", then=lambda ask, _: _set_up(ask), anybody=True)
-    on.form(*form.WIZARD[:-1], take=_take_step, anybody=True)
-    on.form(form.WIZARD[-1], take=_take_last, anybody=True)
-    on.action(form.BACK, then=_go_back, anybody=True)
+    on.form(*form.SETUP, take=_take_setup, anybody=True)
     on.action(views.FOUND, then=partial(_set_up, is_new=True), anybody=True)
     on.action(views.MOVE, then=_move, anybody=True)
     on.action(views.TAKE_OVER, then=_take_over, anybody=True)
@@ -78,7 +77,7 @@ def register(on: Asking) -> None:
 
 
 def _set_up(ask: Ask, *, is_new: bool = False) -> None:
-    """Open the settings, or the first step; groups that can move here come first."""
+    """Open the settings, or the setup form; groups that can move here come first."""
     if here := _here(ask):
         _open_settings(ask, here)
         return
@@ -92,7 +91,7 @@ def _set_up(ask: Ask, *, is_new: bool = False) -> None:
     sigs.require_founder(founder)
     typed = typed_of(Sig(name="", zone=founder.zone or Sig().zone))
     about = Form(channel=channel, typed=typed, is_shared=bool(place.is_shared))
-    ask.open(form.wizard(about))
+    ask.open(form.setup(about))
 
 
 def _open_settings(ask: Ask, here: Sig) -> None:
@@ -130,16 +129,7 @@ def _find_zone(_: Ask, typed: str) -> Options:
     return [form.zone_option(each).to_dict() for each in setup.find_zones(typed)]
 
 
-def _take_step(ask: Ask) -> View:
-    about, team_id = form.read_form(ask.view), ask.origin.team_id
-    if here := _here(ask):
-        sigs.require_founder(_founder(ask))  # its settings are shown
-        return views.taken(here, about.typed, may_change=False)
-    sigs.check(ask.deps.db, team_id=team_id, typed=about.typed, fields=about.fields)
-    return form.wizard(about.at(about.step + 1))
-
-
-def _take_last(ask: Ask) -> View | Then:
+def _take_setup(ask: Ask) -> View | Then:
     about = form.read_form(ask.view)
     _check_chairs_channel(ask, about)
     done = sigs.found(
@@ -156,12 +146,8 @@ def _take_last(ask: Ask) -> View | Then:
 
 def _confirm(ask: Ask, sig: Sig) -> None:
     ask.deps.wake()
-    ask.tell(views.founded(sig))
-
-
-def _go_back(ask: Ask) -> None:
-    about = form.read_form(ask.view)
-    ask.change(form.wizard(about.at(about.step - 1)))
+    steps = ask.of(sig.id).read(first_steps.read)
+    ask.tell(checklist.founded(sig, steps))
 
 
 def _change(ask: Ask) -> None:

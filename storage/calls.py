@@ -58,6 +58,12 @@ def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Call, ...]
     return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
 
 
+def open_for_practices(session: Session, sig_id: int, now: datetime) -> list[int]:
+    """Return the ids of the open calls that ask for practices."""
+    is_open = {"closes_at": After(now), "is_withdrawn": False}
+    return column(session, CallRow.id, sig_id=sig_id, is_for_practices=True, **is_open)
+
+
 _KEPT = Records(CallRow, calls, _NONE)
 get, lock, first = _KEPT.get, _KEPT.lock, _KEPT.first
 

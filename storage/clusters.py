@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
+from sqlalchemy.exc import IntegrityError
 from sqlmodel import Session, col, select
 
 from bot.domain.clusters import Cluster, ExternalStakeholder, OrganisationStatus, Source
@@ -138,6 +139,17 @@ def update_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
     row.sqlmodel_update(values_of(cluster, ClusterRow) | {"version": row.version + 1})
     session.flush()
     _set_networks(session, sig_id, row.id, cluster.networks)
+
+
+def remove_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
+    """Delete a cluster; one that other records still refer to is dissolved instead."""
+    try:
+        with session.begin_nested():
+            delete_rows(session, ClusterRow, id=cluster.id)
+            delete_rows(session, OrganisationRow, sig_id=sig_id, key=cluster.key)
+    except IntegrityError:
+        dissolved = replace(cluster, status=OrganisationStatus.DISSOLVED)
+        update_cluster(session, sig_id, dissolved)
 
 
 def _set_networks(

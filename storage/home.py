@@ -12,6 +12,7 @@ from sqlmodel import Session, col, select
 from bot.domain.actions import FINISHED
 from bot.domain.home import (
     SIZES,
+    FirstSteps,
     OwnSection,
     Page,
     Part,
@@ -41,8 +42,10 @@ from storage.tables import (
     ActionCoOwnerRow,
     ActionItemRow,
     AuditEventRow,
+    CallRow,
     HomeTabRow,
     MeetingRow,
+    MembershipRow,
     PersonRow,
     PollAnswerRow,
     PollRow,
@@ -63,6 +66,8 @@ _MEETINGS = Query(
     MeetingRow,
     "starts_at number",
 )
+# With this many members or practices, nobody needs to be invited or asked any more.
+_ENOUGH = 3
 _WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
 # What needs its author comes first.
 _FIRST = (
@@ -205,6 +210,32 @@ def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, 
     )
     return tuple(
         sorted((e for e, end in ends if end + MINUTES_DUE <= now), reverse=True)
+    )
+
+
+def first_steps(session: Session, sig_id: int, *, has_cluster: bool) -> FirstSteps:
+    """Return which first steps a group has taken, by the checklist or otherwise."""
+
+    def count(table: Any, *where: Any, **same: Any) -> Any:
+        rows = sa.select(table.sig_id).filter_by(sig_id=sig_id, **same).where(*where)
+        some = rows.limit(_ENOUGH).subquery()
+        return sa.select(sa.func.count()).select_from(some).scalar_subquery()
+
+    query = sa.select(
+        count(MeetingRow),
+        count(AuditEventRow, verb="invited", object_kind="sig"),
+        count(MembershipRow),
+        count(CallRow, is_for_practices=True),
+        count(PracticeRow, col(PracticeRow.number).is_not(None)),
+    )
+    meetings, invited, members, calls, shared = (
+        session.connection().execute(query).one()
+    )
+    return FirstSteps(
+        has_meeting=meetings > 0,
+        has_invited=invited > 0 or members >= _ENOUGH,
+        has_asked=calls > 0 or shared >= _ENOUGH,
+        has_cluster=has_cluster,
     )
 
 

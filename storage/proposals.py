@@ -19,14 +19,29 @@ get, first = _KEPT.get, _KEPT.first
 
 
 def store(
-    session: Session, sig_id: int, person_id: int, *, proposed: ProposedCluster
+    session: Session,
+    sig_id: int,
+    person_id: int,
+    *,
+    proposed: ProposedCluster,
+    added: int | None = None,
 ) -> Proposal:
-    """Store a proposal; it takes the place of an earlier one of the same person."""
+    """Store a person's proposal, replacing an earlier one; ``added`` is the cluster."""
     theirs = {"sig_id": sig_id, "person_id": person_id}
-    undecided = {"state": ProposalState.OPEN, "cluster_id": None, "decided_by": None}
+    undecided = {"state": ProposalState.OPEN, "cluster_id": added, "decided_by": None}
     values = values_of(proposed, ClusterProposalRow) | undecided
     put(session, ClusterProposalRow, theirs, values, is_revised=True)
     return _PROPOSALS.one(session, _NONE, **theirs)
+
+
+def undecided(session: Session, sig_id: int) -> tuple[Proposal, ...]:
+    """Return the proposals that wait for a decision."""
+    return _KEPT.all(session, sig_id, state=ProposalState.OPEN)
+
+
+def without_vote(session: Session, sig_id: int) -> set[int]:
+    """Return the ids of the clusters whose vote has not been confirmed yet."""
+    return {each.cluster_id for each in undecided(session, sig_id) if each.cluster_id}
 
 
 def decide(

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from bot.domain.calls import Standing
 from bot.domain.polls import Sheet
 from bot.domain.practices import outside
-from bot.domain.practices.beginning import Question
+from bot.domain.practices.follow_up import Question
 from bot.domain.privacy import Choices
 from bot.domain.rsvps import Replies
 from templates import labels, site
@@ -169,7 +169,7 @@ def complete(found: Question) -> Page:
     parts = (f"{name}: {text}" for name, text, _ in parts_of(content))
     return Page(
         content.title,
-        [content.summary, *parts, says],
+        [*filter(None, [content.summary]), *parts, says],
         {SEND: "Send it"},
         hidden={"revision": found.practice.revision},
     )

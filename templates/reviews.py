@@ -115,6 +115,12 @@ def missing(practice: Practice, found: int) -> Post:
     return paragraph(text, *_buttons(practice), *_decide(practice))
 
 
+def to_decide(practice: Practice) -> Post:
+    """Tell the leaders of a group without reviewers that a practice can be accepted."""
+    text = f"{named(practice)} is ready for the white paper and needs your approval."
+    return paragraph(text, buttons.read(practice), *_decide(practice))
+
+
 def advice(practice: Practice, reviews: Sequence[Review]) -> Post:
     """Tell those who lead the group that reviewers cannot bring it further.
 

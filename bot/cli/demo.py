@@ -1,21 +1,22 @@
-"""`convenor demo`: the bot, a local Slack and a sample group in one process."""
+"""`convenor demo`: the bot and a local Slack in one process."""
 
 import contextlib
 import signal
 import sys
 import tempfile
 import threading
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from datetime import datetime, time, timedelta
 from pathlib import Path
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
 from bot import app as composition
 from bot import scopes
 from bot.app import Convenor
-from bot.cli import demo_group, story
+from bot.cli import demo_group, first_day, story
 from bot.cli.demo_group import CAST, CHAIR, CHANNEL, ZONE
 from bot.cli.story import Stage, Watch
 from bot.domain.clock import Clock, system_clock
@@ -23,7 +24,7 @@ from bot.domain.errors import ConvenorError
 from bot.domain.zones import resolve, zone_of
 from bot.playground import manifest, page
 from bot.playground.server import Playground
-from bot.settings import Settings, load
+from bot.settings import load
 from storage import migrate
 from storage.database import open_database
 from templates import help as helps
@@ -36,6 +37,9 @@ _HOURS = (
 )
 _MORNING = time(10)
 _ACK_SECONDS = 5
+_FIRST_STEP = (
+    f"An empty workspace. Choose {first_day.PEOPLE[0].name} and type /sig setup."
+)
 _WELCOME = (
     "Welcome! Members: type /practice to share what works in your place, or "
     "/practice list to see what the others do. What waits for you is on Convenor's "
@@ -56,64 +60,114 @@ def demo(
     once: Annotated[
         bool, typer.Option("--once", help="Play the story as text and end.")
     ] = False,
+    empty: Annotated[
+        bool, typer.Option("--empty", help="Start with six people and no group.")
+    ] = False,
 ) -> None:
-    """Try everything on this machine: a local Slack with a sample group."""
+    """Try everything on this machine: a local Slack, empty or with a sample group."""
     try:
-        _show(keep, port, once=once)
+        with _folder(keep, keep_temporary=once) as folder:
+            if once:
+                _tell_first_day(folder, port)
+            if not empty:
+                _show_sample(folder, port, once=once)
+            elif not once:
+                with running_empty(
+                    folder, port=port, watch=Watch(system_clock)
+                ) as stage:
+                    typer.echo(_FIRST_STEP)
+                    _serve(stage)
     except OSError as error:
         reason = error.strerror or str(error)
         raise ConvenorError(f"The demo cannot start: {reason}.") from None
 
 
-def _show(keep: Path | None, port: int, *, once: bool) -> None:
-    watch = Watch(system_clock)
-    typer.echo("Making a sample group and its paper: a few seconds…")
-    sys.stdout.flush()
+def _tell_first_day(folder: Path, port: int) -> None:
+    """Play the first day in a database of its own; only its paper is kept."""
     with (
-        _folder(keep, keep_temporary=once) as folder,
-        running(folder, port=port, watch=watch) as stage,
+        tempfile.TemporaryDirectory(prefix="convenor-") as data,
+        running_empty(Path(data), port=port, watch=Watch(system_clock)) as stage,
     ):
+        first_day.play(replace(stage, folder=folder))
+
+
+def _show_sample(folder: Path, port: int, *, once: bool) -> None:
+    typer.echo("\n" * once + "Making a sample group and its paper: a few seconds…")
+    sys.stdout.flush()
+    with running(folder, port=port, watch=Watch(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")
         if once:
             story.play(stage)
-            return
-        typer.echo(f"Open this page in a browser: {stage.slack.url}/")
-        typer.echo("Press Ctrl-C to end.")
-        sys.stdout.flush()
-        _wait_for_signal()
+        else:
+            _serve(stage)
+
+
+def _serve(stage: Stage) -> None:
+    typer.echo(f"Open this page in a browser: {stage.slack.url}/")
+    typer.echo("Press Ctrl-C to end.")
+    sys.stdout.flush()
+    _wait_for_signal()
 
 
 @contextlib.contextmanager
 def running(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
     """Run the local Slack, with the sample group, and the bot connected to it."""
-    slack = Playground(
-        port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=watch.now
-    )
-    slack.extra_routes += page.routes(slack, manifest=manifest.own())
-    with slack:
+    with _local_slack(port, watch) as slack:
         _populate(slack)
         meets_at, paper = _prepare(slack, folder, watch.now)
-        convenor = composition.build(_settings(slack, folder), clock=watch.now)
-        convenor.start()
-        slack.next_day = lambda: _pass_day(watch, convenor)
-        try:
-            slack.wait_for_bot()
+        group = {"convenor_channel": CHANNEL, "convenor_chairs": (CHAIR,)}
+        with _bot(slack, folder, watch, group) as stage:
             chair = slack.person(CHAIR)
             chair.say(CHANNEL, _WELCOME)
             word, markdown = paper.with_suffix(".docx"), paper.with_suffix(".md")
             file = word if word.exists() else markdown
             chair.upload(CHANNEL, file.name, file.read_bytes(), comment=_PAPER)
-            yield Stage(
-                slack=slack,
-                tick=convenor.tick,
-                watch=watch,
-                folder=folder,
-                paper=paper,
-                meets_at=meets_at,
+            yield replace(stage, paper=paper, meets_at=meets_at)
+
+
+@contextlib.contextmanager
+def running_empty(folder: Path, *, port: int = 0, watch: Watch) -> Iterator[Stage]:
+    """Run the local Slack with six people, a channel and the bot, but no group."""
+    with _local_slack(port, watch) as slack:
+        first_day.populate(slack)
+        migrate.upgrade(_database_url(folder))
+        with _bot(slack, folder, watch, {}) as stage:
+            slack.event(
+                "member_joined_channel", user=slack.workspace.bot.id, channel=CHANNEL
             )
-            _let_finish(slack)
-        finally:
-            convenor.close()
+            yield stage
+
+
+def _local_slack(port: int, watch: Watch) -> Playground:
+    slack = Playground(
+        port=port, commands=helps.COMMANDS, events=scopes.EVENTS, clock=watch.now
+    )
+    slack.extra_routes += page.routes(slack, manifest=manifest.own())
+    return slack
+
+
+@contextlib.contextmanager
+def _bot(
+    slack: Playground, folder: Path, watch: Watch, group: Mapping[str, Any]
+) -> Iterator[Stage]:
+    """Run the bot; ``group`` has the settings that give it a group from the start."""
+    settings = load(
+        None,
+        slack_bot_token=slack.bot_token,
+        slack_app_token=slack.app_token,
+        slack_api_url=slack.api_url,
+        database_url=_database_url(folder),
+        **group,
+    )
+    convenor = composition.build(settings, clock=watch.now)
+    convenor.start()
+    slack.next_day = lambda: _pass_day(watch, convenor)
+    try:
+        slack.wait_for_bot()
+        yield Stage(slack=slack, tick=convenor.tick, watch=watch, folder=folder)
+        _let_finish(slack)
+    finally:
+        convenor.close()
 
 
 def _pass_day(watch: Watch, convenor: Convenor) -> None:
@@ -169,18 +223,6 @@ def _prepare(
         meets_at = demo_group.settle(database, clock, team_id=team_id)
         paper = demo_group.write_paper(database, clock, team_id=team_id, folder=folder)
     return meets_at, paper
-
-
-def _settings(slack: Playground, folder: Path) -> Settings:
-    return load(
-        None,
-        slack_bot_token=slack.bot_token,
-        slack_app_token=slack.app_token,
-        slack_api_url=slack.api_url,
-        database_url=_database_url(folder),
-        convenor_channel=CHANNEL,
-        convenor_chairs=(CHAIR,),
-    )
 
 
 def _database_url(folder: Path) -> str:

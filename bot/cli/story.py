@@ -16,7 +16,7 @@ from bot.domain.errors import ConvenorError
 from bot.playground.page.reader import Reader, zone_named
 from bot.playground.page.text import mrkdwn, words
 from bot.playground.people import Person
-from bot.playground.records import File, Message
+from bot.playground.records import Message
 from bot.playground.server import Playground
 from bot.scopes import SAVE_ACTION_SHORTCUT
 from templates.actions.words import DONE
@@ -26,35 +26,15 @@ from templates.whitepaper.imports import TAKE
 # Longer answers are shown from their beginning: the story is to be read at once.
 _LINES = 6
 _WIDTH = 200
+_DRAFT_SECONDS = 120
 
 _TITLE = "Remote heart check in villages without a doctor"
 _IDEA: Mapping[str, Any] = {
-    "what": "A nurse with a tablet checks hearts in villages without a doctor",
-    "where": "Estonia",
-    "result": "37 people were sent to hospital in time",
-}
-_STEP_1: Mapping[str, Any] = {
     "title": _TITLE,
-    "summary": "A nurse with a tablet and a cardiologist on call, once a week.",
-    "problem": "The next cardiologist is 90 km away and the bus goes twice a day.",
-    "description": "A nurse visits three villages, records an ECG and talks to the "
-    "cardiologist by video while the patient is there. The record goes to the "
-    "national health information system.",
-    "organisation": "County hospital (fictional)",
-    "country": "EE",
-    "themes": ["telehealth", "prevention"],
-    "stage": "running",
-    "start": "2024-13",
-}
-_STEP_2: Mapping[str, Any] = {
-    "evidence": "412 checks in 2025; 37 people were sent to hospital in time.",
-    "evidence_level": "monitoring_data",
-    "transfer": "The weekly rhythm and the checklist. You need a nurse whom people "
-    "trust and a connection that carries video.",
-    "transfer_readiness": "ready_for_transfer",
-    "difficulties": "The first winter the tablet froze; now it has a warm bag.",
-    "resources": "EUR 64 000 a year for a nurse, a car and two hours of cardiology.",
-    "consent": ["rights", "publish", "patients"],
+    "what": "A nurse visits three villages, records an ECG and talks to the "
+    "cardiologist by video while the patient is there.",
+    "where": "Estonia",
+    "result": "412 checks in 2025; 37 people were sent to hospital in time.",
 }
 _WANTED = "send the figures of the remote checks"
 # The day of the week on which the group meets, and so one on which people work.
@@ -84,6 +64,7 @@ class Watch:
 class Stage:
     """Where the story takes place: ``tick`` does what is due by the ``watch``.
 
+    ``paper`` is the sample group's paper.
     ``meets_at`` is when the group meets next, in a group that is played for the first
     time: of each meeting it is reminded once.
     """
@@ -92,7 +73,7 @@ class Stage:
     tick: Callable[[], None]
     watch: Watch
     folder: Path
-    paper: Path
+    paper: Path = Path()
     meets_at: datetime | None = None
 
     def person(self, user_id: str) -> Person:
@@ -152,17 +133,19 @@ def play(stage: Stage) -> None:
     """
     member, chair = stage.person("UESTONIA"), stage.person("UCHAIR")
     secretariat = stage.person("USECRETARIAT")
-    _chapter("1. A practice, from the form to its acceptance")
+    chapter("Part 2. A month in a group that has been at work for a year")
+    chapter("1. An idea becomes a practice")
     _share(stage, member)
     _accept(stage, member, chair)
-    _chapter("2. A meeting: agenda, answer, reminder")
+    chapter("2. A meeting: agenda, answer, reminder")
     _propose(stage, secretariat)
     _attend(stage, member)
-    _chapter("3. An action item, from a message to done")
+    chapter("3. An action item, from a message to done")
     _act(stage, chair, member)
-    _chapter("4. The paper: what was written by hand stays in the next draft")
-    _edit(stage, secretariat)
-    written = _draft(stage, chair)
+    chapter("4. The paper: what was written by hand stays in the next draft")
+    _edit(stage, secretariat, stage.paper)
+    stage.types(chair, "/whitepaper", "draft")
+    written = save_draft(stage, chair, "after-the-story", _TITLE, _SENTENCE)
     typer.echo("\nThe end. The paper holds the practice and the sentence:")
     for path in written:
         typer.echo(f"  {path}")
@@ -171,32 +154,18 @@ def play(stage: Stage) -> None:
 def _share(stage: Stage, author: Person) -> None:
     stage.types(author, "/practice")
     stage.view(author, "'block_id': 'what'")
-    stage.says(author, "says what it does, where and what came of it: three answers.")
+    stage.says(
+        author, "says what it does, where and what came of it, but ticks no box."
+    )
     author.fill(_IDEA)
-    _expect(not author.submit().errors, "the idea")
-    answer = stage.answer(author, "is saved as an idea")
+    expect(not author.submit().errors, "the idea")
+    answer = stage.answer(author, "has been saved as an idea")
     stage.says(author, "alone sees:", answer.text)
-    announced = stage.message(author, _IDEA["what"], "is a new idea")
+    announced = stage.message(author, _TITLE, "is a new idea")
     stage.says(author, "and everybody else in the channel see:", announced.text)
-    _complete(stage, author, answer)
-
-
-def _complete(stage: Stage, author: Person, answer: Message) -> None:
-    """Answer the rest at once, which may also wait."""
-    stage.says(author, "has time today, and presses [More questions].")
-    author.press(answer, "More questions")
-    stage.view(author, "'block_id': 'title'")
-    stage.says(author, "fills in the first step.")
-    author.fill(_STEP_1)
-    outcome = author.submit()
-    for field, sentence in outcome.errors.items():
-        stage.says(author, f"sees beside “{field}”: {sentence}")
-    author.fill({"start": "2024-01"})
-    _expect(not author.submit().errors, "the first step")
-    stage.says(author, "mends it, fills in the second step and presses [Save].")
-    author.fill(_STEP_2)
-    _expect(not author.submit().errors, "the second step")
-    stage.says(author, "alone sees:", stage.answer(author, "is with the").text)
+    author.press(answer, "Allow printing")
+    sent = stage.answer(author, "has been sent")
+    stage.says(author, "presses [Allow printing] and sees:", sent.text)
 
 
 def _accept(stage: Stage, author: Person, chair: Person) -> None:
@@ -211,7 +180,7 @@ def _propose(stage: Stage, secretariat: Person) -> None:
     stage.types(secretariat, "/meeting", f"agenda {_POINT}")
     stage.view(secretariat, _POINT)
     secretariat.fill({"minutes": "10"})
-    _expect(not secretariat.submit().errors, "the agenda")
+    expect(not secretariat.submit().errors, "the agenda")
     agenda = stage.answer(secretariat, _POINT, "minutes are planned")
     lines = [
         line
@@ -251,8 +220,8 @@ def _act(stage: Stage, chair: Person, owner: Person) -> None:
     )
     chair.message_shortcut(SAVE_ACTION_SHORTCUT, CHANNEL, message.ts)
     stage.view(chair, _WANTED)
-    _expect(due.isoformat() in str(chair.view), "the due date")
-    _expect(not chair.submit().errors, "the action item")
+    expect(due.isoformat() in str(chair.view), "the due date")
+    expect(not chair.submit().errors, "the action item")
     card = stage.message(owner, _WANTED, DONE)
     stage.says(owner, "sees in the channel:", card.text)
     owner.press(card, DONE)
@@ -260,12 +229,12 @@ def _act(stage: Stage, chair: Person, owner: Person) -> None:
     stage.says(owner, "sends them, presses [Done] and sees:", done.text)
 
 
-def _edit(stage: Stage, secretariat: Person) -> None:
+def _edit(stage: Stage, secretariat: Person, paper: Path) -> None:
     """Add a sentence to what is written by hand in the paper's file, and import it."""
-    edited = stage.paper.with_suffix(".md")
+    edited = paper.with_suffix(".md")
     mark = f"\n<!-- sig:end {_SECTION} -->"
     head, end, rest = edited.read_text("utf-8").partition(mark)
-    _expect(end, "the marks of the section")
+    expect(end, "the marks of the section")
     edited.write_text(f"{head} {_SENTENCE}{end}{rest}", "utf-8")
     stage.says(
         secretariat, f"writes a sentence into the file {edited.name}:", _SENTENCE
@@ -274,7 +243,7 @@ def _edit(stage: Stage, secretariat: Person) -> None:
     stage.view(secretariat, "whitepaper_import")
     added = secretariat.new_file(edited.name, edited.read_bytes())
     secretariat.fill({"file": [added]})
-    _expect(not secretariat.submit().errors, "the edited draft")
+    expect(not secretariat.submit().errors, "the edited draft")
     preview = stage.answer(secretariat, TAKE)
     stage.says(secretariat, "adds the file and sees:", preview.text)
     secretariat.press(preview, TAKE)
@@ -282,36 +251,36 @@ def _edit(stage: Stage, secretariat: Person) -> None:
     stage.says(secretariat, "presses [Import] and sees:", taken.text)
 
 
-def _draft(stage: Stage, chair: Person) -> list[Path]:
-    """Draft again; return where the files of the new paper are."""
-    stage.types(chair, "/whitepaper", "draft")
-    posted = stage.message(chair, "*Edition", "What changed")
+def save_draft(stage: Stage, chair: Person, folder: str, *passages: str) -> list[Path]:
+    """Wait for a draft that has these passages, and return where its files are."""
+    posted = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
     stage.says(chair, "sees in the channel:", posted.text)
-    place, paths = stage.folder / "after-the-story", []
+    place, paths = stage.folder / folder, []
     place.mkdir(exist_ok=True)
-    for file in stage.slack.wait_until(lambda: _files(chair)):
+    for file in posted.files:
         paths.append(place / file.name)
         paths[-1].write_bytes(chair.download(file))
     (text,) = (each.read_text("utf-8") for each in paths if each.suffix == ".md")
-    _expect(_TITLE in text, "the practice in the paper")
-    _expect(_SENTENCE in text, "the sentence in the paper")
+    for passage in passages:
+        expect(passage in text, f"“{passage}” in the paper")
     return paths
 
 
-def _files(chair: Person) -> list[File]:
-    """Return the files of the newest message that brings a paper by the bot."""
+def _draft(chair: Person) -> Message | None:
+    """Return the message in which the bot brought a paper as Markdown."""
     for message in reversed(chair.messages(CHANNEL)):
-        if any(file.name.endswith(".html") for file in message.files):
-            return message.files
-    return []
+        is_paper = any(file.name.endswith(".md") for file in message.files)
+        if is_paper and message.user != chair.id:
+            return message
+    return None
 
 
-def _chapter(title: str) -> None:
+def chapter(title: str) -> None:
     """Begin another part of the story."""
     typer.echo(f"\n\n{title}\n{'=' * len(title)}")
 
 
-def _expect(fulfilled: object, what: str) -> None:
+def expect(fulfilled: object, what: str) -> None:
     """Stop where the story did not go on as told.
 
     Raises:

@@ -112,10 +112,7 @@ MAX_PRIORITIES = 10
 MAX_HUBS = 30
 _STEP = "What comes next, and who does it. Empty when nothing is planned."
 _ENDED = "When a project is over. It stays in the list."
-_REGION = (
-    "The code and, if you like, the region's name: DK03 Syddanmark. Greece begins with "
-    "EL, the United Kingdom with UK."
-)
+_REGION = "Its name, for example South Denmark."
 _EDITION = "Leave it empty for the newest edition that has the code."
 _ZONE = "Such as Europe/Tallinn, or Tallinn."
 _AS_OF = "As exact as you know: 2026, 2026-03 or 2026-03-15."
@@ -226,9 +223,7 @@ class Cluster:
         str, SLUG, Label("What is it?", offers=OrganisationKind), Asks(says="{}")
     ] = "cluster_organisation"
     country: Annotated[str, Country(), Label("Country")]
-    nuts: Annotated[
-        str | None, NUTS, Label("Region (NUTS)", _REGION), Asks(first=True)
-    ] = None
+    nuts: Annotated[str | None, NUTS, Label("Region", _REGION), Asks(first=True)] = None
     nuts_name: Annotated[str | None, Line(100)] = None
     nuts_version: Annotated[str | None, Line(), Label("Edition of NUTS", _EDITION)] = (
         None

@@ -8,6 +8,7 @@ from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
 from bot.domain.calls import Standing
+from bot.domain.inbox import Inbox
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
@@ -149,15 +150,28 @@ class Holes:
     """What those who lead a group have to see to.
 
     ``without_owner`` are the numbers of actions, ``without_minutes`` of meetings;
-    ``failed`` and ``missed`` count the messages of the last weeks that never arrived;
-    ``proposals`` names clusters that newcomers proposed.
+    ``failed`` and ``missed`` count the messages of the last weeks that never arrived.
     """
 
     without_owner: tuple[int, ...] = ()
     without_minutes: tuple[int, ...] = ()
     failed: int = 0
     missed: int = 0
-    proposals: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FirstSteps:
+    """Which of its first steps a group has taken; ``has_cluster`` is the reader's."""
+
+    has_meeting: bool = True
+    has_invited: bool = True
+    has_asked: bool = True
+    has_cluster: bool = True
+
+    @property
+    def is_done(self) -> bool:
+        """Whether the checklist can go; a chair need not represent a cluster."""
+        return self.has_meeting and self.has_invited and self.has_asked
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -182,6 +196,8 @@ class Home:
     edition: LastEdition | None
     calls: tuple[Standing, ...] = ()
     holes: Holes | None = None
+    inbox: Inbox = field(default_factory=Inbox)
+    first_steps: FirstSteps = field(default_factory=FirstSteps)
     may_submit: bool = False
     may_record: bool = False
     has_finished: bool = False

@@ -15,7 +15,6 @@ from bot.domain.text import MENTION
 
 NAME_LIMIT = 150
 _NAME_MISSING = "Please write the name of your cluster."
-_LISTED = "{} is in the list already. Go back and choose it there."
 LAST_CHAIR = (
     "This is the last chair of the group, and a group needs one. Appoint another chair "
     "first: `/sig members change`."
@@ -35,7 +34,7 @@ class ProposedCluster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Proposal:
-    """A newcomer's cluster that waits for a decision, or what became of it."""
+    """A cluster that a newcomer added, and whether its vote has been confirmed."""
 
     id: int
     sig_id: int
@@ -239,12 +238,9 @@ def changed(
     return replace(bare, cluster_id=cluster_id, version=place.version)
 
 
-def read_proposed(typed: Typed, known: Iterable[Cluster]) -> ProposedCluster:
+def read_proposed(typed: Typed) -> ProposedCluster:
     """Return the cluster that a newcomer describes; problems stay in ``typed``."""
     name = typed.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
-    listed = same_cluster(name, known)
-    if name and listed is not None:
-        typed.complain("name", _LISTED.format(listed.name))
     country = typed.choice("country", COUNTRIES, missing="Please choose a country.")
     return ProposedCluster(
         name=name, country=country or "", website=typed.address("website", None)

@@ -13,6 +13,7 @@ from functools import cache
 EDITIONS = ("2024", "2021")
 NEWEST = EDITIONS[0]
 FORM = re.compile(r"[A-Z]{2}[0-9A-Z]{0,3}", re.ASCII)
+_CODE_LIKE = re.compile(r"[A-Z]{2}|[A-Za-z]{2}[A-Za-z-]{0,2}\d[\w-]*", re.ASCII)
 # Country, then each region of level 2 with the last signs of those of level 3.
 _2024 = """
 AL 01:12345 02:12 03:12345
@@ -92,6 +93,11 @@ UKH1 UKH2 UKH3 UKI3 UKI4 UKI5 UKI6 UKI7 UKJ1 UKJ2 UKJ3 UKJ4 UKK1 UKK2 UKK3 UKK4 
 UKL2 UKM5 UKM6 UKM7 UKM8 UKM9 UKN0
 """
 _LEVEL_2 = 4
+
+
+def is_code(typed: str) -> bool:
+    """Whether a region is given by a code (perhaps a mistyped one), not by its name."""
+    return bool(_CODE_LIKE.fullmatch(typed)) or edition_of(typed.upper()) is not None
 
 
 def edition_of(code: str) -> str | None:

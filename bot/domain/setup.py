@@ -1,4 +1,4 @@
-"""Setting a group up: the steps of the form, and what each answer must be like."""
+"""A group's settings: the parts of their form, and what each answer must be like."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence

@@ -30,7 +30,11 @@ def _review(view: Callable[[Practice, Review], Post]) -> Render:
 
 _practice = partial(renderer, practices.for_message)
 _reviewed = partial(renderer, reviews.said_of)
-_announced = _reviewed(lambda said: cards.announcement(said.practice, said.asked))
+_announced = _reviewed(
+    lambda said: cards.announcement(
+        said.practice, said.asked, has_reviewers=said.has_reviewers
+    )
+)
 
 
 RENDER: Mapping[MessageKind, Render] = {
@@ -48,6 +52,9 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.PRACTICE_PUBLISHED: _practice(news.published),
     MessageKind.PRACTICE_SUPERSEDED: _practice(news.superseded),
     MessageKind.PRACTICE_QUESTION: renderer(practices.question_of, questions.weekly),
+    MessageKind.PRACTICE_PERMISSION: renderer(
+        practices.permission_of, questions.permission
+    ),
     MessageKind.PRACTICE_IMPORTED: renderer(
         practices.imported_for_message, imports.for_sponsor
     ),
@@ -58,7 +65,11 @@ RENDER: Mapping[MessageKind, Render] = {
         lambda practice, _: review_messages.over(practice)
     ),
     MessageKind.REVIEW_MISSING: _reviewed(
-        lambda said: review_messages.missing(said.practice, len(said.reviews))
+        lambda said: (
+            review_messages.missing(said.practice, len(said.reviews))
+            if said.has_reviewers
+            else review_messages.to_decide(said.practice)
+        )
     ),
     MessageKind.REVIEW_ADVICE: _reviewed(
         lambda said: review_messages.advice(said.practice, said.reviews)

@@ -12,6 +12,7 @@ from bot.domain.clock import Clock
 from bot.domain.errors import NotAllowedError
 from bot.domain.home import (
     SIZES,
+    FirstSteps,
     Holes,
     Home,
     Next,
@@ -26,7 +27,7 @@ from bot.domain.members import is_asked_for_cluster
 from bot.domain.permissions import Permission
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.sigs import Sig
-from bot.services import calls, rsvps
+from bot.services import calls, first_steps, inbox, rsvps
 from bot.services.callers import groups_at, groups_of
 from bot.services.members import Caller, Origin, require_access
 from bot.services.recommendations import rounds
@@ -36,6 +37,7 @@ from storage import home as rows
 from storage import meetings as meeting_rows
 from storage import members as member_rows
 from storage import rsvps as rsvp_rows
+from storage import sigs as sig_rows
 from storage import status as status_rows
 from storage import trail
 from storage.database import Database
@@ -165,6 +167,12 @@ def where(db: Database, origin: Origin) -> tuple[Sig, ...]:
         return groups_at(session, origin)
 
 
+def groups_in(db: Database, team_id: str) -> tuple[Sig, ...]:
+    """Return the groups of a workspace that have a channel."""
+    with db.read() as session:
+        return tuple(e for e in sig_rows.of_team(session, team_id) if e.channel_id)
+
+
 def is_first(db: Database, clock: Clock, *, key: str) -> bool:
     """Whether a message was not answered yet; Slack delivers some more than once."""
     with db.begin() as session:
@@ -218,6 +226,7 @@ def _read(work: Asked, places: Places) -> Home:
     session, sig_id, actor = work.session, work.sig.id, work.caller.actor
     whose = record_of(Whose, actor, places=places)
     votes = work.may(Permission.ANSWER_POLL) and actor.cluster_id is not None
+    leads = work.may(Permission.MANAGE_MEMBERS)
     return Home(
         sig=work.sig,
         as_of=work.now,
@@ -231,7 +240,9 @@ def _read(work: Asked, places: Places) -> Home:
         sections=rows.sections(session, whose),
         edition=status_rows.last_edition(session, sig_id),
         calls=calls.running(work, actor),
-        holes=_holes(work) if work.may(Permission.MANAGE_MEMBERS) else None,
+        holes=_holes(work) if leads else None,
+        inbox=inbox.for_caller(work),
+        first_steps=first_steps.of_group(work) if leads else FirstSteps(),
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
@@ -274,5 +285,4 @@ def _holes(work: Asked) -> Holes:
         without_minutes=rows.without_minutes(*group, work.now),
         failed=delivery.failed,
         missed=delivery.missed,
-        proposals=status_rows.open_proposals(*group),
     )

@@ -15,15 +15,16 @@ from bot.domain.outbox import Message, MessageKind
 from bot.domain.outlook import Outlook
 from bot.domain.permissions import Permission
 from bot.domain.polls import PollState
-from bot.domain.practices.beginning import is_time
+from bot.domain.practices.follow_up import is_time
 from bot.domain.text import digest
 from bot.services import calendars, calls, outlook
 from bot.services.callers import Caller
-from bot.services.practices.questions import about
+from bot.services.practices.questions import before_printing
 from bot.services.work import Asked, Work
-from storage import mailboxes, outbox, polls, practices, rsvps, sigs
+from storage import mailboxes, outbox, polls, rsvps, sigs
 from storage.calendars import Guest
 from storage.database import Database
+from storage.practices import follow_up
 
 _SOON = timedelta(days=2)
 _DAY = timedelta(days=1)
@@ -119,8 +120,9 @@ def _open(work: Asked, box: Mailbox) -> Iterator[Matter]:
             asks = "Practices about " if each.call.is_for_practices else ""
             title = asks + each.call.text
             yield Matter(Purpose.CALL, each.call.closes_at, each.call.id, title)
-    for idea in practices.ideas_of(session, work.sig.id, actor.person_id):
-        if is_time(idea.submitted_at or work.now, work.now) and about(work, idea):
+    for idea in follow_up.of_author(session, work.sig.id, actor.person_id):
+        is_due = is_time(idea.submitted_at or work.now, work.now)
+        if is_due and before_printing(work, idea):
             until = work.now + GRACE
             yield Matter(Purpose.PRACTICE, until, idea.id, idea.content.title)
 

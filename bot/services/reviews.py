@@ -72,6 +72,7 @@ class Said:
     practice: Practice
     reviews: tuple[Review, ...]
     clusters: Mapping[int, Cluster]
+    has_reviewers: bool = True
 
     @property
     def asked(self) -> tuple[Cluster, ...]:
@@ -92,6 +93,12 @@ def of_practice(work: Asked, *, practice_id: int) -> Said:
     """Return what reviewers said about the newest text, for those who decide."""
     found = practice_rows.by_id(work.session, practice_id)
     return _said(work.session, of_group(work.caller, found))
+
+
+@reads(None)
+def has_reviewers(work: Asked) -> bool:
+    """Whether the group has reviewers; without them reviews are not mentioned."""
+    return telling.has_reviewers(work)
 
 
 def asked(db: Database, practice: Practice) -> int:
@@ -116,7 +123,9 @@ def said_of(work: Work, message: Message) -> Said | None:
     practice = telling.spoken_of(work, message)
     if practice is None:
         return None
-    said = _said(work.session, practice)
+    said = replace(
+        _said(work.session, practice), has_reviewers=telling.has_reviewers(work)
+    )
     is_old = f":r{practice.revision}:" not in message.key
     if message.kind in _OF_ONE_TEXT and (is_old or practice.status not in IN_REVIEW):
         return None

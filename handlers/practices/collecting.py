@@ -1,14 +1,21 @@
 """Practices from elsewhere: a form from outside Slack, a message, a shortcut."""
 
+from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
-from bot import slack_files, workbooks
+from slack_sdk.models.views import View
+
+from bot import sandbox, slack_files, workbooks
+from bot.domain.content import ContentKind
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.practices import outside
-from bot.domain.practices.beginning import mentioned, nonce_of, practice_of
+from bot.domain.practices.beginning import document_of_message, mentioned, practice_from
 from bot.domain.practices.outside import Reading
+from bot.domain.rich_text import Document, readable
+from bot.domain.rich_text.blocks import Names
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.markers import require_size
 from bot.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
@@ -16,7 +23,9 @@ from bot.services import practices
 from bot.slack_files import SharedFile
 from handlers import shortcuts as chosen
 from handlers.asking import Ask, Asking, Then
+from handlers.errors import in_same_modal
 from handlers.on_practices import COMMAND
+from handlers.practices.sharing import open_draft
 from templates import uploads
 from templates.practices import forms_outside, imports
 from templates.practices.imports import File
@@ -32,7 +41,7 @@ def register(on: Asking) -> None:
     on.action(imports.SEND_FORM, then=_send_form)
     on.action(imports.TAKE, then=_take)
     on.action(*(f"{imports.READ_AS}{place}" for place in range(2)), then=_read_as)
-    on.file(f"{COMMAND} import", then=_shared)
+    on.content(ContentKind.FORM, then=_shared)
     on.shortcut(SAVE_SHORTCUT, then=_save_message)
     on.shortcut(PROPOSE_SHORTCUT, then=_propose)
     # Who asks is known only once the group is.
@@ -48,14 +57,12 @@ def _take_file(ask: Ask) -> Then:
     ask.require(Permission.SUBMIT_PRACTICE)
     added = uploads.read(ask.view, imports.FILE)
     if added is None and not _pasted(ask):
-        raise InvalidInputError(
-            {imports.FILE: "Please add the form, or paste a table."}
-        )
+        raise InvalidInputError({imports.FILE: "Please add a file, or paste a table."})
     if _pasted(ask) and (added or not workbooks.is_table(_pasted(ask))):
         said = "Please paste a table with its headings, or add a file instead."
         raise InvalidInputError({imports.PASTED: said})
-    if added and not added.name.lower().endswith(workbooks.ENDINGS):
-        outside.require_form(added.name, added.size)
+    if added:
+        require_size(added.size)
     return partial(_look, ask, added.id if added else "")
 
 
@@ -73,8 +80,8 @@ def _look(ask: Ask, file_id: str) -> None:
     ask.give(ask.who, file)
 
 
-def _shared(ask: Ask, file: SharedFile) -> None:
-    """Look at what somebody gave to the bot and is no other kind of file."""
+def _shared(ask: Ask, file: SharedFile, _: str) -> None:
+    """Preview a filled-in form."""
     about = File(ask.args.body["file_id"], ask.who.sig.id)
     ask.tell(imports.preview(file.name, _read(ask, file), about))
 
@@ -83,7 +90,7 @@ def _read(ask: Ask, file: SharedFile, page: str | None = None) -> Reading:
     if file.user != ask.who.person.user_id:
         raise NotAllowedError(_NOT_YOURS)
     asked = forms_outside.questions(ask.read(practices.choices).themes)
-    return outside.read(file.name, file.data, asked, page=page)
+    return sandbox.run(outside.read, file.name, file.data, asked, page=page)
 
 
 def _read_as(ask: Ask) -> None:
@@ -136,27 +143,30 @@ def _save_message(ask: Ask) -> None:
 
 def _save(ask: Ask, groups: tuple[Sig, ...]) -> None:
     """Make a draft of a message, or ask which of somebody's groups it is for."""
-    found, origin = chosen.read(ask, practice_of, mentioned), ask.origin
-    nonce = nonce_of(
-        team_id=origin.home_team_id,
-        channel_id=str(ask.channel),
-        ts=str(ask.args.body["message"]["ts"]),
-        user_id=origin.user_id,
-    )
+    document, permalink = chosen.read(ask, _with_permalink, mentioned)
     if len(groups) > 1:
-        ask.open(imports.which_group(groups, nonce=nonce, content=found.content))
-        return
-    kept = ask.read(practices.collect, nonce=nonce, content=found.content)
-    home = ask.who.sig.channel_id
-    ask.again(imports.continuing(kept.practice), channel=home)
-    if found.is_cut and kept.is_new:
-        ask.tell(imports.cut_off(kept.practice))
+        ask.open(imports.which_group(groups, document=document, permalink=permalink))
+    else:
+        _open_draft(ask, document, permalink)
 
 
-def _take_group(ask: Ask) -> Then:
+def _with_permalink(
+    message: Mapping[str, Any], *, names: Names, permalink: str
+) -> tuple[Document, str]:
+    return document_of_message(message, names), permalink
+
+
+def _open_draft(ask: Ask, document: Document, permalink: str) -> None:
+    content, text = practice_from(document, permalink), readable(document)
+    kept = ask.save(practices.draft_from_text, text=text, content=content)
+    open_draft(ask, kept.practice)
+
+
+def _take_group(ask: Ask) -> View | None:
     asked = imports.read_asked(ask.view)
-    ask, wanted = chosen.in_group(ask, asked.sig_id), _NEW
-    if asked.nonce:
-        kept = ask.read(practices.collect, nonce=asked.nonce, content=asked.content)
-        wanted = imports.continuing(kept.practice)
-    return partial(ask.again, wanted, channel=ask.who.sig.channel_id)
+    ask = chosen.in_group(ask, asked.sig_id)
+    if asked.document:
+        work = partial(_open_draft, ask, asked.document, asked.permalink)
+    else:
+        work = partial(ask.again, _NEW, channel=ask.who.sig.channel_id)
+    return in_same_modal(ask.args, work)

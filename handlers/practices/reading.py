@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.references import Kind, is_reference
-from bot.services import matching, practices, recommendations
+from bot.domain.references import Kind
+from bot.services import matching, practices, recommendations, reviews
 from bot.services.actions import showing
 from handlers.asking import Ask, Asking
 from handlers.on_practices import COMMAND, find, pressed
@@ -19,8 +19,7 @@ from templates.practices import buttons, cards, changes, files, listing
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "mine", then=_mine)
-    on.word(COMMAND, "show", then=_show)
-    on.otherwise(COMMAND, then=_by_text)
+    on.word(COMMAND, "show", then=show)
     on.action(buttons.READ, then=_open)
     on.word(COMMAND, "list", then=lambda ask, filters: ask.tell(_list(ask, filters)))
     on.word(COMMAND, "export", then=_export)
@@ -36,13 +35,6 @@ def register(on: Asking) -> None:
     on.action(changes.BEFORE, changes.AFTER, then=_turn_compared)
 
 
-def _by_text(ask: Ask, typed: str) -> None:
-    if is_reference(typed, Kind.PRACTICE):
-        _show(ask, typed)
-    else:
-        ask.tell(listing.offer(typed))
-
-
 def _open(ask: Ask) -> None:
     ask, target = pressed(ask)
     practice = ask.read(practices.read, practice_id=target.practice_id)
@@ -54,12 +46,14 @@ def _mine(ask: Ask, _: str) -> None:
     ask.tell(cards.mine(ask.read(practices.mine)))
 
 
-def _show(ask: Ask, name: str) -> None:
+def show(ask: Ask, name: str) -> None:
+    """Show the card of a practice."""
     practice = find(ask, name)
     card = cards.card(
         practice,
         possible=practices.possible(ask.deps.clock, ask.who, practice),
         offers=ask.read(matching.of_practice, practice_id=practice.id),
+        has_reviewers=ask.read(reviews.has_reviewers),
         advice=ask.read(recommendations.resting_on, practice=practice.number),
     )
     if practice.number is not None:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from slack_sdk.models.views import View
 
 from bot.domain.errors import InvalidInputError, NotAllowedError
+from bot.domain.permissions import Permission
 from bot.domain.practices import Declaration, Practice, PracticeContent, checks
 from bot.domain.practices.beginning import read_text_file, require_text_file
 from bot.domain.practices.values import STEP_1_FIELDS
@@ -27,8 +28,10 @@ _SECONDS_FOR_A_FILE = 1
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.word(COMMAND, "edit", then=lambda ask, name: _go_on(ask, find(ask, name)))
-    on.action(buttons.EDIT, buttons.CONTINUE, then=_go_on_pressed)
+    on.word(
+        COMMAND, "edit", then=lambda ask, name: open_long_form(ask, find(ask, name))
+    )
+    on.action(buttons.EDIT, then=_edit_pressed)
     on.action(form.RESUME, then=_resume)
     on.form(form.STEP_1, take=lambda ask: _second(_kept(ask, _step_1)))
     on.form(form.DETAILS, take=lambda ask: _second(_kept(ask, checks.check_details)))
@@ -139,12 +142,12 @@ def _second(kept: Kept) -> View:
     return form.step_2(kept.about, kept.content, kept.choices)
 
 
-def _go_on_pressed(ask: Ask) -> None:
+def _edit_pressed(ask: Ask) -> None:
     ask, target = pressed(ask)
-    _go_on(ask, ask.read(practices.read, practice_id=target.practice_id))
+    open_long_form(ask, ask.read(practices.read, practice_id=target.practice_id))
 
 
-def _go_on(ask: Ask, practice: Practice) -> None:
+def open_long_form(ask: Ask, practice: Practice) -> None:
     """Open a draft, or what somebody writes of a practice that is with the group."""
     about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id)
     if not practice.number:
@@ -287,7 +290,11 @@ def _submit(ask: Ask, about: Form, answers: Answers) -> Post:
 def submitted(ask: Ask, practice: Practice) -> Post:
     """Tell an author that a practice is on its way."""
     asked = reviews.asked(ask.deps.db, practice)
-    return news.submitted_for_author(practice, is_reviewed=bool(asked))
+    return news.submitted_for_author(
+        practice,
+        is_reviewed=bool(asked),
+        may_accept=ask.who.may(ask.deps.clock, Permission.REJECT_PRACTICE),
+    )
 
 
 def _edit(ask: Ask, about: Form, answers: Answers) -> Post | View:

@@ -185,9 +185,9 @@ def drafts_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, 
     )
 
 
-def ideas_of(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
-    """Return a person's ideas, oldest first."""
-    return load(session, sig_id=sig_id, author_id=person_id, status=PracticeStatus.IDEA)
+def assign_cluster(session: Session, new: int | None, **where: Any) -> None:
+    """Credit practices to another cluster, or to none."""
+    update_rows(session, PracticeRow, {"cluster_id": new}, **where)
 
 
 def numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:

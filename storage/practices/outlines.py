@@ -1,6 +1,5 @@
 """Practices without their texts, for counting and planning: a few columns each."""
 
-from datetime import datetime
 from typing import NamedTuple
 
 import sqlalchemy as sa
@@ -9,15 +8,12 @@ from sqlmodel import Session
 from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.domain.practices.practice import Practice, PracticeStatus, PublicationConsent
 from bot.domain.practices.values import PracticeContent
-from bot.domain.sigs import PersonState
-from storage.conditions import Not
 from storage.practices.loading import shown_revision
-from storage.queries import Query, column, linked, through
+from storage.queries import Query, column, linked
 from storage.tables import (
     AgendaItemRow,
     ConsentRow,
     MeetingRow,
-    PersonRow,
     PracticeRevisionRow,
     PracticeRow,
     PracticeThemeRow,
@@ -43,25 +39,6 @@ _CONSENTS = Query(
 _THEMES = linked(PracticeThemeRow.theme_id, ThemeRow.slug)
 _COUNTED = ("country", "organisation", "attribution", "visibility", "valid_as_of")
 _OWN = ("id", "sig_id", "number", "cluster_id", "submitted_at", "accepted_at")
-
-
-class Author(NamedTuple):
-    """Somebody with an account, and when they shared an idea."""
-
-    sig_id: int
-    person_id: int
-    user_id: str
-    zone: str | None
-    shared_at: datetime
-
-
-_IDEAS = Query(
-    lambda e: Author(e.sig_id, e.author_id, e.user_id, e.zone, e.submitted_at),
-    PracticeRow,
-    **through(
-        PracticeRow.author_id, PersonRow.user_id, PersonRow.zone, PersonRow.state
-    ),
-)
 
 
 def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
@@ -102,9 +79,3 @@ def presented(session: Session, sig_id: int) -> frozenset[int]:
     states = AgendaState.ACCEPTED, AgendaState.DONE
     found = column(session, AgendaItemRow.practice_id, meeting_id=held, state=states)
     return frozenset(filter(None, found))
-
-
-def of_ideas(session: Session) -> tuple[Author, ...]:
-    """Return the author of each idea that can be written to."""
-    shared = {"status": PracticeStatus.IDEA, "submitted_at": Not(None)}
-    return _IDEAS.all(session, user_id=Not(None), state=PersonState.ACTIVE, **shared)

@@ -174,7 +174,7 @@ class FormerMemberRow(Table, table=True):
 
 
 class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
-    """A newcomer's cluster that is not in the list; the secretariat decides.
+    """A cluster that a newcomer added; the group's leaders confirm its vote.
 
     A person has at most one proposal in a group.
     """

@@ -24,6 +24,10 @@ ALL_ACTIONS = "home_all_actions"
 MINUTES = "home_minutes"
 RSVPS = "home_rsvps"
 STATUS = "home_status"
+DRAFT = "home_draft"
+INBOX = "home_inbox"
+SCHEDULE = "home_schedule"
+ASK_FOR_PRACTICES = "home_ask_for_practices"
 # Does what somebody asked for in their own words, once they said yes.
 WISHES = ("home_wish", "home_other_wish")
 COMMANDS: Mapping[str, str] = {
@@ -36,6 +40,10 @@ COMMANDS: Mapping[str, str] = {
     MINUTES: "/meeting minutes",
     RSVPS: "/meeting rsvp",
     STATUS: "/sig status",
+    DRAFT: "/whitepaper draft",
+    INBOX: "/practice review",
+    SCHEDULE: "/meeting schedule",
+    ASK_FOR_PRACTICES: "/sig ask practices about what works well in your region",
     **dict.fromkeys(WISHES, ""),
 }
 

@@ -99,7 +99,9 @@ def _rest(home: Home) -> Iterator[Content]:
     practices = map(short.practice, home.practices.items)
     yield from _list("Your practices", home.practices, practices)
     if not home.practices.total and home.may_submit:
-        yield note("None yet. Share what works in your place: three answers do.")
+        yield note(
+            "None yet. Send me a description you have, or fill in the short form."
+        )
     if home.reviews.total:
         reviews = map(short.review, home.reviews.items)
         yield from _list("Waiting for your review", home.reviews, reviews)
@@ -112,9 +114,8 @@ def _rest(home: Home) -> Iterator[Content]:
         rounds = map(short.recommendation, home.rounds.items)
         yield from _list("Waiting for the word of your cluster", home.rounds, rounds)
     yield from (DividerBlock(), *_paper(home))
-    if home.holes is not None:
-        yield from (DividerBlock(), "*For you who lead the group*")
-        yield [*short.holes(home, home.holes)] or "Nothing needs you just now."
+    if home.holes and (alerts := [*short.holes(home, home.holes)]):
+        yield from (DividerBlock(), "*For you who lead the group*", alerts)
 
 
 def _meeting(home: Home) -> Iterator[Content]:

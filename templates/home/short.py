@@ -18,28 +18,29 @@ from bot.domain.recommendations.rounds import Proposed
 from bot.domain.references import Kind, label
 from bot.domain.rsvps import is_open
 from templates import calls as call_cards
-from templates import labels, recommendations, rsvps, status
+from templates import inbox, labels, recommendations, rsvps, status
 from templates import meetings as meeting_words
 from templates import polls as poll_words
 from templates.actions.words import DONE
 from templates.documents.words import count, long_date, sentence_case
 from templates.home import buttons
+from templates.home.first_steps import checklist
 from templates.messages import Post, button, row, section
 from templates.practices import buttons as practice_buttons
 from templates.recommendations import forms as recommendation_words
 from templates.text import cut, mrkdwn
 from templates.times import reader_time
 
+_NOTHING = "Nothing needs your attention."
 _SAID = 600
 _NAMED = 8
 _CALLS = 5
-_NAME = 80
 _TITLE = 200
 _SUMMARY = 1500
 _SHARES = {Share.CLUSTER: "your cluster does it", Share.HELPS: "you help"}
 _PRACTICE_BUTTONS = {
     PracticeStatus.DRAFT: ("Continue", practice_buttons.CONTINUE),
-    PracticeStatus.IDEA: ("Go on", practice_buttons.EDIT),
+    PracticeStatus.IDEA: ("Complete it", practice_buttons.COMPLETE),
     PracticeStatus.CHANGES_REQUESTED: ("Change it", practice_buttons.EDIT),
 }
 
@@ -54,7 +55,9 @@ def screen(home: Home) -> Post:
 
 def lines(home: Home, more: ButtonElement) -> list[Block]:
     """Return the same few lines for everybody, and one more for those who lead."""
-    blocks = [*_waiting(home), *_meeting(home)]
+    blocks = [*checklist(home.first_steps, home.sig.id), *inbox.blocks(home.inbox)]
+    blocks += _waiting(home) or ([] if blocks else [section(_NOTHING)])
+    blocks += _meeting(home) if home.first_steps.has_meeting else []
     if home.holes is not None:
         blocks += islice(holes(home, home.holes), 1)
     ways = [more]
@@ -70,13 +73,13 @@ def _waiting(home: Home) -> list[Block]:
     """Show what waits longest or ends first, and count the others."""
     found = list(_tasks(home))
     if not found:
-        return [section("Nothing waits for you.")]
+        return []
     lists = (home.polls, home.rounds, home.reviews, home.actions)
     unseen = sum(each.total - len(each.items) for each in lists)
     others = len(found) + unseen - 1
     where = " below" if home.is_unfolded else ": press *More*"
     more = f" (and {count(others, 'more thing')}{where})" if others else ""
-    return [section(f"*This waits for you*{more}:"), found[0]]
+    return [section(f"*Needs your attention*{more}:"), found[0]]
 
 
 def _tasks(home: Home) -> Iterator[Block]:
@@ -121,20 +124,13 @@ def holes(home: Home, found: Holes) -> Iterator[Block]:
     if found.without_minutes:
         named = _refs(found.without_minutes, Kind.MEETING)
         latest = label(Kind.MEETING, found.without_minutes[0])
-        write = buttons.button("Write them", buttons.MINUTES, sig_id, about=latest)
+        write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
         yield _row(f":memo: The minutes of {named} are due.", write)
     if lost := status.tally({"failed": found.failed, "missed": found.missed}):
         log = button("Delivery log", status.BUTTON)
         yield _row(f":mailbox: Messages of the last 30 days: {lost}.", log)
     for each in home.calls[:_CALLS]:
         yield call_cards.progress(each)
-    if found.proposals:
-        many = count(len(found.proposals), "proposed cluster")
-        names = ", ".join(mrkdwn(cut(name, _NAME)) for name in found.proposals[:_NAMED])
-        yield section(
-            f":wave: {many} waiting for your word: {names}{_more(found.proposals)}. "
-            "The buttons are in my message to you."
-        )
 
 
 def _quorum(ref: str, forecast: Forecast) -> str:

@@ -5,7 +5,16 @@ from datetime import date
 from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.clusters import OrganisationKind
-from bot.domain.members import Card, Chairless, Entry, Guest, Member, News, Roster
+from bot.domain.members import (
+    Card,
+    Chairless,
+    Entry,
+    Guest,
+    Member,
+    News,
+    Proposal,
+    Roster,
+)
 from bot.domain.permissions import Role
 from bot.domain.sigs import Membership, ProposalState, Sig
 from templates import labels, pages
@@ -24,53 +33,56 @@ LET_END = "members_external_let_end"
 
 
 def proposed(news: News) -> Post:
-    """Ask those who lead about a cluster, or say what became of it."""
-    state = news.proposal.state
+    """Ask the leaders to confirm a new cluster's vote, or say what was decided."""
+    proposal = news.proposal
     text = (
-        f"{_who(news.proposer.user_id)} came into *{mrkdwn(news.sig.name)}* for a "
-        f"cluster that is not in the list: {_cluster(news)}."
+        f"{_who(news.proposer.user_id)} has joined *{mrkdwn(news.sig.name)}* with a "
+        f"new cluster: {_cluster(news)}."
     )
-    if state is ProposalState.OPEN:
-        text += " Shall I add it? They speak for it then."
-        value = f"{news.sig.id}:{news.proposal.id}:{news.proposal.asked_version}"
-        add = button("Add this cluster", ADD_CLUSTER, value, style="primary")
-        decline = button("Decline", DECLINE_CLUSTER, value)
-        return paragraph(text, add, decline)
+    if proposal.state is ProposalState.OPEN:
+        text += " It can take part now, and vote once you've confirmed it."
+        decline = button("Decline", DECLINE_CLUSTER, _proposal_value(proposal))
+        return paragraph(text, confirm_button(proposal), decline)
     by = news.decided_by.user_id if news.decided_by else None
-    done = "added it" if state is ProposalState.ACCEPTED else "declined it"
+    is_accepted = proposal.state is ProposalState.ACCEPTED
+    done = "confirmed its vote" if is_accepted else "declined it"
     return paragraph(f"{text} {_who(by)} {done}.")
 
 
+def confirm_button(proposal: Proposal) -> ButtonElement:
+    """Return the button that gives a new cluster its vote."""
+    value = _proposal_value(proposal)
+    return button("Confirm its vote", ADD_CLUSTER, value, style="primary")
+
+
+def _proposal_value(proposal: Proposal) -> str:
+    return f"{proposal.sig_id}:{proposal.id}:{proposal.asked_version}"
+
+
 def decided(news: News) -> Post:
-    """Tell a newcomer what became of the cluster they proposed."""
+    """Tell a newcomer what was decided about the cluster they added."""
     group = mrkdwn(news.sig.name)
     if news.proposal.state is ProposalState.ACCEPTED and news.cluster is not None:
-        name = mrkdwn(news.cluster.name)
-        text = f"*{name}* is in the list of *{group}* now."
-        text += " You speak for it." if news.has_voice else ""
-        return paragraph(text)
-    name = mrkdwn(news.proposal.cluster.name)
+        text = f"*{mrkdwn(news.cluster.name)}* now has a vote in *{group}*."
+        return paragraph(text + (" You represent it." if news.has_voice else ""))
     text = (
-        f"*{name}* was not added to the clusters of *{group}*. Perhaps it is there "
-        "under another name? You stay in the group in any case; ask the chair if "
-        "something is not right."
+        f"*{mrkdwn(news.proposal.cluster.name)}* wasn't accepted as a cluster of "
+        f"*{group}*. Perhaps it's listed under another name? You're still in the "
+        "group; ask the chair if this doesn't seem right."
     )
     return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, news.sig.id))
 
 
 def decided_for_actor(news: News) -> Post:
-    """Confirm a decision to whoever took it."""
+    """Confirm a decision to the person who took it."""
     who = _who(news.proposer.user_id)
     if news.proposal.state is ProposalState.DECLINED:
         name = mrkdwn(news.proposal.cluster.name)
-        text = f"*{name}* is not added. I tell {who}, who can choose another one."
-    else:
-        name = mrkdwn(news.cluster.name if news.cluster else "")
-        text = f"*{name}* is in the list."
-        if news.has_voice:
-            text += f" {who} speaks for it and is told."
-        text += " Complete its profile with `/sig clusters`."
-    return paragraph(text)
+        return paragraph(
+            f"*{name}* has been removed. {who} can choose another cluster."
+        )
+    name = mrkdwn(news.cluster.name if news.cluster else "")
+    return paragraph(f"*{name}* now has a vote. I've told {who}.")
 
 
 def invited(about: Guest) -> Post:

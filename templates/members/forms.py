@@ -23,6 +23,7 @@ from templates import forms, labels, privacy
 from templates.documents.words import long_date
 from templates.forms import More, Remembered, Under
 from templates.growing import Growing
+from templates.home import buttons as home_buttons
 from templates.members import meetings_of
 from templates.messages import Content, Post, paragraph, section
 from templates.options import MOST, NOTHING, Words, option
@@ -258,10 +259,7 @@ def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
 
 def not_listed(about: About) -> View:
     """Return the second step, for a cluster that is not in the list."""
-    text = (
-        "*Your cluster is not listed yet.* The secretariat adds it; I tell you then. "
-        "You can go on right away."
-    )
+    text = "*Add your cluster.* You can take part straight away."
     blocks = (
         text,
         forms.text("name", "Name of the cluster", "", limit=NAME_LIMIT, required=True),
@@ -270,7 +268,7 @@ def not_listed(about: About) -> View:
             "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
         ),
     )
-    return _remembering(NOT_LISTED, about, blocks, "Your cluster", "Send")
+    return _remembering(NOT_LISTED, about, blocks, "Your cluster", "Add")
 
 
 def found(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
@@ -286,20 +284,26 @@ def read_chosen(view: Mapping[str, Any]) -> Chosen:
     return Chosen(is_unlisted=value == UNLISTED)
 
 
-def come_in(cluster: Cluster | None, *, voter: str | None, has_proposed: bool) -> Post:
-    """Say what somebody is now; ``voter`` is somebody else who votes for them."""
-    text = "Welcome! You are in the group now."
-    if cluster is not None:
-        text = f"Welcome! You speak for *{mrkdwn(cluster.name)}*."
+def greeting(cluster: Cluster | None, *, voter: str | None, is_added: bool) -> str:
+    """Welcome a new member; ``voter`` is somebody else who votes for their cluster."""
+    if cluster is None:
+        return "Welcome! You've joined the group."
+    name = mrkdwn(cluster.name)
+    if is_added:
+        return f"Welcome! I've added *{name}*, and you represent it."
+    text = f"Welcome! You represent *{name}*."
     if voter is not None:
-        text += (
-            f" Its vote is with <@{voter}>; you stand in when they are away. The chair "
-            "can change that."
-        )
-    if has_proposed:
-        text += " Your cluster is with the secretariat; I tell you what becomes of it."
-    text += " `/sig help` shows what you can do."
-    return paragraph(text)
+        text += f" <@{voter}> casts its vote, and you stand in when they're away."
+    return text
+
+
+def come_in(
+    cluster: Cluster | None, *, voter: str | None, has_proposed: bool, sig_id: int = 0
+) -> Post:
+    """Return the greeting as a message, with a first thing to do in that group."""
+    text = greeting(cluster, voter=voter, is_added=has_proposed)
+    share = home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
+    return paragraph(text, *([share] if sig_id else []))
 
 
 def _remembering(

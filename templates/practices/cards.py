@@ -6,17 +6,17 @@ from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
-from bot.domain.countries import COUNTRIES
 from bot.domain.dates import first_day
 from bot.domain.matching import Offer
 from bot.domain.practices import (
     IN_REVIEW,
-    REQUIRED,
     Practice,
     PracticeStatus,
     Visibility,
 )
+from bot.domain.practices.checks import missing_fields
 from bot.domain.practices.practice import DECIDED, GONE, PracticeEvent
+from bot.domain.practices.short_form import place_of
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
 from templates import labels
@@ -42,7 +42,9 @@ _WRITING = {
 }
 
 
-def announcement(practice: Practice, clusters: Sequence[Cluster] = ()) -> Post:
+def announcement(
+    practice: Practice, clusters: Sequence[Cluster] = (), *, has_reviewers: bool = True
+) -> Post:
     """Tell the channel about a practice, in whatever state it is by now.
 
     ``clusters`` are those whose people review it; the people are not named.
@@ -52,7 +54,8 @@ def announcement(practice: Practice, clusters: Sequence[Cluster] = ()) -> Post:
         return paragraph(text)
     elements = [buttons.read(practice)]
     if practice.status in IN_REVIEW:
-        elements.append(button("Review", buttons.REVIEW, practice))
+        if has_reviewers:
+            elements.append(button("Review", buttons.REVIEW, practice))
         if clusters:
             text += f" Reviewers: {mrkdwn(words.clusters(clusters))}."
         else:
@@ -75,6 +78,7 @@ def card(
     possible: Collection[PracticeEvent] = (),
     offers: Sequence[Offer] = (),
     advice: Sequence[Recommendation] = (),
+    has_reviewers: bool = True,
 ) -> Post:
     """Show one practice as a message; long parts are cut, [Read] has all of it.
 
@@ -92,7 +96,7 @@ def card(
         [f"*{name}*\n{cut(text, _PART)}" for name, text in said],
         on_practice(offers) if offers else "",
         _resting(advice) if advice else "",
-        _actions(practice, possible),
+        _actions(practice, possible, has_reviewers=has_reviewers),
         text=spoken(*lines, limit=_TEXT),
     )
 
@@ -109,17 +113,20 @@ def _resting(advice: Sequence[Recommendation]) -> str:
 
 
 def _actions(
-    practice: Practice, possible: Collection[PracticeEvent]
+    practice: Practice, possible: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
     found = [button("Read all of it", buttons.READ, practice)]
     if _WRITING & {*possible}:
         found.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
         found.append(buttons.compare(practice))
-    if {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*possible}:
+    if PracticeEvent.SUBMIT in possible and practice.number:
+        found.append(button("Complete it", buttons.COMPLETE, practice))
+    if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*possible}:
         found.append(button("Review", buttons.REVIEW, practice))
     if PracticeEvent.RULE in possible:
-        found.append(button("What reviewers said", buttons.REVIEWS, practice))
+        if has_reviewers:
+            found.append(button("What reviewers said", buttons.REVIEWS, practice))
         found.append(buttons.accept(practice))
     if PracticeEvent.REJECT in possible:
         found.append(button("Do not accept", buttons.REJECT, practice))
@@ -167,9 +174,9 @@ def _head(practice: Practice) -> tuple[str, Content, Content]:
 
 def _lacking(practice: Practice) -> str:
     """Say what an idea lacks for the paper, and what its author cannot say."""
-    missing = [name for name in REQUIRED if not getattr(practice.content, name)]
+    missing = missing_fields(practice.content)
     if not missing:
-        return "Nothing is missing for the white paper but the word of its author."
+        return "To be in the white paper it only needs its author's permission."
     named = (
         f"{words.heading(name)} (its author does not know)"
         if name in practice.unknown
@@ -187,7 +194,9 @@ def _meta(practice: Practice) -> str:
         day and f"facts as of {partial_date(day) if first_day(day) else mrkdwn(day)}"
     )
     by = f"shared by {mrkdwn(practice.cluster_name)}" if practice.cluster_name else None
-    where, who = mrkdwn(labels.country(content.country)), mrkdwn(content.organisation)
+    country = labels.country(content.country) if content.country else ""
+    place = ", ".join(filter(None, (content.nuts_name, country)))
+    where, who = mrkdwn(place), mrkdwn(content.organisation)
     parts = (where, who, by, stage, as_of, _status(practice))
     return cut(" · ".join(filter(None, parts)), _SECTION)
 
@@ -208,9 +217,8 @@ def _status(practice: Practice) -> str:
 
 def _for_the_channel(practice: Practice) -> str:
     """Say which it is and where it stands, where guests read along."""
-    code = practice.content.country
-    where = mrkdwn(COUNTRIES.get(code, code)) if code else "no country"
-    which = f"{words.named(practice)} ({where})"
+    where = mrkdwn(place_of(practice.content))
+    which = f"{words.named(practice)} ({where})" if where else words.named(practice)
     if practice.status in GONE:
         which = f"*{practice.ref}* "
     elif practice.content.visibility is Visibility.SIG_ONLY:

@@ -48,7 +48,6 @@ _NO_THEMES = (
 )
 _AMOUNT = 30
 _MONEY = "funding_"
-_NUTS = 5
 _CURRENCIES = in_europe_first(CURRENCIES, EUROPEAN, "Currencies", is_coded=True)
 
 
@@ -145,7 +144,6 @@ def _themes(content: PracticeContent, choices: Choices) -> Sequence[Block]:
         placeholder=None,
         most=MAX_THEMES,
         hint=f"Up to {MAX_THEMES}; the first decides the chapter of the paper.",
-        required=True,
     )
 
 
@@ -218,10 +216,8 @@ def asked(
     for name in names:
         match name:
             case "country":
-                typing = "Type to search"
-                blocks += [
-                    forms.country(content.country, placeholder=typing, required=True)
-                ]
+                needed = not content.nuts_name
+                blocks += [forms.country(content.country, required=needed)]
             case "cluster":
                 blocks += _cluster(choices)
             case "themes":
@@ -241,10 +237,9 @@ def asked(
 
 
 def _region(content: PracticeContent) -> InputBlock:
-    hint = "The NUTS code, as exact as it fits, for example DK03."
-    if content.nuts_name:
-        hint += f" {content.nuts} is {content.nuts_name}."
-    return forms.text("nuts", "Region", content.nuts, limit=_NUTS, hint=hint)
+    region, hint = content.nuts_name or content.nuts, "For example South Denmark."
+    limit = FIELDS["nuts_name"].kind.limit
+    return forms.text("nuts", "Region or place", region, limit=limit, hint=hint)
 
 
 def read(names: Iterable[str], typed: Mapping[str, Any]) -> dict[str, Any]:

@@ -1,6 +1,6 @@
 """The practice form: two steps of one modal and its details, written and read here.
 
-What is typed into the small form of an idea is read here too: the same goes on.
+The short form is read here too, since it can continue in the long one.
 """
 
 from collections.abc import Mapping, Sequence
@@ -21,7 +21,7 @@ from bot.domain.practices import (
 from bot.domain.practices.checks import with_region, without_other_region
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.values import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
-from bot.domain.rich_text import Document, from_slack
+from bot.domain.rich_text import Document, from_slack, readable
 from bot.domain.rich_text.blocks import Names
 from templates import forms
 from templates.forms import Remembered, Under, note
@@ -33,6 +33,7 @@ from templates.text import cut, mrkdwn
 
 IDEA = "practice_idea"
 FIRST_IDEA = "practice_first_idea"
+MAY_PRINT = "publish"
 QUESTION = "practice_question"
 STEP_1 = "practice_step_1"
 STEP_2 = "practice_step_2"
@@ -210,8 +211,7 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     """
     typed, form = forms.read_typed(view), str(view.get("callback_id"))
     if form in {IDEA, FIRST_IDEA}:
-        said = {name: str(typed.get(name) or "") for name in Idea.__dataclass_fields__}
-        return Answers(idea=Idea(**said))
+        return Answers(idea=_read_idea(typed, names))
     asked = tuple(typed) if form == QUESTION else _ASKED.get(form)
     if asked is None:
         return Answers()
@@ -231,6 +231,20 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
         region=typed.get("nuts") or "" if "nuts" in asked else None,
         cluster_id=int(typed.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
+    )
+
+
+def _read_idea(typed: Mapping[str, Any], names: Names) -> Idea:
+    what = typed.get("what") or ""
+    # Forms opened by earlier releases have a plain input.
+    document = None if isinstance(what, str) else from_slack(what, names)
+    return Idea(
+        title=typed.get("title") or "",
+        what=what if document is None else readable(document),
+        where=typed.get("where") or "",
+        result=typed.get("result") or "",
+        may_print=bool(typed.get(MAY_PRINT)),
+        document=document,
     )
 
 

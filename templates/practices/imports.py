@@ -1,16 +1,16 @@
 """Practices that come from elsewhere: a form from outside, or a message."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import partial
 from typing import Any, NamedTuple
 
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent
-from bot.domain.practices.outside import MAX_BYTES, Outside, Reading
+from bot.domain.practices.outside import Outside, Reading
 from bot.domain.practices.texts import with_document
-from bot.domain.rich_text import from_slack
+from bot.domain.rich_text import Document, from_slack
 from bot.domain.sigs import Sig
 from templates import forms, uploads
 from templates.files import Sending
@@ -33,20 +33,18 @@ TAKE = "practice_import_take"
 READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
 FILE, PASTED = "file", "pasted"
-_ENDINGS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx")
+_ENDINGS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx", "pdf", "pptx")
 _PROBLEMS = 15
 _TITLE = 150
 _SHOWN = 2600
 _HOW = (
-    "*Somebody without Slack has a practice?* Give them the form, as text or for a "
-    "spreadsheet. They fill it in and send it back to you, and you add it here. It "
-    "becomes a draft that only you can see; you look through it and confirm that it "
-    "may be shared and printed before it is submitted."
+    "*Add a document that describes a practice*, and I'll fill in the form from it. "
+    "For somebody without Slack there is also an empty form to pass on. Either way it "
+    "becomes a draft that only you can see until you share it."
 )
 WHICH = "practice_which_group"
 GROUP = "group"
 SAVE_AS, SAVING = "Save as practice", "Saving the message as your draft…"
-_TEXTS = ("title", "description")
 
 SENDING = Sending(
     coming="The empty form comes into your direct messages with me.",
@@ -73,19 +71,17 @@ class File(NamedTuple):
 def view(sig_id: int) -> View:
     """Explain how it goes and ask for the file."""
     send = button("Send me the empty form", SEND_FORM)
-    kilobytes = MAX_BYTES // 1000
-    hint = (
-        f"Word, Excel, or a .md or .csv file of up to {kilobytes} kB. Nothing is saved "
-        "before you have seen what is in it."
-    )
+    hint = "Word, PDF, PowerPoint, Excel, CSV or text."
     return forms.modal(
         IMPORT,
         {"g": sig_id},
         _HOW,
         send,
-        uploads.ask(FILE, "The form, filled in, or any table", _ENDINGS, hint=hint),
+        uploads.ask(
+            FILE, "A description, a filled-in form or a table", _ENDINGS, hint=hint
+        ),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
-        title="Practice from outside",
+        title="Import a practice",
         submit="Read it",
     )
 
@@ -150,20 +146,6 @@ def for_sponsor(practice: Practice) -> Post:
     return paragraph(text, go_on)
 
 
-def not_read(sentence: str) -> Post:
-    """Say why a file cannot be read as a form."""
-    return paragraph(f"{mrkdwn(sentence)} Nothing was saved.")
-
-
-def which_channel(groups: Sequence[Sig], command: str) -> Post:
-    """Say where to add a file that could be for several groups, and how."""
-    named = ", ".join(mrkdwn(sig.name) for sig in groups)
-    return paragraph(
-        f"You are in several groups ({named}). Please add the file with `{command}` in "
-        "the channel of the group that it is for."
-    )
-
-
 def plain_text(name: str, reading: Reading) -> str:
     """Return the preview for a terminal."""
     lines = [f"{name}: {counted(reading)}"]
@@ -210,59 +192,30 @@ def _next(reading: Reading) -> list[str]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Asked:
-    """What somebody answered: the group, and the text of a message where it is one.
-
-    ``nonce`` is empty for a new practice.
-    """
+    """The group that somebody chose, and the message to save in it, if any."""
 
     sig_id: int
-    nonce: str = ""
-    content: PracticeContent = field(default_factory=PracticeContent)
+    document: Document = ()
+    permalink: str = ""
 
 
 def which_group(
-    groups: Sequence[Sig],
-    *,
-    nonce: str = "",
-    content: PracticeContent | None = None,
+    groups: Sequence[Sig], *, document: Document = (), permalink: str = ""
 ) -> View:
-    """Ask which group it is for; a message travels along in what can be changed."""
+    """Ask which group it is for; a message travels along as an input."""
     blocks = [group_menu(groups[:MOST])]
-    links: tuple[str, ...] = ()
-    if content is not None:
-        links = content.links
-        for name in _TEXTS:
-            block = fields.input_of(name, content)
-            block.optional = True
-            blocks.append(block)
-    meta = {"n": nonce, "l": links}
-    return forms.modal(WHICH, meta, blocks, title="Propose a practice", submit="Go on")
+    if document:
+        content = with_document(PracticeContent(), "description", document)
+        blocks.append(fields.input_of("description", content))
+    meta = {"l": [permalink]}
+    return forms.modal(WHICH, meta, blocks, title="Share a practice", submit="Continue")
 
 
 def read_asked(view: Mapping[str, Any]) -> Asked:
     """Read which group somebody chose, and the message that travelled along."""
     meta, typed = forms.unpacked(view), forms.read_typed(view)
-    content = PracticeContent(
-        title=str(typed.get("title") or ""), links=tuple(meta.get("l") or ())
-    )
-    written = from_slack(typed.get("description") or {})
     return Asked(
         sig_id=int(typed.get(GROUP) or 0),
-        nonce=str(meta.get("n") or ""),
-        content=with_document(content, "description", written),
+        document=from_slack(typed.get("description") or {}),
+        permalink=next(iter(meta.get("l") or ()), ""),
     )
-
-
-def cut_off(practice: Practice) -> Post:
-    """Say that a message was longer than what fits."""
-    where = " The link to the message is in it." if practice.content.links else ""
-    return paragraph(
-        "The message is longer than what fits into *What is done?*, so your draft ends "
-        f"with “…”.{where}"
-    )
-
-
-def continuing(practice: Practice) -> dict[str, Any]:
-    """Return what pressing *Continue* at a draft asks for."""
-    value = buttons.value_of(practice)
-    return {"actions": [{"action_id": buttons.CONTINUE, "value": value}]}

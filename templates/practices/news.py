@@ -4,9 +4,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.practices.choices import Attribution, Visibility
-from bot.domain.practices.practice import Label, Practice, PracticeStatus
+from bot.domain.practices.practice import IN_REVIEW, Label, Practice, PracticeStatus
 from bot.domain.references import Kind, label
 from bot.domain.whitepaper.comments import Comment
+from templates.home import buttons as home_buttons
 from templates.messages import Post, paragraph
 from templates.practices import buttons, words
 from templates.practices.buttons import button
@@ -16,21 +17,18 @@ from templates.text import cut, mrkdwn
 _REMARKS = 2600
 
 
-def submitted_for_author(practice: Practice, *, is_reviewed: bool = False) -> Post:
-    """Confirm a submission: number, what is printed, what happens next."""
-    if is_reviewed:
-        text = f"*{practice.ref} is with the reviewers.* I tell you what they say."
-    else:
-        text = (
-            f"*{practice.ref} is with the group.* The chair, the secretariat or an "
-            "editor accepts it; I tell you then."
-        )
-    text += (
-        " You can edit it until it is accepted, and after that as a new version.\n"
-        f"{_printed_as(practice)}"
-    )
+def submitted_for_author(
+    practice: Practice, *, is_reviewed: bool = False, may_accept: bool = False
+) -> Post:
+    """Confirm a submission: its number, what happens next, and how it is credited."""
+    to = "for review" if is_reviewed else "to the chair for approval"
+    text = f"{named(practice)} has been sent {to}. I'll let you know the result."
+    accepts = may_accept and not is_reviewed and practice.status in IN_REVIEW
+    if accepts:
+        text = f"{named(practice)} has been submitted. You can accept it yourself."
     return paragraph(
-        text,
+        f"{text}\n{_printed_as(practice)}",
+        *([buttons.accept(practice)] if accepts else []),
         buttons.read(practice),
         button("Edit", buttons.EDIT, practice),
     )
@@ -38,9 +36,11 @@ def submitted_for_author(practice: Practice, *, is_reviewed: bool = False) -> Po
 
 def edited_for_author(practice: Practice) -> Post:
     """Confirm a new version to whoever wrote it."""
-    text = f"{named(practice)} is saved with your changes."
+    text = f"Your changes to {named(practice)} have been saved."
     if practice.has_newer_text:
-        text += " What was accepted before stays printed until this is accepted too."
+        text += " The earlier version will be printed until they are accepted."
+    elif practice.status is PracticeStatus.ACCEPTED:
+        text += " They will be in the next draft."
     return paragraph(text, buttons.read(practice))
 
 
@@ -92,7 +92,10 @@ def nudge(practice: Practice) -> Post:
 
 def edited(practice: Practice) -> Post:
     """Tell the author that an editor saved a new version."""
-    text = f"An editor changed the text of {named(practice)}. Your own version is kept."
+    text = f"An editor has changed {named(practice)}."
+    if practice.status is PracticeStatus.ACCEPTED:
+        text += " The next draft of the white paper will use the new text."
+    text += " Your own version has been kept."
     return paragraph(
         text, buttons.compare(practice), button("Edit", buttons.EDIT, practice)
     )
@@ -111,7 +114,7 @@ def proposal(found: tuple[Practice, Comment]) -> Post:
 def accepted(practice: Practice) -> Post:
     """Tell the author that it was accepted, as what, and what follows."""
     printed = (
-        "It stands in the next draft of the white paper."
+        "It will be in the next draft of the white paper."
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
@@ -159,10 +162,11 @@ def accepted_for_actor(practice: Practice, *, asked: Label | None = None) -> Pos
             f"{named(practice)} was accepted{kind} before, and that "
             "stays. Nothing was changed."
         )
-    text = f"{named(practice)} is accepted{kind}. Its author is told."
-    if practice.is_ruling:
-        text += " It is recorded as a ruling."
-    return paragraph(text)
+    text = f"{named(practice)} has been accepted{kind}. I've told its author."
+    if not practice.is_printable:
+        return paragraph(text)
+    draft = home_buttons.button("Draft the paper", home_buttons.DRAFT, practice.sig_id)
+    return paragraph(f"{text} It will be in the next draft.", draft)
 
 
 def rejected_for_actor(practice: Practice) -> Post:
@@ -202,12 +206,14 @@ def withdrawn(practice: Practice) -> Post:
 def _printed_as(practice: Practice) -> str:
     content, organisation = practice.content, mrkdwn(practice.content.organisation)
     if content.visibility is Visibility.SIG_ONLY:
-        return "It is not printed: only members of this group can read it."
+        return "It won't be printed: only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:
+        in_charge = f" {organisation} will be named as the organisation in charge."
         return (
-            "Printed without a submitter. The organisation in charge, "
-            f"{organisation}, is printed as a fact."
+            f"It will be printed without a contributor.{in_charge * bool(organisation)}"
         )
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
-        return f"Printed with your name and {organisation}."
-    return f"Printed as: {organisation}. Your own name is not printed."
+        names = " and ".join(filter(None, ("your name", organisation)))
+        return f"It will be printed with {names}."
+    credit = f"It will be credited to {organisation}. " if organisation else ""
+    return f"{credit}Your own name won't be printed."

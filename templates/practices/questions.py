@@ -1,167 +1,59 @@
-"""An idea: its three questions, then one at a time for what it lacks; the last word."""
+"""Follow-up questions about a practice, and the request to allow printing."""
 
-from collections.abc import Mapping, Sequence
-from functools import partial
-from itertools import chain
-
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Cluster
-from bot.domain.countries import COUNTRIES
-from bot.domain.practices import Idea, Practice, PracticeContent
-from bot.domain.practices.beginning import Question
+from bot.domain.practices import PracticeContent, PracticeStatus
+from bot.domain.practices.follow_up import Question
 from bot.domain.practices.values import FIELDS
-from templates import forms, labels, members, privacy
-from templates.members import forms as welcome
-from templates.messages import Post, button, paragraph, row
+from templates.messages import Post, button, paragraph
 from templates.practices import buttons, fields
 from templates.practices.fields import Choices
-from templates.practices.form import (
-    FIRST_IDEA,
-    IDEA,
-    QUESTION,
-    Form,
-    modal,
-    offer_drafts,
-)
-from templates.practices.words import named, parts_of
-from templates.text import cut, mrkdwn
+from templates.practices.form import QUESTION, Form, modal
+from templates.practices.short_form import permission_button, permission_text
+from templates.practices.words import named
 
-MORE = "practice_more_questions"
-# What Slack takes in a plain input
-# (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
-_MOST = 3000
-_PLACE = 150
-_SHOWN = 300
-_NOTE = "Everybody in the group sees it at once, as an idea. The rest can wait."
-_WARNED = (
-    ":warning: *Please look once more.* This looks like contact details, or like the "
-    "number of a person: {}. Everybody in the group reads it. Take it out, or press "
-    "*Share* again and it stays."
-)
 ANSWER = "practice_question_answer"
 LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
-CONFIRM = "practice_confirm"
-_PART = 300
-_TEXT = 1800
-_SEND, _YES = "Send it", "Yes, that's right"
-_CONFIRMS = (
-    "With *{}* you say: I may share this text, it may be printed under {}, and no "
-    "patient can be recognised in it."
-)
-
-
-def view(
-    about: Form,
-    idea: Idea,
-    *,
-    drafts: Sequence[Practice] = (),
-    warned: Mapping[str, Sequence[str]] | None = None,
-) -> View:
-    """Return the three questions, with what is known so far."""
-    details = dict.fromkeys(chain.from_iterable((warned or {}).values()))
-    listed = cut(", ".join(map(mrkdwn, details)), _SHOWN)
-    blocks = (
-        _WARNED.format(listed) if details else "",
-        offer_drafts(drafts),
-        _questions(idea),
-        forms.note(_NOTE),
-        row(button("More questions", MORE), block_id="idea_actions"),
-    )
-    return modal(IDEA, about, blocks, title="Share a practice", submit="Share")
-
-
-def first_view(
-    about: Form,
-    idea: Idea,
-    *,
-    group: str | None,
-    clusters: Sequence[Cluster] | None,
-) -> View:
-    """Return the same with the privacy notice, for who comes into a ``group`` with it.
-
-    Without one they are in it already, and have not read the notice that holds now.
-    """
-    joins = f"With *Share* you are in the group {mrkdwn(group)}. " if group else ""
-    blocks = (
-        _questions(idea),
-        None if clusters is None else welcome.ask_cluster(clusters),
-        privacy.short(about.sig_id or 0),
-        forms.note(f"{joins}{_NOTE}"),
-    )
-    return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
-
-
-def begun(content: PracticeContent) -> Idea:
-    """Return what the small form begins with."""
-    return Idea(
-        what=content.description or content.title,
-        where=COUNTRIES.get(content.country or "", ""),
-        result=content.evidence,
-    )
-
-
-def shared(
-    practice: Practice, *, greeting: str = "", asks_cluster: bool = False
-) -> Post:
-    """Say to its author what became of an idea, and how to go on at once.
-
-    ``greeting`` is for who came into the group with it; ``asks_cluster``: their
-    cluster is not in the list yet.
-    """
-    text = (
-        f"{named(practice)} is saved as an idea. Thank you! Everybody in the "
-        "group can read it. Before it is printed it needs a little more."
-    )
-    found = [
-        buttons.button("More questions", buttons.EDIT, practice),
-        buttons.read(practice),
-        buttons.withdraw(practice),
-    ]
-    if asks_cluster:
-        action, value = members.CHOOSE_CLUSTER, practice.sig_id
-        found.insert(0, button("Add my cluster", action, value))
-    return paragraph(f"{greeting}\n{text}".strip(), *found)
-
-
-def _questions(idea: Idea) -> list[Block]:
-    lines = partial(forms.text, limit=_MOST, lines=True)
-    place, figure = "A place or a country", "A figure, or: too early to say"
-    return [
-        lines("what", "What do you do?", idea.what, required=True),
-        forms.text("where", "Where?", idea.where, limit=_PLACE, placeholder=place),
-        lines("result", "What came of it?", idea.result, placeholder=figure),
-    ]
 
 
 def weekly(found: Question) -> Post:
-    """Ask somebody, in private, for what an idea of theirs lacks."""
-    if found.name is None:
-        return _ready(found, "has all that the white paper needs.", yes=_SEND)
-    return _question(found, f"{named(found.practice)} is an idea. One question:")
+    """Ask an author one optional question that would improve their practice."""
+    return _question(found, f"One optional question about {named(found.practice)}:")
+
+
+def permission(found: Question) -> Post:
+    """Ask the author of an idea whether it may be printed."""
+    return _permission(found, f"{named(found.practice)} is still an idea.")
 
 
 def completed(found: Question) -> Post:
-    """Tell somebody that an editor has completed their idea, and ask if it is right."""
-    if found.name is None:
-        return _ready(found, "was completed by an editor. Is it right?", yes=_YES)
-    return _question(found, f"An editor worked on {named(found.practice)}.")
+    """Tell an author that an editor changed their idea, and ask to allow printing."""
+    head = f"An editor has changed your idea {named(found.practice)}."
+    return _permission(found, head, buttons.compare(found.practice))
 
 
 def answered(found: Question | None) -> Post:
-    """Thank for an answer, or for the word that there is none, and offer the next."""
+    """Thank an author for an answer, and offer the next question."""
     if found is None:
-        return paragraph("*Thank you!* That was all. An editor sees what is open.")
+        return paragraph("*Thank you!* That was the last question.")
     if found.name is None:
-        return _ready(found, "has all that the white paper needs.", yes=_SEND)
-    return _question(found, "*Thank you!* If you have another minute:")
+        return _permission(
+            found, f"*Thank you!* That completes {named(found.practice)}."
+        )
+    head = "*Thank you!*"
+    if (
+        found.practice.status is not PracticeStatus.IDEA
+        and found.practice.has_newer_text
+    ):
+        head += " Your answer will be printed once it has been accepted."
+    return _question(found, f"{head} If you have another minute:")
 
 
 def later() -> Post:
-    """Say that there is time."""
-    return paragraph("All right. I ask again next week at the earliest.")
+    """Acknowledge that a question was put off."""
+    return paragraph("No problem. I won't ask again before next week.")
 
 
 def one_question(
@@ -193,21 +85,14 @@ def _question(found: Question, head: str) -> Post:
     )
 
 
-def _ready(found: Question, said: str, *, yes: str) -> Post:
-    """Show an idea that is complete, and ask its author to send it."""
+def _permission(found: Question, head: str, *more: ButtonElement) -> Post:
     practice = found.practice
-    parts = [
-        f"*{name}:* {cut(mrkdwn(' '.join(text.split())), _PART)}"
-        for name, text, _ in parts_of(practice.content)
-    ]
-    summary = mrkdwn(practice.content.summary)
-    shown = cut("\n".join((summary, *parts)), _TEXT)
-    licence = labels.LICENCES.get(found.licence, found.licence)
     return paragraph(
-        f"{named(practice)} {said}\n{shown}\n{_CONFIRMS.format(yes, licence)}",
-        buttons.button(yes, CONFIRM, practice, style="primary"),
-        buttons.button("Change", buttons.EDIT, practice),
-        _button("Not now", LATER, found),
+        f"{head} {permission_text(practice, found.licence)}",
+        permission_button(practice),
+        buttons.read(practice),
+        buttons.button("Edit", buttons.EDIT, practice),
+        *more,
     )
 
 

@@ -21,7 +21,7 @@ from templates.text import mrkdwn
 READ, MINE = "privacy_read", "privacy_mine"
 SHOW, SEND, CHOOSE = "privacy_show", "privacy_send", "privacy_choose"
 PREVIEW, OTHER, ERASE = "privacy_preview", "privacy_other", "privacy_erase"
-_SHORT = (
+SHORT = (
     "*Your data in this group:* I keep your Slack id and what you answer here, to run "
     "the group. You can see it, correct it or have it deleted."
 )
@@ -43,7 +43,7 @@ SENDING = Sending(
 
 def short(sig_id: int) -> SectionBlock:
     """Say in one line what happens with somebody's data; the rest is a press away."""
-    return section(_SHORT, button("Read more", READ, sig_id))
+    return section(SHORT, button("Read more", READ, sig_id))
 
 
 def notice(parts: Parts, chairs: Sequence[Person], *buttons: ButtonElement) -> Post:

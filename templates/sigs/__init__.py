@@ -8,6 +8,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.setup import FIELDS, Typed, typed_of
 from bot.domain.sigs import Sig
+from templates.home import buttons as home_buttons
 from templates.messages import Post, button, paragraph, row, section, showing
 from templates.sigs.form import SHARED, summary
 from templates.text import mrkdwn
@@ -68,7 +69,7 @@ def taken(sig: Sig, typed: Typed, *, may_change: bool) -> View:
     )
     shown = overview(sig, note=said, can_change=may_change)
     different = any(typed.get(each) != typed_of(sig)[each] for each in FIELDS)
-    kept = ["*What you typed* was not saved. Here it is, to copy:", *summary(typed)]
+    kept = ["*What you typed* was not saved. Here it is, to copy:", summary(typed)[0]]
     both = shown.blocks, kept if different else None
     return showing("Set up already", both, meta=shown.private_metadata)
 
@@ -102,15 +103,6 @@ def offer_chair(sig: Sig) -> Post:
     return paragraph(text, button("Become the chair", TAKE_OVER))
 
 
-def founded(sig: Sig) -> Post:
-    """Tell the founder what comes next."""
-    return paragraph(
-        f"*{mrkdwn(sig.name)}* lives here now, and you are its chair. Next: "
-        "`/sig clusters` for the member clusters, `/sig members` for the secretariat "
-        "and the others, `/sig setup` to change what you have just decided."
-    )
-
-
 def moved(sig: Sig) -> Post:
     """Tell whoever moved a group that it is here with all it has."""
     return paragraph(
@@ -137,20 +129,22 @@ _WAITS = "Nothing is lost: what I have to say there waits."
 def greeting() -> Post:
     """Say what the bot does and how to set it up."""
     return paragraph(
-        "*Hello, I am Convenor.* I look after a special interest group: I collect the "
-        "practices its members share, and assemble the group's white paper from them. "
-        "If this channel should be the home of a group, an admin or owner of this "
-        "workspace types `/sig setup`; it takes two minutes. `/sig help` says more. "
-        "Until then I stay quiet."
+        "*Hello, I am Convenor.* I help a special interest group with its meetings, "
+        "action items, best practices and white paper. To start a group in this "
+        "channel, an admin or owner of the workspace presses the button or types "
+        "`/sig setup`. Until then I'll stay quiet.",
+        button("Set up a group", FOUND, style="primary"),
     )
 
 
 def home(sig: Sig) -> Post:
-    """Tell the channel that it is home of a group now."""
+    """Tell the channel that it is home to a group now."""
     return paragraph(
-        f"*This channel is now home of {mrkdwn(sig.name)}.* Members: type `/practice` "
-        "to share what works, `/sig clusters` to see who takes part, `/sig help` for "
-        "the rest. I post here only what concerns everybody."
+        f"*This channel is now home of {mrkdwn(sig.name)}.* Join to get meeting "
+        "invitations and to contribute to the white paper. If you already have a "
+        "description of a project (Word, PDF or slides), just send it to me.",
+        home_buttons.start(sig.id),
+        home_buttons.button("Share a practice", home_buttons.PROPOSE, sig.id),
     )
 
 

@@ -1,4 +1,4 @@
-"""The set-up form: its steps in one modal, and each of them alone as settings."""
+"""The setup form of a new group, and the forms for each part of its settings."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -14,7 +14,6 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.views import View
 
 from bot.domain.countries import COUNTRIES
-from bot.domain.errors import InvalidInputError
 from bot.domain.languages import LANGUAGES
 from bot.domain.records import Clock, Count, Declared, Words, Zone
 from bot.domain.setup import (
@@ -27,12 +26,12 @@ from bot.domain.setup import (
     is_usual_size,
 )
 from bot.domain.sigs import USUAL_CLUSTERS
-from templates import fields, forms, labels
+from templates import fields, forms, labels, privacy
 from templates.documents.words import long_date
 from templates.forms import Remembered, Under
 from templates.messages import Content, button, row
 from templates.options import COUNTRIES_BY_CONTINENT, LANGUAGES_BY_PLACE, Groups, option
-from templates.text import mrkdwn, size
+from templates.text import mrkdwn
 
 ZONE = "sig_zone"
 _SEARCH = "Type to search"
@@ -40,11 +39,9 @@ _NEW_LICENCE = (
     " If you change it, practices shared under another one stay out of the paper until "
     "their authors agree to the new one."
 )
-# What is typed travels in the wizard until its last step, so it has to leave room.
-_FIRST_OBJECTIVES = 1500
 
 
-def asking(names: Iterable[str], typed: Typed, *, is_new: bool) -> Iterator[InputBlock]:
+def asking(names: Iterable[str], typed: Typed) -> Iterator[InputBlock]:
     """Yield the inputs of these settings, each with what was typed so far."""
     for name in names:
         if name == "holiday_countries":
@@ -52,12 +49,12 @@ def asking(names: Iterable[str], typed: Typed, *, is_new: bool) -> Iterator[Inpu
         elif name == "chairs_channel_id":
             yield _private_channel(text_of(typed, name))
         elif name in {"licence", "language"}:
-            yield _menu(DECLARED[name], text_of(typed, name), is_new=is_new)
+            yield _menu(DECLARED[name], text_of(typed, name))
         else:
-            yield _input(DECLARED[name], text_of(typed, name), is_new=is_new)
+            yield _input(DECLARED[name], text_of(typed, name))
 
 
-def _input(of: Declared, value: str, *, is_new: bool) -> InputBlock:
+def _input(of: Declared, value: str) -> InputBlock:
     name, label, hint = of.attribute, of.label.text, of.label.hint
     needed: forms.More = {"hint": hint, "required": True}
     match of.kind:
@@ -68,19 +65,18 @@ def _input(of: Declared, value: str, *, is_new: bool) -> InputBlock:
         case Zone():
             return zone(value, label=label, hint=hint or "")
         case Words(limit=limit):
-            limit = _FIRST_OBJECTIVES if is_new else limit
             return fields.ask(
                 of, value, limit=limit, hint=f"{hint} Up to {limit} characters."
             )
     return fields.ask(of, value, **needed)
 
 
-def _menu(of: Declared, value: str, *, is_new: bool) -> InputBlock:
+def _menu(of: Declared, value: str) -> InputBlock:
     """Ask for the licence or the language of the paper; what it has stays on offer."""
     name, label = of.attribute, of.label.text
     if name == "licence":
         words = {e: labels.LICENCES.get(e, e) for e in (*LICENCES, value) if e}
-        hint = f"{of.label.hint}{'' if is_new else _NEW_LICENCE}"
+        hint = f"{of.label.hint}{_NEW_LICENCE}"
         return fields.ask(
             of, value, words=words, placeholder=None, hint=hint, required=True
         )
@@ -155,17 +151,13 @@ _UNUSUAL = (
     "\n:information_source: Most groups have {} to {} clusters: enough for a vote, few "
     "enough to hear everybody. Yours may differ."
 ).format(*USUAL_CLUSTERS)
-WIZARD = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
+# Setup is the first of these; the others may still be open from an earlier release.
+SETUP = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
 SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
-BACK = "sig_setup_back"
 OVERVIEW = "sig_settings_back"
-# A view carries 3,000 characters (https://docs.slack.dev/reference/views).
-_CARRIED = 3000
-_NOTES = (
-    "Four short steps, two minutes. Nothing is saved before the last one.",
-    "The white paper, how many you will be, and how many decide.",
-    "When people meet, and when they are left in peace.",
-    "Is everything right? *Back* keeps what you typed.",
+_DEFAULTS = (
+    "You'll be the chair. Everything else has a default, such as your time zone ({}), "
+    "and `/sig setup` changes it at any time."
 )
 
 
@@ -212,11 +204,10 @@ def _times(said: Mapping[str, str], holidays: Iterable[str]) -> str:
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """One step of a form; ``step`` counts from 1.
+    """The setup form, or one part of the settings; ``step`` counts from 1.
 
-    ``typed`` is what was typed in all steps of the wizard, or in this one of the
-    settings, whose ``version`` was opened. ``is_shared`` is the channel with another
-    workspace.
+    ``version`` is that of the settings when they were opened. ``is_shared`` says that
+    the channel is shared with another workspace.
     """
 
     channel: Annotated[str, Under("c")] = ""
@@ -230,49 +221,34 @@ class Form(Remembered):
         """The fields of this step."""
         return STEPS[self.step - 1]
 
-    @property
-    def is_last(self) -> bool:
-        """Whether the next thing is to save it."""
-        return self.step == len(STEPS)
-
     def at(self, step: int) -> "Form":
         """Return the form at another step."""
         return replace(self, step=step)
 
 
-def wizard(form: Form) -> View:
-    """Return a step of setting a group up.
-
-    Raises:
-        InvalidInputError: what was typed is more than a form can carry.
-    """
-    note = f"*{form.step} of {len(STEPS)}.* {_NOTES[form.step - 1]}"
-    blocks: list[Content] = [
-        forms.note(note),
-        *asking(form.fields, form.typed, is_new=True),
-    ]
-    if form.is_last:
-        blocks += summary(form.typed)[:-1]
-        blocks += [SHARED] if form.is_shared else []
-    if form.step > 1:
-        blocks += row(button("Back", BACK), block_id=f"back_{form.step}")
-    name, submit = WIZARD[form.step - 1], "Set up" if form.is_last else "Next"
-    return _modal(name, form, blocks, title="Set up the group", submit=submit)
+def setup(form: Form) -> View:
+    """Return the form for a new group; it remembers the defaults it does not ask."""
+    blocks = (
+        asking(STEPS[0], form.typed),
+        forms.note(_DEFAULTS.format(mrkdwn(text_of(form.typed, "zone")))),
+        SHARED if form.is_shared else "",
+        privacy.SHORT,
+    )
+    return _modal(SETUP[0], form, blocks, title="Set up the group", submit="Set up")
 
 
 def settings(form: Form, *, warning: str = "") -> View:
     """Return a step alone, to change what is saved; the warning stands on top."""
-    asks = asking(form.fields, form.typed, is_new=False)
+    asks = asking(form.fields, form.typed)
     shown = warning, asks, row(button("Back", OVERVIEW), block_id="back")
     name, alone = SETTINGS[form.step - 1], replace(form, typed={})
     return _modal(name, alone, shown, title="Settings", submit="Save")
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
-    """Read a form with what was typed in this step and, in the wizard, before it."""
+    """Read a form with what was typed, on top of the values that it remembers."""
     callback_id = str(view.get("callback_id"))
-    known = WIZARD if callback_id in WIZARD else SETTINGS
-    step = known.index(callback_id) + 1 if callback_id in known else 1
+    step = SETTINGS.index(callback_id) + 1 if callback_id in SETTINGS else 1
     typed = (forms.unpacked(view).get("t") or {}) | forms.read_typed(view)
     return replace(Form.read(view), step=step, typed=_tuples(typed))
 
@@ -288,10 +264,4 @@ def _modal(
     callback_id: str, form: Form, blocks: Content, *, title: str, submit: str
 ) -> View:
     meta = form.meta() | {"t": {**form.typed}}
-    if size(forms.packed(meta)) > _CARRIED:
-        message = (
-            "This is more than the form can carry. Shorten it here; once the group is "
-            "set up, its settings take a longer text."
-        )
-        raise InvalidInputError({"objectives": message})
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

@@ -1,6 +1,5 @@
 """Practices: what they contain, what they must contain, how they change state."""
 
-from bot.domain.practices.beginning import Idea
 from bot.domain.practices.checks import (
     LIMITS,
     REQUIRED,
@@ -38,6 +37,7 @@ from bot.domain.practices.reviews import (
     Verdict,
     remarks_of,
 )
+from bot.domain.practices.short_form import Idea
 from bot.domain.practices.values import (
     ASKED_LATER,
     FORMATTABLE,

@@ -1,31 +1,19 @@
-"""How a practice begins: as an idea with questions, as a message, or from a file."""
+"""What a new practice starts from: its cluster's details, a message or a file."""
 
-from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass, fields, replace
-from datetime import datetime, time, timedelta
-from itertools import accumulate
+import re
+from collections.abc import Iterator, Mapping
+from dataclasses import fields, replace
 from typing import Any
-from zoneinfo import ZoneInfo
 
-from bot.domain import country_names
 from bot.domain.clusters import Cluster
 from bot.domain.encodings import text_of
 from bot.domain.errors import InvalidInputError
-from bot.domain.practices.checks import (
-    LIMITS,
-    is_web_link,
-    with_region,
-    without_other_region,
-)
+from bot.domain.practices.checks import LIMITS, MAX_LINKS, is_web_link, with_region
 from bot.domain.practices.choices import Scope
+from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.practice import Practice
 from bot.domain.practices.texts import plain_document, with_document
-from bot.domain.practices.values import (
-    ASKED_LATER,
-    FIELDS,
-    FORMATTABLE,
-    PracticeContent,
-)
+from bot.domain.practices.values import FORMATTABLE, PracticeContent
 from bot.domain.rich_text import (
     Block,
     BlockKind,
@@ -37,97 +25,9 @@ from bot.domain.rich_text import (
     tidy,
 )
 from bot.domain.rich_text.blocks import Names
-from bot.domain.text import (
-    MENTION,
-    decode_slack,
-    digest,
-    normalise,
-    normalise_line,
-    shortened,
-)
-
-_NOTHING = "Please say in a few words what you do."
-
-# Long enough to forget the form; after half a year it is no use to ask any more.
-_EARLIEST = timedelta(days=3)
-_LATEST = timedelta(weeks=26)
-_TUESDAY = 1
-_MORNING = time(9)
+from bot.domain.text import MENTION, decode_slack, digest
 
 _EMPTY = PracticeContent()
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Idea:
-    """The three answers as they were typed; only the first must say something."""
-
-    what: str = ""
-    where: str = ""
-    result: str = ""
-
-    def onto(self, content: PracticeContent) -> PracticeContent:
-        """Return a new practice's text with these answers; its beginning is the title.
-
-        Where somebody names no country, it is that of ``content``. What came of it
-        stands in the description where it is too long for the evidence.
-        """
-        what, result = normalise(self.what), normalise(self.result)
-        line = normalise_line(what.partition("\n")[0])
-        evidence = shortened(result, LIMITS["evidence"])
-        return replace(
-            _placed(content, normalise_line(self.where)),
-            title=shortened(line.removesuffix(".") or line, LIMITS["title"]),
-            description=what if evidence == result else f"{what}\n\n{result}",
-            evidence=evidence,
-        )
-
-    def check(self) -> dict[str, str]:
-        """Return what is wrong with the answers: the question to a sentence."""
-        return {} if normalise(self.what) else {"what": _NOTHING}
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Question:
-    """What an author is asked about an idea.
-
-    ``name`` is the field; without one everything is there, and the question is whether
-    it may be sent and printed under the ``licence``.
-    """
-
-    practice: Practice
-    licence: str
-    name: str | None = None
-
-
-def open_questions(practice: Practice, missing: Collection[str]) -> tuple[str, ...]:
-    """Return the fields to ask its author for; ``missing`` must be there in print."""
-    return tuple(
-        name
-        for name in ASKED_LATER
-        if name not in practice.unknown
-        and (
-            name in missing or (name == "resources" and not practice.content.resources)
-        )
-    )
-
-
-def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
-    """Return when somebody is asked next: on a Tuesday, so never twice in a week."""
-    today = now.astimezone(zone).date()
-    ahead = (_TUESDAY - today.weekday()) % 7
-    moment = datetime.combine(today + timedelta(days=ahead), _MORNING, zone)
-    return moment if moment > now else moment + timedelta(weeks=1)
-
-
-def is_time(shared_at: datetime, moment: datetime) -> bool:
-    """Whether its author is asked about an idea at that moment."""
-    return _EARLIEST <= moment - shared_at <= _LATEST
-
-
-def key_of(person_id: int, moment: datetime, zone: ZoneInfo) -> str:
-    """Return the key of the one question that a person gets in a week, in any group."""
-    year, week, _ = moment.astimezone(zone).isocalendar()
-    return f"practice:question:{person_id}:{year}-W{week:02}"
 
 
 def beginning(cluster: Cluster | None) -> PracticeContent:
@@ -163,14 +63,16 @@ def laid_over(content: PracticeContent, below: PracticeContent) -> PracticeConte
     return replace(below, **said)
 
 
-def _placed(content: PracticeContent, where: str) -> PracticeContent:
-    """Return the text with the country that is named, and the place if that is more."""
-    country = next(iter(country_names.meant(where) if where else ()), content.country)
-    placed = without_other_region(replace(content, country=country))
-    if not where or country_names.is_one(where):
-        return placed
-    named = shortened(where, FIELDS["nuts_name"].kind.limit)
-    return replace(with_region(placed, None), nuts_name=named)
+def with_defaults(
+    content: PracticeContent, cluster: PracticeContent
+) -> PracticeContent:
+    """Return the content, completed by the details of its author's cluster.
+
+    The cluster's region is left out when the text names a place or another country.
+    """
+    if content.nuts_name or content.country not in {None, cluster.country}:
+        cluster = replace(with_region(cluster, None), scope=None)
+    return laid_over(content, cluster)
 
 
 Json = Mapping[str, Any]
@@ -178,21 +80,19 @@ Json = Mapping[str, Any]
 # (https://docs.slack.dev/reference/events/message).
 _WRITTEN = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
 _MOST_NAMES = 20
-_MORE = "…"
+# Drafts made from a text continue in the short form, all others in the long one.
+_FROM_TEXT = "text-"
 _NO_TEXT = "There is no text in this message that I could make a practice of."
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
-class Found:
-    """What a message says; ``is_cut`` says that not all of it fits."""
-
-    content: PracticeContent
-    is_cut: bool = False
+def nonce_of_text(text: str, *, person_id: int) -> str:
+    """Return the nonce that makes the same text from the same person one draft."""
+    return _FROM_TEXT + _hashed(text, str(person_id))[len(_FROM_TEXT) :]
 
 
-def nonce_of(*, team_id: str, channel_id: str, ts: str, user_id: str) -> str:
-    """Return what makes the same message, saved by the same person, the same draft."""
-    return _hashed("message", team_id, channel_id, ts, user_id)
+def is_from_text(draft: Practice) -> bool:
+    """Whether a draft was made from a text, a document or a message."""
+    return (draft.nonce or "").startswith(_FROM_TEXT)
 
 
 def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
@@ -207,10 +107,8 @@ def mentioned(message: Json) -> tuple[str, ...]:
     return tuple(dict.fromkeys(found))[:_MOST_NAMES]
 
 
-def practice_of(
-    message: Json, *, names: Names = lambda _: None, permalink: str = ""
-) -> Found:
-    """Return a message as a practice: its first line is the title.
+def document_of_message(message: Json, names: Names = lambda _: None) -> Document:
+    """Return what somebody wrote in a Slack message.
 
     Raises:
         InvalidInputError: there is no text in it.
@@ -218,11 +116,21 @@ def practice_of(
     document = _document(message, names)
     if not document or message.get("subtype") not in _WRITTEN:
         raise InvalidInputError({"message": _NO_TEXT})
-    title, rest = _parted(document)
-    rest, is_cut = _fitting(rest, LIMITS["description"])
-    links = (permalink,) if is_web_link(permalink) else ()
-    content = PracticeContent(title=title, links=links)
-    return Found(content=with_document(content, "description", rest), is_cut=is_cut)
+    return document
+
+
+def practice_from(document: Document, permalink: str = "") -> PracticeContent:
+    """Return what a formatted text says about a practice, with a link to its message.
+
+    The description keeps its formatting, unless headings divide it among the fields.
+    """
+    content = extract_practice(readable(document))
+    rest = _without_title(document, content.title)
+    if _words(readable(rest)) == _words(content.description):
+        content = with_document(content, "description", rest)
+    if is_web_link(permalink):
+        content = replace(content, links=(*content.links[: MAX_LINKS - 1], permalink))
+    return content
 
 
 def _hashed(*parts: str) -> str:
@@ -256,37 +164,21 @@ def _document(message: Json, names: Names) -> Document:
     return tidy([Block(spans=(Span(decode_slack(text)),))])
 
 
-def _parted(document: Document) -> tuple[str, Document]:
-    """Return the title, and what stands below it; a title that is cut stays whole."""
+def _words(text: str) -> list[str]:
+    return re.findall(r"\w+", text)
+
+
+def _without_title(document: Document, title: str) -> Document:
+    """Return the document without its first line, if that is the title."""
     first = document[0]
     line = first.text.partition("\n")[0]
-    title, limit = normalise_line(line), LIMITS["title"]
-    if len(title) > limit:
-        return shortened(title, limit), document
-    if first.kind is not BlockKind.PARAGRAPH:
-        return title, document
-    return title, tidy((_without(first, len(line)), *document[1:]))
-
-
-def _without(block: Block, length: int) -> Block:
-    """Return a block without its first characters."""
-    spans = []
-    for span in block.spans:
+    if first.kind is not BlockKind.PARAGRAPH or _words(line) != _words(title):
+        return document
+    spans, length = [], len(line)
+    for span in first.spans:
         spans.append(replace(span, text=span.text[length:]))
         length = max(0, length - len(span.text))
-    return replace(block, spans=tuple(spans))
-
-
-def _fitting(document: Document, limit: int) -> tuple[Document, bool]:
-    """Return as much of a document as fits, and whether something is left out."""
-    if len(readable(document)) <= limit:
-        return document, False
-    room = limit - len(f"\n\n{_MORE}")
-    ends = accumulate(len(readable((block,))) + len("\n\n") for block in document)
-    kept = sum(end <= room for end in ends)
-    if not kept:
-        return plain_document(document[0].text[:room] + _MORE), True
-    return tidy([*document[:kept], *plain_document(_MORE)]), True
+    return tidy((replace(first, spans=tuple(spans)), *document[1:]))
 
 
 # Four bytes for each character that fits, and as much again for signs and links.

@@ -102,12 +102,17 @@ def check_limits(content: PracticeContent) -> dict[str, str]:
     return problems | _check_dates(content) | _check_links(content)
 
 
+def missing_fields(content: PracticeContent) -> tuple[str, ...]:
+    """Return the required fields that are empty; a place will do for a country."""
+    empty = (name for name in REQUIRED if not getattr(content, name))
+    return tuple(name for name in empty if name != "country" or not content.nuts_name)
+
+
 def check_submission(content: PracticeContent) -> dict[str, str]:
     """Return everything that stands in the way of submitting it."""
     missing = {
         name: f"Please give {FIELDS[name].label.needed}."
-        for name in REQUIRED
-        if not getattr(content, name)
+        for name in missing_fields(content)
     }
     return missing | check_limits(content)
 
@@ -302,12 +307,17 @@ def check_details(content: PracticeContent) -> dict[str, str]:
     return problems
 
 
-def with_region(content: PracticeContent, code: str | None) -> PracticeContent:
-    """Return the content with this region (NUTS), whose name is kept if it stays."""
-    code = (code or "").strip().upper() or None
+def with_region(content: PracticeContent, typed: str | None) -> PracticeContent:
+    """Return the content with a region, given by name or by its NUTS code."""
+    typed = normalise_line(typed or "")
+    if typed and typed in {content.nuts_name, content.nuts}:
+        return content
+    if not nuts.is_code(typed):
+        return replace(content, nuts=None, nuts_name=typed or None, nuts_version=None)
+    code = typed.upper()
     if code == content.nuts:
         return content
-    edition = nuts.edition_of(code) if code else None
+    edition = nuts.edition_of(code)
     return replace(content, nuts=code, nuts_name=None, nuts_version=edition)
 
 

@@ -323,6 +323,10 @@ class Practice:
     ) -> "Practice":
         """Return it as accepted, by its reviewers or by the ruling of one person."""
         event = PracticeEvent.RULE if is_ruling else PracticeEvent.ACCEPT
+        if self.status is PracticeStatus.IDEA:
+            raise InvalidTransitionError(
+                f"{self.ref} is an idea: its author has not allowed printing yet."
+            )
         status = self._after(event)
         if not self.content.evidence.strip():
             message = (

@@ -108,7 +108,7 @@ class PracticeContent:
     summary: Annotated[
         str,
         Line(160),
-        Label("Summary", "One sentence: what is it and who gains?", needed="a summary"),
+        Label("Summary", "One sentence: what is it and who gains?"),
     ] = ""
     problem: Annotated[
         str,
@@ -117,12 +117,12 @@ class PracticeContent:
             "Which problem does it solve?",
             "Two or three sentences.",
             heading="Problem",
-            needed="the problem it solves",
         ),
     ] = ""
     description: Annotated[
         str,
-        Words(rich=12_000),
+        # As long as a Slack message can be, so that a pasted text always fits.
+        Words(rich=40_000),
         Label(
             "What is done?",
             "How it works, who takes part, what is new. No information about patients "
@@ -137,7 +137,6 @@ class PracticeContent:
         Label(
             "Organisation in charge",
             "Who runs it? It may be another organisation than yours.",
-            needed="the organisation in charge",
         ),
     ] = ""
     country: Annotated[str | None, Line(), Label("Country", needed="a country")] = None
@@ -153,7 +152,7 @@ class PracticeContent:
     themes: Annotated[
         tuple[str, ...],
         RefersAll("theme"),
-        Label("Themes", needed="at least one theme"),
+        Label("Themes"),
     ] = ()
     stage: Annotated[Stage | None, Choice(Stage), Label("How far is it?")] = None
     start: Annotated[
@@ -217,7 +216,6 @@ class PracticeContent:
             "What can others take over?",
             "What would work elsewhere, what would not, and what they need first.",
             heading="What others can take over",
-            needed="what others can take over",
         ),
     ] = ""
     transfer_readiness: Annotated[
@@ -324,8 +322,7 @@ _OTHERS = {
 }
 STEP_2_FIELDS = (*_STEP_2, *(name for name in _OTHERS if _OTHERS[name]))
 DETAIL_FIELDS = (*_DETAILS, *(name for name in _OTHERS if not _OTHERS[name]))
-# What an idea may lack, in the order in which the next edition needs it; only the money
-# may be missing there.
+# The follow-up questions about a short practice, the most useful first.
 ASKED_LATER = (
     *("evidence", "resources", "transfer", "problem", "summary", "themes"),
     *("country", "organisation", "description", "title"),

@@ -243,22 +243,30 @@ def _zone(typed: Typed, known: str | None) -> str | None:
 
 
 def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
-    """Read "DK03 Syddanmark": a code, and the region's name if one likes."""
-    code, _, name = (typed.line("nuts", _REGION_NAME + 10) or "").partition(" ")
-    code, edition = code.upper(), typed.choice("nuts_version", nuts.EDITIONS)
+    """Read a region: its name, its NUTS code, or both ("DK03 Syddanmark")."""
+    given = typed.line("nuts", _REGION_NAME + 10) or ""
+    code, _, name = given.partition(" ")
+    edition = typed.choice("nuts_version", nuts.EDITIONS)
+    code, name = (code.upper(), name) if _starts_with_code(given) else ("", given)
+    if len(name) > _REGION_NAME:
+        said = f"The region's name fits in {_REGION_NAME} characters."
+        typed.complain("nuts", said)
     if not code:
-        return replace(cluster, nuts=None, nuts_name=None, nuts_version=None)
+        return replace(cluster, nuts=None, nuts_name=name or None, nuts_version=None)
     is_known = (code, cluster.country) == (known.nuts, known.country)
     is_known = is_known and edition in {None, known.nuts_version}
     problem = check_nuts(code, cluster.country, edition)
     if problem and not is_known:
         typed.complain("nuts", problem)
-    if len(name) > _REGION_NAME:
-        said = f"The region's name fits in {_REGION_NAME} characters."
-        typed.complain("nuts", said)
     edition = edition or nuts.edition_of(code)
     named = name.strip() or None
     return replace(cluster, nuts=code, nuts_name=named, nuts_version=edition)
+
+
+def _starts_with_code(region: str) -> bool:
+    """Whether the first word is a NUTS code; the "El" of "El Hierro" is not."""
+    first, _, rest = region.partition(" ")
+    return nuts.is_code(first) and not (rest and first.isalpha() and first.istitle())
 
 
 def _period(typed: Typed) -> str | None:

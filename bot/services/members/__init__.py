@@ -32,14 +32,16 @@ from bot.services.members.inviting import (
 )
 from bot.services.members.joining import (
     Joined,
-    accept_cluster,
     arrival,
-    decline_cluster,
     join,
-    proposal_for_message,
-    question_of,
     require_welcome,
     returned,
     search_clusters,
 )
 from bot.services.members.people import Account, id_of, listed, shown
+from bot.services.members.proposals import (
+    accept_cluster,
+    decline_cluster,
+    proposal_for_message,
+    question_of,
+)

@@ -13,6 +13,7 @@ from bot.services.practices.collecting import (
 )
 from bot.services.practices.deciding import (
     accept,
+    accept_all,
     discard,
     moved_on,
     publish,
@@ -28,7 +29,9 @@ from bot.services.practices.questions import (
     completed,
     confirm,
     leave_open,
+    permission_of,
     question_of,
+    remind_author,
 )
 from bot.services.practices.reading import (
     compare,
@@ -45,6 +48,7 @@ from bot.services.practices.reading import (
     search,
     version,
 )
+from bot.services.practices.sharing import complete, draft_from_text, share
 from bot.services.practices.telling import announcement_of, for_message, refresh
 from bot.services.practices.writing import (
     Check,
@@ -54,6 +58,5 @@ from bot.services.practices.writing import (
     doubts_of_edit,
     doubts_of_idea,
     save_draft,
-    share,
     submit,
 )

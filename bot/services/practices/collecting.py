@@ -80,7 +80,7 @@ def collect(work: Asked, *, nonce: str, content: PracticeContent) -> Kept:
 
     What its author made of it meanwhile stays.
     """
-    return _keep(work, work.caller.person.id, nonce, content)
+    return keep_draft(work, work.caller.person.id, nonce, content)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
@@ -138,7 +138,7 @@ def collect_for(
         raise NotFoundError("There is no such cluster in this group.")
     voice = asked_in_private(group.members).get(cluster_id)
     person = voice.person if voice else work.caller.person
-    kept = _keep(work, person.id, nonce, content, cluster_id=cluster_id)
+    kept = keep_draft(work, person.id, nonce, content, cluster_id=cluster_id)
     if person.id != work.caller.person.id:
         _tell(work, kept, person)
     return kept.practice
@@ -169,11 +169,11 @@ def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:
     kept = []
     for place, outside in enumerate(reading.practices):
         nonce = nonce_of_file(reading.digest, person_id=person_id, place=place)
-        kept.append(_keep(work, person_id, nonce, outside.content))
+        kept.append(keep_draft(work, person_id, nonce, outside.content))
     return tuple(kept)
 
 
-def _keep(
+def keep_draft(
     work: Work,
     person_id: int,
     nonce: str,

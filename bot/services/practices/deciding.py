@@ -1,5 +1,7 @@
 """Deciding about practices: accept alone, reject, withdraw, replace, publish."""
 
+from collections.abc import Mapping
+
 from bot.domain.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -59,6 +61,28 @@ def accept(
     ``revision`` is the text that was read, where that is known. Editors decide about
     nothing that they or their cluster sent. Accepting again changes nothing.
     """
+    return _accept(work, practice_id, revision, label)
+
+
+@saves(Permission.ACCEPT_PRACTICE)
+def accept_all(work: Asked, *, revisions: Mapping[int, int]) -> list[str]:
+    """Accept practices, each in the revision that was listed, by their ids.
+
+    Returns:
+        A sentence for each one that could not be accepted.
+    """
+    refused = []
+    for practice_id, revision in sorted(revisions.items()):
+        try:
+            _accept(work, practice_id, revision, None)
+        except (NotAllowedError, InvalidTransitionError, StaleVersionError) as error:
+            refused.append(str(error))
+    return refused
+
+
+def _accept(
+    work: Asked, practice_id: int, revision: int | None, label: Label | None
+) -> Practice:
     practice = locked(work, practice_id)
     if practice.status is PracticeStatus.ACCEPTED:
         return practice

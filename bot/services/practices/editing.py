@@ -59,7 +59,7 @@ def keep_edit(
     """Keep what was typed so far of a new text; only its writer sees it."""
     practice = editable(work, practice_id)
     content = tidy(change(writing.written(work, practice)))
-    require_valid(writing.offered(work, strict(content)))
+    require_valid(strict(content))
     return _keep(work, practice, content, since=revision)
 
 
@@ -73,7 +73,7 @@ def edit(
     declaration: Declaration | None = None,
     needed: int = DEFAULT_REVIEWS,
 ) -> Edited:
-    """Save a new version of a practice, which waits for acceptance.
+    """Save a new version of a practice.
 
     An idea is submitted when its author declares what has to be declared.
 

@@ -1,45 +1,53 @@
-"""What ideas lack: asked of their authors once a week, answered, and then sent."""
+"""Follow-up questions about short practices, and the request to print an idea."""
 
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
+from functools import partial
 
 from sqlmodel import Session
 
 from bot.domain.clock import Clock
-from bot.domain.errors import InvalidInputError, StaleVersionError
+from bot.domain.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import Permission, may
 from bot.domain.practices import checks
-from bot.domain.practices.beginning import (
+from bot.domain.practices.follow_up import (
+    EARLIEST,
+    LATEST,
+    MOST_UNANSWERED,
     Question,
+    is_short,
     is_time,
     key_of,
     next_morning,
     open_questions,
 )
-from bot.domain.practices.checks import Declaration
 from bot.domain.practices.practice import Practice, PracticeStatus
 from bot.domain.practices.reviews import DEFAULT_REVIEWS
+from bot.domain.practices.short_form import full_consent, needs_title
 from bot.domain.practices.values import ASKED_LATER
 from bot.services.practices import writing
-from bot.services.practices.reading import editable, require_own
-from bot.services.practices.telling import save_version
+from bot.services.practices.reading import editable, locked, require_own
+from bot.services.practices.telling import save_version, spoken_of
 from bot.services.practices.writing import Change
 from bot.services.work import Asked, Work, reads, saves, tells
 from storage import members as member_rows
+from storage import outbox, sigs
 from storage import practices as rows
-from storage import sigs
+from storage import themes as theme_rows
 from storage.database import Database
 from storage.planning import Plan, carry_out, compared
-from storage.practices import outlines
+from storage.practices import follow_up
 
 # By the end of the week the question is not worth a message any more.
 _USEFUL = timedelta(days=3)
+# The request for permission comes first, and has its week to itself.
+_AFTER_PERMISSION = timedelta(days=6)
 
 
 def ask_all(db: Database, clock: Clock) -> None:
-    """Plan the next question to everybody who has an idea; write only for new ones."""
+    """Plan the next message to each author of a short practice or an idea."""
     now = clock()
     with db.read() as session:
         wanted = list(_wanted(session, now))
@@ -55,29 +63,58 @@ def question_of(work: Work, message: Message) -> Question | None:
     actor = member_rows.actor(work.session, work.sig.id, message.object_id)
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
-    ideas = rows.ideas_of(work.session, work.sig.id, message.object_id)
-    due = (e for e in ideas if e.submitted_at and is_time(e.submitted_at, work.now))
-    return next(filter(None, (about(work, each) for each in due)), None)
+    ignored = follow_up.unanswered(work.session, work.sig.id, message.object_id)
+    if ignored >= MOST_UNANSWERED:
+        return None
+    for practice in follow_up.of_author(work.session, work.sig.id, message.object_id):
+        question = about(work, practice) if _is_due(work, practice) else None
+        if question and question.name:
+            return question
+    return None
+
+
+@tells
+def permission_of(work: Work, message: Message) -> Question | None:
+    """Return the request to allow printing; None once it is no longer an idea."""
+    practice = spoken_of(work, message)
+    return Question(practice=practice, licence=work.sig.licence) if practice else None
+
+
+@saves(Permission.ACCEPT_PRACTICE)
+def remind_author(work: Asked, *, practice_id: int) -> Practice:
+    """Ask the author of an idea to allow printing, at most once a week."""
+    practice = locked(work, practice_id)
+    if practice.status is not PracticeStatus.IDEA:
+        raise StaleVersionError(f"{practice.ref} is {practice.status.word} by now.")
+    if practice.author_id is None or practice.author_user_id is None:
+        raise NotFoundError(f"The author of {practice.ref} can't be reached in Slack.")
+    author = member_rows.person(work.session, practice.author_id)
+    key = f"{_permission_key(practice.id)}:{work.now:%G-W%V}"
+    work.tell(author, MessageKind.PRACTICE_PERMISSION, practice.id, key=key)
+    return practice
 
 
 @tells
 def completed(work: Work, message: Message) -> Question | None:
     """Return the question whether an idea is right that an editor has completed."""
     practice = rows.by_id(work.session, message.object_id)
-    return about(work, practice) if practice.status is PracticeStatus.IDEA else None
+    is_idea = practice.status is PracticeStatus.IDEA
+    return Question(practice=practice, licence=work.sig.licence) if is_idea else None
 
 
 @reads(Permission.SUBMIT_PRACTICE)
 def next_of(work: Asked, *, practice_id: int) -> Question | None:
-    """Return what the caller is asked next about their idea, while it is one."""
+    """Return what the caller is asked next so that their idea can be printed."""
     practice = rows.by_id(work.session, practice_id)
     require_own(work.caller, practice)
-    return about(work, practice) if practice.status is PracticeStatus.IDEA else None
+    return before_printing(work, practice)
 
 
 @saves(Permission.SUBMIT_PRACTICE)
-def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
-    """Put an answer into the text of the caller's idea; return what is next, if any.
+def answer(
+    work: Asked, *, practice_id: int, change: Change, needed: int = DEFAULT_REVIEWS
+) -> Question | None:
+    """Put an answer into the caller's practice, and return the next question.
 
     What they have begun to write in the whole form has it too.
     """
@@ -89,7 +126,7 @@ def answer(work: Asked, *, practice_id: int, change: Change) -> Question | None:
         revision = practice.revision + (content != practice.content)
         edit = replace(kept, content=text, revision=revision)
         rows.keep_edit(work.session, edit)
-    practice = save_version(work, practice, content, needed=0)
+    practice = save_version(work, practice, content, needed=needed)
     return about(work, practice)
 
 
@@ -102,6 +139,7 @@ def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
     if field not in practice.unknown:
         after = replace(practice, unknown=(*practice.unknown, field))
         practice = rows.change_status(work.session, practice, after)
+        work.log("skipped", "practice", practice.id)
     return about(work, practice)
 
 
@@ -120,12 +158,7 @@ def confirm(
     if practice.revision != revision:
         said = f"{practice.ref} was changed in the meantime. Please read it again."
         raise StaleVersionError(said)
-    declaration = Declaration(
-        has_rights=True,
-        may_publish=True,
-        names_no_patient=True,
-        printed_name=work.caller.person.display_name,
-    )
+    declaration = full_consent(work.caller.person.display_name)
     writing.require_entry(work, practice.content, declaration)
     return writing.hand_in(
         work, writing.record_consent(work, practice, declaration), needed=needed
@@ -134,36 +167,62 @@ def confirm(
 
 def _wanted(session: Session, now: datetime) -> Iterator[Message]:
     known = {sig.id: sig for sig in sigs.all_sigs(session)}
-    for author in outlines.of_ideas(session):
-        sig = known[author.sig_id]
-        zone = sig.clock_of(author.zone)
+    for each in follow_up.incomplete(session, since=now - LATEST):
+        sig = known[each.sig_id]
+        zone = sig.clock_of(each.zone)
         moment = next_morning(now, zone)
-        if is_time(author.shared_at, moment):
-            yield Message(
-                key=key_of(author.person_id, moment, zone),
+        due = sig.when_awake(moment, each.zone)
+        message = partial(Message, sig_id=sig.id, recipient=each.user_id, due_at=due)
+        if each.status is PracticeStatus.IDEA and moment - each.shared_at >= EARLIEST:
+            kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(each.id)
+            yield message(key=key, kind=kind, object_id=each.id)
+        if is_time(each.shared_at, moment):
+            yield message(
+                key=key_of(each.person_id, moment, zone),
                 kind=MessageKind.PRACTICE_QUESTION,
-                sig_id=sig.id,
-                object_id=author.person_id,
-                recipient=author.user_id,
-                due_at=sig.when_awake(moment, author.zone),
+                object_id=each.person_id,
                 not_after=moment + _USEFUL,
             )
+
+
+def _permission_key(practice_id: int) -> str:
+    return f"practice:{practice_id}:permission"
+
+
+def _is_due(work: Work, practice: Practice) -> bool:
+    """Whether a practice may be asked about now."""
+    shared_at = practice.submitted_at
+    if not (shared_at and is_time(shared_at, work.now) and is_short(practice.content)):
+        return False
+    if practice.status is not PracticeStatus.IDEA:
+        return True
+    asked = outbox.by_key(work.session, _permission_key(practice.id))
+    return asked is not None and work.now - asked.due_at >= _AFTER_PERMISSION
 
 
 def _own(work: Asked, practice_id: int) -> Practice:
     practice = editable(work, practice_id)
     require_own(work.caller, practice)
-    if practice.status is not PracticeStatus.IDEA:
-        said = f"{practice.ref} is no idea any more: change it with `/practice edit`."
-        raise StaleVersionError(said)
+    if practice.number is None:
+        raise NotFoundError("This practice has not been shared yet.")
     return practice
 
 
+def before_printing(work: Work, practice: Practice) -> Question | None:
+    """Return the next question that printing an idea needs, the permission last."""
+    missing = checks.missing_fields(practice.content)
+    if practice.status is not PracticeStatus.IDEA or {*missing} & {*practice.unknown}:
+        return None
+    if needs_title(practice.content) and "title" not in practice.unknown:
+        missing = ("title", *missing)
+    name = next(iter(missing), None)
+    return Question(practice=practice, licence=work.sig.licence, name=name)
+
+
 def about(work: Work, practice: Practice) -> Question | None:
-    """Return what is asked next about an idea."""
-    missing = writing.check_entry(work, practice.content)
-    question = Question(practice=practice, licence=work.sig.licence)
-    if not missing:
-        return question
-    found = open_questions(practice, missing)
-    return replace(question, name=found[0]) if found else None
+    """Return the next question; the last one about an idea is whether to print it."""
+    has_themes = bool(theme_rows.themes(work.session, work.sig.id))
+    name = next(iter(open_questions(practice, has_themes=has_themes)), None)
+    if name is None and practice.status is not PracticeStatus.IDEA:
+        return None
+    return Question(practice=practice, licence=work.sig.licence, name=name)

@@ -162,6 +162,16 @@ def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
     return True
 
 
+def may_accept(work: Asked, practice: Practice) -> bool:
+    """Whether the caller may accept it: leaders always, editors if not their own."""
+    if work.may(Permission.REJECT_PRACTICE):
+        return True
+    actor = work.caller.actor
+    is_near = actor.cluster_id is not None and actor.cluster_id == practice.cluster_id
+    is_own = is_near or practice.author_id == actor.person_id
+    return work.may(Permission.ACCEPT_PRACTICE) and not is_own
+
+
 def possible(
     clock: Clock, caller: Caller, practice: Practice
 ) -> frozenset[PracticeEvent]:

@@ -1,6 +1,7 @@
 """Who hears of a practice: the channel, its author, and those asked to review it."""
 
 from collections.abc import Collection, Mapping
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.errors import NotFoundError
@@ -23,6 +24,7 @@ from bot.domain.practices.reviews import (
     choose,
     is_independent,
 )
+from bot.services.practices.reading import may_accept
 from bot.services.work import NEWS, Asked, Work, earlier, saves, tells
 from storage import calls, outbox, reviews
 from storage import members as member_rows
@@ -57,6 +59,7 @@ _STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
     MessageKind.PRACTICE_SUBMITTED: _THERE,
     MessageKind.PRACTICE_ACCEPTED: _THERE,
     MessageKind.PRACTICE_EDITED: _THERE,
+    MessageKind.PRACTICE_PERMISSION: {PracticeStatus.IDEA},
     MessageKind.PRACTICE_TAKEN_UP: {PracticeStatus.UNDER_REVIEW},
     MessageKind.PRACTICE_CHANGES: {PracticeStatus.CHANGES_REQUESTED},
     MessageKind.PRACTICE_NUDGE: {PracticeStatus.CHANGES_REQUESTED},
@@ -188,11 +191,17 @@ def ask_reviewers(
 
     What these had begun to write, and the answers they gave, stand in their form.
 
-    Where there are too few, those who lead the group are told: one of them may decide.
-    A group that has no reviewers at all decides so each time, and needs no reminder,
-    unless the practice ``is_known``: the channel hears of it only once.
+    Where there are too few, the group's leaders are told, since they may decide alone.
+    In a group without reviewers they always decide. They see a new practice in the
+    channel, so they are only told of one that ``is_known`` there as an idea.
     """
     known = {each.person_id: each for each in _candidates(work)}
+    if not any(each.role is Role.REVIEWER for each in known.values()):
+        if before:
+            close(work, practice, before, is_told=False)
+        if is_known:
+            tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
+        return
     taken = []
     for review in reviews.of_text(work.session, practice.id, before) if before else ():
         who = known.get(review.reviewer_id or 0)
@@ -209,8 +218,7 @@ def ask_reviewers(
     chosen = choose(known.values(), practice, taken=taken, count=missing)
     for who in chosen:
         _ask(work, practice, who)
-    has_reviewers = any(each.role is Role.REVIEWER for each in known.values())
-    if len(chosen) < missing and (has_reviewers or is_known):
+    if len(chosen) < missing:
         tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
 
 
@@ -267,28 +275,39 @@ def close(
             work.send(kind, review.id, to=reader, key=key, until=NEWS)
 
 
+def has_reviewers(work: Work) -> bool:
+    """Whether anybody in the group has the role of reviewer."""
+    return bool(work.people_with({Role.REVIEWER}))
+
+
 def _candidates(work: Work) -> tuple[Candidate, ...]:
     reviewers = Permission.REVIEW_PRACTICE.roles
     return reviews.candidates(work.session, work.sig.id, reviewers)
 
 
 def save_version(
-    work: Work, before: Practice, content: PracticeContent, *, needed: int
+    work: Asked, before: Practice, content: PracticeContent, *, needed: int
 ) -> Practice:
-    """Store a new version; a text that says the same is none, unless one was asked.
+    """Store a new version; an unchanged text is none, unless changes were requested.
 
-    Whoever knows the text already is asked again; for a new edition, others in turn.
-    Nobody reviews an idea.
+    A change to a printed practice takes effect at once if the caller may accept it.
+    Otherwise the same reviewers are asked again, or new ones for an accepted text.
+    Ideas are not reviewed.
     """
     event = change_of(before.status)
     if content == before.content and event is not PracticeEvent.RESUBMIT:
         return before
-    practice = rows.revise(work.session, before, before.revise(content))
+    after = before.revise(content)
+    if before.accepted_revision is not None and may_accept(work, before):
+        after = replace(after, status=PracticeStatus.ACCEPTED)
+    practice = rows.revise(work.session, before, after)
     cancel_nudges(work, before)
     note(work, event, practice)
     if practice.status is PracticeStatus.IDEA:
         return practice
-    if before.status in BEING_REVISED:
+    if practice.status is PracticeStatus.ACCEPTED:
+        close(work, practice, before.revision)
+    elif before.status in BEING_REVISED:
         ask_reviewers(work, practice, needed=needed, before=before.revision)
     else:
         close(work, practice, before.revision)

@@ -1,4 +1,4 @@
-"""Writing practices: an idea, a draft, what is asked before it goes out, submitting."""
+"""Writing a practice: drafts, the checks before it goes out, and submitting it."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -69,19 +69,9 @@ def choices(work: Asked) -> Choices:
     )
 
 
-def offered(work: Work, problems: Mapping[str, str]) -> dict[str, str]:
-    """Return the problems without the missing theme, where the group has none yet."""
-    found = dict(problems)
-    if "themes" in found and not theme_rows.themes(work.session, work.sig.id):
-        del found["themes"]
-    return found
-
-
 def check_entry(work: Work, content: PracticeContent) -> dict[str, str]:
     """Return everything that stands in the way of a text that somebody enters now."""
-    return offered(work, checks.check_submission(content)) | checks.check_as_of(
-        content, work.today
-    )
+    return checks.check_submission(content) | checks.check_as_of(content, work.today)
 
 
 def require_entry(
@@ -96,7 +86,7 @@ def require_entry(
     checks.require_valid(check_entry(work, content) | undeclared)
 
 
-def _own_or_new(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Practice:
+def own_or_new(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Practice:
     """Return the draft of this nonce, or a new one that is not stored yet."""
     session, sig_id, person_id = work.session, work.sig.id, work.caller.person.id
     practice = rows.by_nonce(session, sig_id, nonce)
@@ -144,11 +134,11 @@ def save_draft(
     ``call_id`` is the call for which it is written.
     """
     rows.lock_draft(work.session, work.sig.id, nonce)
-    draft = _own_or_new(work, nonce, cluster_id=cluster_id)
+    draft = own_or_new(work, nonce, cluster_id=cluster_id)
     if draft.number is not None:
         return draft
     content, is_new = checks.tidy(change(draft.content)), not draft.id
-    checks.require_valid(offered(work, strict(content)))
+    checks.require_valid(strict(content))
     if is_new:
         draft = _added(work, replace(draft, content=content), nonce)
     if draft.number is None and not (is_new and draft.content == content):
@@ -171,7 +161,7 @@ def submit(
     ``needed`` reviewers of other clusters are asked. Submitting the same nonce again
     returns the practice of the first time.
     """
-    draft = _own_or_new(work, nonce)
+    draft = own_or_new(work, nonce)
     draft = draft if draft.id else _added(work, draft, nonce)
     if draft.number is not None:
         return draft
@@ -182,6 +172,7 @@ def submit(
     practice = rows.submit(work.session, practice, nonce)
     if practice.number == number:  # else the same form was taken at the same moment
         practice = record_consent(work, practice, declaration)
+        count_for_calls(work, practice)
         telling.note(work, PracticeEvent.SUBMIT, practice, is_new=True)
         telling.ask_reviewers(work, practice, needed=needed)
     return practice
@@ -221,27 +212,12 @@ def record_consent(
     return rows.by_id(work.session, practice.id)
 
 
-@saves(Permission.SUBMIT_PRACTICE)
-def share(
-    work: Asked, *, nonce: str, idea: Idea, call_id: int | None = None
-) -> Practice:
-    """Number an idea and tell the channel in one line, all or nothing.
-
-    The same nonce again returns the practice of the first time. What is missing for
-    the paper is asked for later. ``call_id`` is the call for which it is shared.
-    """
-    draft = _own_or_new(work, nonce)
-    if draft.number is not None:
-        return draft
-    content = checks.tidy(idea.onto(draft.content))
-    checks.require_valid(idea.check() | checks.check_lengths(content))
-    number = sig_rows.next_number(work.session, work.sig.id, Kind.PRACTICE)
-    practice = replace(draft, content=content).share(number, work.now)
-    practice = rows.submit(work.session, practice, nonce)
-    if practice.number == number:  # else the same form was taken at the same moment
+def count_for_calls(work: Work, practice: Practice) -> None:
+    """Count a practice for the open calls for practices, unless it answers one."""
+    if call_rows.of_practice(work.session, practice.id):
+        return
+    for call_id in call_rows.open_for_practices(work.session, work.sig.id, work.now):
         call_rows.bring(work.session, work.sig.id, call_id, practice.id)
-        telling.note(work, PracticeEvent.SHARE, practice, is_new=True)
-    return practice
 
 
 def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
@@ -250,6 +226,7 @@ def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
     The channel knows it already, so those who decide are told where nobody reviews.
     """
     after = idea.submit(idea.number or 0, work.now)
+    count_for_calls(work, idea)
     practice = telling.step(work, PracticeEvent.SUBMIT, idea, after)
     telling.ask_reviewers(work, practice, needed=needed, is_known=True)
     return practice
@@ -331,10 +308,14 @@ def doubts_of_edit(
 
 @reads(Permission.SUBMIT_PRACTICE)
 def doubts_of_idea(
-    _work: Asked, *, idea: Idea, confirmed: frozenset[str] = frozenset()
+    work: Asked, *, idea: Idea, nonce: str = "", confirmed: frozenset[str] = frozenset()
 ) -> Doubts:
-    """Return which contact details an idea has, to ask before the group reads them."""
-    return _warned(contacts_in(idea.onto(PracticeContent())), confirmed)
+    """Return the contact details in a short form, and in the draft behind it."""
+    draft = rows.by_nonce(work.session, work.sig.id, nonce) if nonce else None
+    if draft is not None:
+        require_own(work.caller, draft)
+    before = draft.content if draft else PracticeContent()
+    return _warned(contacts_in(idea.onto(before)), confirmed)
 
 
 @saves(None)

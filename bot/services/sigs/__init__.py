@@ -13,7 +13,6 @@ from bot.services.sigs.founding import (
     Founded,
     Founder,
     at,
-    check,
     found,
     is_leaderless,
     move,

@@ -1,6 +1,5 @@
 """`/sig setup` in a channel of no group: founding one, or moving one there."""
 
-from collections.abc import Collection
 from dataclasses import dataclass, replace
 
 from sqlmodel import Session
@@ -20,6 +19,7 @@ from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.setup import FIELDS, Typed
 from bot.domain.sigs import Membership, Person, PersonState, Sig, SigState
 from bot.services.members import Account, today
+from bot.services.members.joining import note_notice
 from bot.services.work import Work
 from storage import members as member_rows
 from storage import outbox
@@ -112,18 +112,6 @@ def require_free(db: Database, *, team_id: str, channel_id: str) -> None:
         _require_no_leaders(session, team_id, channel_id)
 
 
-def check(db: Database, *, team_id: str, typed: Typed, fields: Collection[str]) -> None:
-    """Let the answers of one step pass; nothing is stored before the last.
-
-    Raises:
-        InvalidInputError: a sentence for each field that does not fit.
-    """
-    wanted = setup.applied(typed, fields, to=Sig())
-    if "name" in fields:
-        with db.read() as session:
-            require_new_name(session, team_id, wanted)
-
-
 def found(
     db: Database,
     clock: Clock,
@@ -162,6 +150,7 @@ def found(
         give_themes(session, sig)
         chair = _chair(session, sig, founder)
         work = Work(session=session, sig=sig, now=clock(), actor_id=chair.id)
+        note_notice(work, chair)  # the form shows it
         if sig.objectives:
             keep_objectives(work, sig)
         _announce(work, "set_up")

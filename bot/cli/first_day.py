@@ -1,0 +1,194 @@
+"""The first part of the demo's story: a new group, from its setup to its first draft.
+
+Everything here is fictional: the people, their clusters and their projects.
+"""
+
+import io
+import zipfile
+from collections.abc import Mapping
+from datetime import timedelta
+from typing import Any, NamedTuple
+
+import typer
+
+from bot.cli.demo_group import CHANNEL
+from bot.cli.story import Stage, chapter, expect, save_draft
+from bot.playground.people import Person
+from bot.playground.server import Playground
+from bot.scopes import SAVE_SHORTCUT
+
+
+class Character(NamedTuple):
+    """Somebody in the empty workspace, and the cluster they will add."""
+
+    user_id: str
+    name: str
+    zone: str
+    cluster: str = ""
+    country: str = ""
+
+
+PEOPLE = (
+    Character("UANNA", "Anna Example", "Europe/Brussels"),
+    Character("UBRUNO", "Bruno Exemplo", "Europe/Lisbon", "Example Health Porto", "PT"),
+    Character("UCLARA", "Clara Muster", "Europe/Berlin", "Musterland MedTech", "DE"),
+    Character("UDAVID", "David Eksempel", "Europe/Copenhagen", "Sample Care Fyn", "DK"),
+    Character("UEVA", "Eva Voorbeeld", "Europe/Amsterdam"),
+    Character("UFILIP", "Filip Przykład", "Europe/Warsaw"),
+)
+_GROUP = {
+    "name": "Digital Health SIG",
+    "objectives": "Share what works in the digitalisation of health care.",
+}
+_TYPED = {
+    "title": "Innovation vouchers for hospital pilots",
+    "what": "Start-ups get a voucher that pays a hospital to test their product.",
+    "where": "Porto, Portugal",
+    "result": "14 pilots in two years; 5 led to a contract.",
+}
+_COMMAND = (
+    "Digital discharge letters for care homes\n"
+    "Hospitals in Bremen, Germany, send discharge letters straight to the care home's "
+    "software. The pilot cut phone calls about medication by 40 %."
+)
+_PASTED = (
+    "Video visits for wound care\n"
+    "Location: Odense, Denmark\n"
+    "Challenge\nPatients travelled an hour for a ten-minute check.\n"
+    "Solution\nHome nurses film the wound while a specialist joins by video.\n"
+    "Results\nHospital visits fell by a third in 2025."
+)
+_POSTED = (
+    "A test lab for health apps\n"
+    "Our project in Braga, Portugal, lets developers try their apps against a copy of "
+    "the national health record. It reduced integration time from nine months to four."
+)
+_WORD = (
+    "Data stewards for small hospitals",
+    "Location: Kiel, Germany",
+    "Six small hospitals share two data stewards, who prepare their data for research.",
+    "Results",
+    "All six hospitals now take part in a national registry.",
+)
+_TITLES = (
+    _TYPED["title"],
+    _WORD[0],
+    *(text.partition("\n")[0] for text in (_COMMAND, _PASTED, _POSTED)),
+)
+
+
+def populate(slack: Playground) -> None:
+    """Add the six people and their channel; the first of them is an admin."""
+    for each in PEOPLE:
+        slack.workspace.add_user(
+            id=each.user_id,
+            name=each.name.split()[0].lower(),
+            real_name=each.name,
+            tz=each.zone,
+            is_admin=each is PEOPLE[0],
+        )
+    members = [each.user_id for each in PEOPLE]
+    slack.workspace.add_channel(id=CHANNEL, name="sig-digitalisation", members=members)
+
+
+def play(stage: Stage) -> None:
+    """Play the story and print it.
+
+    Raises:
+        ConvenorError: a step did not come out as told.
+    """
+    chair, *members = (stage.person(each.user_id) for each in PEOPLE[:4])
+    chapter("Part 1. A new group has its first practices in the draft on day one")
+    _set_up(stage, chair)
+    for member, character in zip(members, PEOPLE[1:], strict=False):
+        _join(stage, member, character)
+    _share_five(stage, *members)
+    stage.types(chair, "/practice", "review")
+    inbox = stage.answer(chair, "Needs your decision", *_TITLES)
+    stage.says(chair, "alone sees:", inbox.text)
+    chair.press(inbox, "Accept all practices")
+    accepted = stage.answer(chair, "5 practices accepted")
+    stage.says(chair, "presses [Accept all practices] and sees:", accepted.text)
+    stage.says(chair, "presses [Draft the paper].")
+    chair.press(accepted, "Draft the paper")
+    paths = save_draft(stage, chair, "first-day", *_TITLES)
+    typer.echo("\nThe first draft has all five practices:")
+    for path in paths:
+        typer.echo(f"  {path}")
+
+
+def _set_up(stage: Stage, chair: Person) -> None:
+    stage.types(chair, "/sig", "setup")
+    _submit(stage, chair, "sig_setup", _GROUP)
+    checklist = stage.answer(chair, "Get started")
+    stage.says(chair, "gives the group a name and sees:", checklist.text)
+    chair.press(checklist, "Schedule")
+    day = (stage.watch.now() + timedelta(weeks=2)).date().isoformat()
+    _submit(stage, chair, "meeting_schedule", {"day": day, "time": "14:00"})
+    while chair.view is not None:  # the preview of the dates
+        expect(not chair.submit().errors, "the monthly meeting")
+    stage.says(chair, "presses [Schedule], and adds the link of the monthly call.")
+    chair.press(checklist, "Invite")
+    invited = stage.answer(chair, "invitations")
+    stage.says(chair, "presses [Invite] and sees:", invited.text)
+
+
+def _join(stage: Stage, member: Person, character: Character) -> None:
+    member.press(stage.newest(member.direct_messages, "Welcome to"), "Start")
+    _submit(stage, member, "members_welcome", {"cluster": "unlisted"})
+    cluster = {"name": character.cluster, "country": character.country}
+    _submit(stage, member, "members_not_listed", cluster)
+    welcome = stage.newest(member.direct_messages, character.cluster)
+    stage.says(member, "accepts the invitation and adds a cluster:", welcome.text)
+
+
+def _share_five(stage: Stage, bruno: Person, clara: Person, david: Person) -> None:
+    stage.types(bruno, "/practice")
+    _share(stage, bruno, "fills in the form and ticks the box.", _TYPED)
+    stage.says(clara, "types /practice, followed by a text:", _COMMAND)
+    clara.command("/practice", _COMMAND, channel=CHANNEL)
+    _share(stage, clara, "finds the form filled in, and ticks the box.")
+    stage.says(david, "pastes a description into a message to Convenor:", _PASTED)
+    david.say(stage.slack.workspace.direct_channel(david.id).id, _PASTED)
+    _check_and_share(stage, david, "Video visits")
+    stage.says(clara, "sends Convenor a Word file.")
+    direct = stage.slack.workspace.direct_channel(clara.id).id
+    clara.upload(direct, "data-stewards.docx", _word_file())
+    _check_and_share(stage, clara, _WORD[0])
+    posted = bruno.say(CHANNEL, _POSTED)
+    bruno.message_shortcut(SAVE_SHORTCUT, CHANNEL, posted.ts)
+    _share(stage, bruno, "chooses [Save as practice] on a message, and ticks the box.")
+
+
+def _check_and_share(stage: Stage, author: Person, title: str) -> None:
+    reply = stage.newest(author.direct_messages, "looks like a practice", title)
+    stage.says(author, "sees:", reply.text)
+    author.press(reply, "Check and share")
+    _share(stage, author, "presses [Check and share], and ticks the box.")
+
+
+def _share(
+    stage: Stage, author: Person, told: str, typed: Mapping[str, str] | None = None
+) -> None:
+    _submit(stage, author, "practice_idea", {**(typed or {}), "publish": ["publish"]})
+    stage.says(author, told)
+
+
+def _submit(stage: Stage, person: Person, form: str, values: Mapping[str, Any]) -> None:
+    stage.view(person, f"'callback_id': '{form}")
+    person.fill(values)
+    expect(not person.submit().errors, f"the form {form}")
+
+
+def _word_file() -> bytes:
+    """Return a minimal Word file; the demo runs without the libraries for Word."""
+    schemas = "http://schemas.openxmlformats.org"
+    body = "".join(f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in _WORD)
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w") as file:
+        file.writestr(
+            "word/document.xml",
+            f'<w:document xmlns:w="{schemas}/wordprocessingml/2006/main">'
+            f"<w:body>{body}</w:body></w:document>",
+        )
+    return packed.getvalue()

@@ -1,0 +1,39 @@
+"""What needs a decision from those who lead a group."""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from bot.domain.members import Proposal
+from bot.domain.practices import Practice
+from bot.domain.recommendations.rounds import Proposed
+
+# By then its author has been asked for the permission to print, or is about to be.
+STALLED_AFTER = timedelta(days=7)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Inbox:
+    """Everything that waits, oldest first within each list.
+
+    ``edits`` are new texts of practices that are printed already. ``ideas`` have gone
+    without their author's permission for a while; ``new_ideas`` counts the others.
+    ``clusters`` were added by newcomers and have no vote yet.
+    """
+
+    sig_id: int = 0
+    submitted: tuple[Practice, ...] = ()
+    edits: tuple[Practice, ...] = ()
+    ideas: tuple[Practice, ...] = ()
+    new_ideas: int = 0
+    recommendations: tuple[Proposed, ...] = ()
+    clusters: tuple[Proposal, ...] = ()
+
+    @property
+    def acceptable(self) -> tuple[Practice, ...]:
+        """The practices that would change the next draft if they were accepted."""
+        return *self.submitted, *self.edits
+
+    def __len__(self) -> int:
+        """Return the number of items that need a decision."""
+        lists = self.acceptable, self.ideas, self.recommendations, self.clusters
+        return sum(map(len, lists))

@@ -1,0 +1,167 @@
+"""The short practice form: title, what, where, result and the permission to print."""
+
+import re
+from dataclasses import dataclass, replace
+
+from bot.domain import country_names
+from bot.domain.countries import COUNTRIES
+from bot.domain.practices.checks import (
+    LIMITS,
+    Declaration,
+    check_submission,
+    missing_fields,
+    with_region,
+)
+from bot.domain.practices.texts import (
+    document_of,
+    plain_document,
+    readable_text,
+    with_document,
+)
+from bot.domain.practices.values import FIELDS, PracticeContent
+from bot.domain.rich_text import Document, readable
+from bot.domain.text import normalise, normalise_line, shortened
+
+# The input of the short form that holds each field.
+_INPUTS = {"description": "what", "country": "where", "evidence": "result"}
+_NO_DESCRIPTION = "Please say in a few words what you do."
+_NEEDED_TO_PRINT = {
+    "title": "Please add a title. It will be the heading in the white paper.",
+    "where": "Please name a country or a place.",
+    "result": "Please add a sentence about the result, or what you expect it to be.",
+}
+_SENTENCES = re.compile(r".*[.!?](?=\s)", re.DOTALL)
+# A first line with more words than this is a sentence rather than a heading.
+_HEADING_WORDS = 8
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Idea:
+    """The answers in the short form. Only ``what`` is needed to share an idea.
+
+    ``document`` is ``what`` with its formatting; ``may_print`` is the ticked box.
+    """
+
+    title: str = ""
+    what: str = ""
+    where: str = ""
+    result: str = ""
+    may_print: bool = False
+    document: Document | None = None
+
+    @classmethod
+    def of(cls, content: PracticeContent) -> "Idea":
+        """Return the answers that prefill the form."""
+        document = document_of(content, "description")
+        return cls(
+            title="" if needs_title(content) else content.title,
+            what=readable(document),
+            where=place_of(content),
+            result=readable_text(content, "evidence"),
+            document=document,
+        )
+
+    def onto(self, content: PracticeContent) -> PracticeContent:
+        """Return the content with these answers; its other fields are kept.
+
+        Without a title, the first line stands in for one. A result that is too long
+        for its field is added to the description in full.
+        """
+        description = self.document or plain_document(normalise(self.what))
+        result = normalise(self.result)
+        if result != readable_text(content, "evidence"):
+            evidence = _first_sentences(result, LIMITS["evidence"])
+            content = with_document(content, "evidence", plain_document(evidence))
+            if evidence != result:
+                description = (*description, *plain_document(result))
+        content = with_document(content, "description", description)
+        title = normalise_line(self.title) or _provisional_title(self.what)
+        return replace(_with_place(content, normalise_line(self.where)), title=title)
+
+    def check(self, content: PracticeContent) -> dict[str, str]:
+        """Return the problems by input; ``content`` is the result of ``onto``."""
+        missing = missing_fields(content)
+        problems = {
+            _INPUTS.get(name, name): sentence
+            for name, sentence in check_submission(content).items()
+            if name not in missing
+        }
+        if not normalise(self.what):
+            problems["what"] = _NO_DESCRIPTION
+        if self.may_print:
+            empty = [_INPUTS.get(name, name) for name in missing]
+            empty += [] if normalise_line(self.title) else ["title"]
+            problems |= {e: _NEEDED_TO_PRINT[e] for e in empty if e in _NEEDED_TO_PRINT}
+        return problems
+
+
+def with_stated_facts(
+    content: PracticeContent, stated: PracticeContent
+) -> PracticeContent:
+    """Return the content with the dates, budget and links that its text states."""
+    return replace(
+        content,
+        start=content.start or stated.start,
+        end=content.end or stated.end,
+        funding=content.funding or stated.funding,
+        links=content.links or stated.links,
+    )
+
+
+def full_consent(printed_name: str) -> Declaration:
+    """Return what an author declares by allowing a practice to be printed."""
+    return Declaration(
+        has_rights=True,
+        may_publish=True,
+        names_no_patient=True,
+        printed_name=printed_name,
+    )
+
+
+def needs_title(content: PracticeContent) -> bool:
+    """Whether the title is missing, or is only the first sentence of the text."""
+    title = content.title
+    if title != _provisional_title(readable_text(content, "description")):
+        return not title
+    return not title or title.endswith("…") or len(title.split()) > _HEADING_WORDS
+
+
+def is_ready_to_print(content: PracticeContent) -> bool:
+    """Whether nothing but its author's permission is missing."""
+    return not missing_fields(content) and not needs_title(content)
+
+
+def place_of(content: PracticeContent) -> str:
+    """Return the place and the country as one line: "Tartu, Estonia"."""
+    place, country = content.nuts_name or "", COUNTRIES.get(content.country or "", "")
+    if content.country in country_names.meant(place):
+        return place
+    return ", ".join(filter(None, (place, country)))
+
+
+def _provisional_title(description: str) -> str:
+    line = normalise_line(normalise(description).partition("\n")[0])
+    return shortened(line.removesuffix(".") or line, LIMITS["title"])
+
+
+def _first_sentences(text: str, limit: int) -> str:
+    """Return as many whole sentences as fit, or else as many words."""
+    if len(text) <= limit:
+        return text
+    sentences = _SENTENCES.match(text[: limit + 1])
+    return sentences[0] if sentences else shortened(text, limit)
+
+
+def _with_place(content: PracticeContent, where: str) -> PracticeContent:
+    """Return the content with the country and the place that ``where`` names.
+
+    The country stays as it is when none is named.
+    """
+    if not where or where == place_of(content):
+        return content
+    country = next(iter(country_names.meant(where)), content.country)
+    place, _, last = where.rpartition(",")
+    if not country_names.is_one(last.strip()):
+        place = where
+    name = shortened(place.strip(), FIELDS["nuts_name"].kind.limit)
+    return replace(with_region(content, None), country=country, nuts_name=name or None)

@@ -1,0 +1,76 @@
+"""Questions about a file or a long text: what it is, and which group it is for."""
+
+from collections.abc import Sequence
+from dataclasses import astuple
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.content import ContentKind, Source
+from bot.domain.sigs import Sig
+from templates.messages import Post, button, paragraph
+from templates.text import mrkdwn, plain
+
+OTHER = "content_other"
+GROUPS = tuple(f"content_group_{at}" for at in range(20))
+READING_TITLE, READING = "Share a practice", "Reading your text…"
+_LABELS = {
+    ContentKind.PRACTICE: "A practice",
+    ContentKind.NOTES: "Meeting notes",
+    ContentKind.PAPER: "Our white paper",
+    ContentKind.TABLE: "A table to import",
+}
+KINDS = {f"content_is_{kind}": kind for kind in _LABELS}
+_BUTTON_TEXT = 75
+
+
+def what_is_it(kinds: Sequence[ContentKind], sig_id: int, source: Source) -> Post:
+    """Ask what a file or a text is."""
+    choices = (
+        _button(_LABELS[kind], action_id, sig_id, source)
+        for action_id, kind in KINDS.items()
+        if kind in kinds
+    )
+    return paragraph("*What is this?* I'll take it from there.", *choices)
+
+
+def something_else(sig_id: int, source: Source) -> ButtonElement:
+    """Return the button for content that was taken for the wrong kind."""
+    return _button("It's something else", OTHER, sig_id, source)
+
+
+def which_group(groups: Sequence[Sig], source: Source) -> Post:
+    """Ask a member of several groups which one it is for."""
+    text = "You're in several groups. Which one is this for?"
+    return paragraph(text, *_group_buttons(groups, source, "{}"))
+
+
+def join_first(groups: Sequence[Sig], source: Source) -> Post:
+    """Ask a newcomer to join; what they sent is read as soon as they have."""
+    name = f"*{mrkdwn(groups[0].name)}*" if len(groups) == 1 else "your group"
+    text = f"Thank you! Please join {name} first, and I'll read this straight away."
+    label = "Join and continue" if len(groups) == 1 else "Join {}"
+    return paragraph(text, *_group_buttons(groups, source, label))
+
+
+def read_value(value: str) -> tuple[int, Source]:
+    """Read the group and the source that a button carries.
+
+    Raises:
+        ValueError: it is not what a button of ours says.
+    """
+    sig_id, file_id, channel, ts, thread_ts = value.split(":")
+    source = Source(file_id=file_id, channel=channel, ts=ts, thread_ts=thread_ts)
+    return int(sig_id), source
+
+
+def _group_buttons(
+    groups: Sequence[Sig], source: Source, label: str
+) -> list[ButtonElement]:
+    return [
+        _button(plain(label.format(sig.name), _BUTTON_TEXT), action_id, sig.id, source)
+        for action_id, sig in zip(GROUPS, groups, strict=False)
+    ]
+
+
+def _button(text: str, action_id: str, sig_id: int, source: Source) -> ButtonElement:
+    return button(text, action_id, sig_id, *astuple(source))

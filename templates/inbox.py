@@ -1,0 +1,138 @@
+"""The chair's inbox as blocks: on Home, in a reply, and in the weekly summary."""
+
+from collections.abc import Iterator, Mapping
+
+from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
+
+from bot.domain.countries import COUNTRIES
+from bot.domain.inbox import Inbox
+from bot.domain.practices import Practice, PracticeStatus
+from templates import members, recommendations
+from templates.documents.words import count
+from templates.home import buttons as home_buttons
+from templates.messages import Post, blocks_of, button, paragraph, section, spoken
+from templates.practices import buttons
+from templates.practices.words import named
+from templates.text import cut, mrkdwn
+
+ACCEPT_ALL = "inbox_accept_all"
+ACCEPT_AND_DRAFT = "inbox_accept_and_draft"
+HEADING = "Needs your decision"
+_PREVIEW = 5
+_FULL = 18
+_TITLE = 150
+
+
+def blocks(inbox: Inbox, *, most: int = _PREVIEW) -> list[Block]:
+    """Return the list with a button for each item; nothing when it is empty."""
+    if not inbox:
+        return []
+    items = [*_items(inbox)][:most]
+    more = []
+    if 1 < len(inbox.acceptable) <= most:
+        more.append(_accept_all("Accept all practices", ACCEPT_ALL, inbox))
+    if len(inbox) > most and most < _FULL:
+        label = f"Show all {len(inbox)}"
+        more.append(home_buttons.button(label, home_buttons.INBOX, inbox.sig_id))
+    shown = f"{most} of {len(inbox)}" if len(inbox) > most else len(inbox)
+    return blocks_of(f"*{HEADING}* ({shown})", items, more)
+
+
+def listing(inbox: Inbox) -> Post:
+    """Return the inbox as a message of its own."""
+    if not inbox:
+        return paragraph(f"Nothing needs your decision. {_new_ideas(inbox)}".strip())
+    listed = blocks(inbox, most=_FULL)
+    lines = (e.text.text for e in listed if isinstance(e, SectionBlock) and e.text)
+    text = spoken(*filter(None, lines))
+    return Post.of("", listed, _new_ideas(inbox), text=text)
+
+
+def waiting_for_draft(inbox: Inbox) -> Post | None:
+    """Say what a draft left out, and offer to accept it and draft again."""
+    waiting, ideas = inbox.acceptable[:_FULL], len(inbox.ideas) + inbox.new_ideas
+    note = f"{_ideas(ideas)} left out: no permission to print yet." if ideas else ""
+    review = home_buttons.button("Review them", home_buttons.INBOX, inbox.sig_id)
+    if not waiting:
+        return paragraph(note, *([review] if inbox.ideas else [])) if note else None
+    head = (
+        f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval*, and "
+        "not in this draft yet:"
+    )
+    lines = [f"• {named(each)}{' (edited)' * each.has_newer_text}" for each in waiting]
+    accept = _accept_all("Accept and draft again", ACCEPT_AND_DRAFT, inbox)
+    return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
+
+
+def accepted(total: int, refused: list[str], *, draft_of: int | None) -> Post:
+    """Confirm that practices were accepted; ``draft_of`` offers that group's draft."""
+    done = total - len(refused)
+    lines = [f"{count(done, 'practice')} accepted. I've told the authors."] * bool(done)
+    lines += map(mrkdwn, refused)
+    if draft_of is None or not done:
+        return paragraph("\n".join(lines))
+    draft = home_buttons.button("Draft the paper", home_buttons.DRAFT, draft_of)
+    return paragraph("\n".join(lines), draft)
+
+
+def reminded(practice: Practice) -> Post:
+    """Confirm that the author of an idea will be asked."""
+    return paragraph(f"I'll ask the author of {named(practice)} to allow printing.")
+
+
+def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
+    """Read the group, and the revision of each practice by its id.
+
+    Raises:
+        ValueError: it is not what a button of ours says.
+    """
+    sig_id, *numbers = map(int, value.split(":"))
+    return sig_id, dict(zip(numbers[::2], numbers[1::2], strict=True))
+
+
+def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
+    """The button names the revisions that were listed, so no other is accepted."""
+    listed = inbox.acceptable[:_FULL]
+    numbers = (number for each in listed for number in (each.id, each.revision))
+    return button(text, action_id, inbox.sig_id, *numbers, style="primary")
+
+
+def _items(inbox: Inbox) -> Iterator[list[Block]]:
+    for practice in inbox.acceptable:
+        yield _practice(practice)
+    for proposal in inbox.clusters:
+        cluster = proposal.cluster
+        country = COUNTRIES.get(cluster.country, cluster.country)
+        text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
+        yield [section(text, members.confirm_button(proposal))]
+    for proposed in inbox.recommendations:
+        title = mrkdwn(cut(proposed.recommendation.title, _TITLE))
+        text = f"*{proposed.ref}* {title}\nProposed recommendation"
+        decide = recommendations.open_button(proposed)
+        yield [section(text, button("Decide", str(decide.action_id), decide.value))]
+    for idea in inbox.ideas:
+        text = f"{named(idea)}\nIdea without permission to print"
+        remind = buttons.button("Ask the author", buttons.REMIND, idea)
+        yield [section(text, remind if idea.author_user_id else buttons.read(idea))]
+
+
+def _practice(practice: Practice) -> list[Block]:
+    is_edit = practice.has_newer_text
+    facts = ["Edited practice" if is_edit else "New practice"]
+    if practice.cluster_name:
+        facts.append(f"from {mrkdwn(practice.cluster_name)}")
+    if practice.status is PracticeStatus.UNDER_REVIEW:
+        facts.append("(under review)")
+    look = buttons.compare(practice) if is_edit else buttons.read(practice)
+    text = f"{named(practice)}\n{' '.join(facts)}"
+    return blocks_of(text, buttons.accept(practice), look)
+
+
+def _new_ideas(inbox: Inbox) -> str:
+    if not inbox.new_ideas:
+        return ""
+    return f"{_ideas(inbox.new_ideas)} still waiting for permission to print."
+
+
+def _ideas(number: int) -> str:
+    return "1 idea is" if number == 1 else f"{number} ideas are"

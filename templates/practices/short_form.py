@@ -1,0 +1,215 @@
+"""The short practice form, and the replies to it."""
+
+from collections.abc import Mapping, Sequence
+from itertools import chain
+
+from slack_sdk.models.blocks import Block, ButtonElement, RichTextInputElement
+from slack_sdk.models.views import View
+
+from bot.domain.clusters import Cluster
+from bot.domain.practices import LIMITS, Idea, Practice, PracticeContent
+from bot.domain.practices.short_form import is_ready_to_print
+from bot.domain.practices.texts import plain_document
+from bot.domain.rich_text import to_slack
+from templates import forms, labels, members, privacy
+from templates.members import forms as welcome
+from templates.messages import Post, button, paragraph, row
+from templates.practices import buttons, words
+from templates.practices.form import (
+    FIRST_IDEA,
+    IDEA,
+    MAY_PRINT,
+    Form,
+    modal,
+    offer_drafts,
+)
+from templates.text import cut, mrkdwn
+
+MORE = "practice_more_questions"
+# What Slack takes in a plain input
+# (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
+_LONGEST_RESULT = 3000
+_LONGEST_PLACE = 150
+_SHOWN = 300
+_DETAIL = 120
+_DETAILS = (
+    *("organisation", "start", "end", "funding", "links"),
+    *("problem", "resources", "difficulties", "transfer"),
+)
+_DECLARATION = "I may share this text, and no patient can be identified from it."
+_NOTE = "Without the tick it is shared as an idea, which only the group can read."
+_CONTACT_DETAILS = (
+    ":warning: *Please check.* This looks like contact details or a personal number: "
+    "{}. Everyone in the group will see it. Remove it, or press *Share* again to keep "
+    "it."
+)
+
+
+def view(
+    about: Form,
+    idea: Idea,
+    *,
+    licence: str,
+    details: PracticeContent | None = None,
+    drafts: Sequence[Practice] = (),
+    warned: Mapping[str, Sequence[str]] | None = None,
+) -> View:
+    """Return the form; ``details`` has what else was found in a text or a file."""
+    found = dict.fromkeys(chain.from_iterable((warned or {}).values()))
+    listed = cut(", ".join(map(mrkdwn, found)), _SHOWN)
+    blocks = (
+        _CONTACT_DETAILS.format(listed) if found else "",
+        offer_drafts(drafts),
+        _inputs(idea),
+        _details(details) if details else None,
+        _permission(idea, licence),
+        row(button("More questions", MORE), block_id="idea_actions"),
+    )
+    return modal(IDEA, about, blocks, title="Share a practice", submit="Share")
+
+
+def first_view(
+    about: Form,
+    idea: Idea,
+    *,
+    licence: str,
+    group: str | None,
+    clusters: Sequence[Cluster] | None,
+) -> View:
+    """Return the form with the privacy notice, for somebody who joins ``group`` by it.
+
+    Without a group they are a member who has not yet seen the current notice.
+    """
+    blocks = (
+        _inputs(idea),
+        _permission(idea, licence),
+        None if clusters is None else welcome.ask_cluster(clusters),
+        privacy.short(about.sig_id or 0),
+        forms.note(f"By sharing it you join {mrkdwn(group)}.") if group else None,
+    )
+    return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
+
+
+def shared_as_idea(practice: Practice, licence: str) -> Post:
+    """Confirm an idea to its author, with the button that allows printing."""
+    text = (
+        f"{words.named(practice)} has been saved as an idea. Thank you! The group can "
+        f"read it. {permission_text(practice, licence)}"
+    )
+    return paragraph(
+        text,
+        permission_button(practice),
+        buttons.button("More questions", buttons.EDIT, practice),
+        buttons.read(practice),
+        buttons.withdraw(practice),
+    )
+
+
+def permission_text(practice: Practice, licence: str) -> str:
+    """Say what an idea needs to be printed, and what its author agrees to."""
+    if not is_ready_to_print(practice.content):
+        return (
+            "To be in the white paper it needs a title, a place, a result and your "
+            "permission."
+        )
+    return (
+        "To be in the white paper it only needs your permission. By pressing *Allow "
+        "printing* you confirm that it may be printed under "
+        f"{labels.LICENCES.get(licence, licence)}, that you may share the text, and "
+        "that no patient can be identified from it."
+    )
+
+
+def permission_button(practice: Practice) -> ButtonElement:
+    """Return the button that allows printing, or opens the form if more is needed."""
+    if is_ready_to_print(practice.content):
+        text, action_id = "Allow printing", buttons.CONFIRM
+    else:
+        text, action_id = "Complete it", buttons.COMPLETE
+    return buttons.button(text, action_id, practice, style="primary")
+
+
+def with_cluster_request(post: Post, sig_id: int) -> Post:
+    """Add the request to name one's cluster, for an author who has none yet."""
+    text = "Tell me your cluster, and your practices will be credited to it."
+    choose = button("Choose my cluster", members.CHOOSE_CLUSTER, sig_id)
+    return Post.of("", post.blocks, text, choose, text=post.text)
+
+
+def recognised(draft: Practice, other: ButtonElement) -> Post:
+    """Say that a file or a text has been saved as a draft, and offer its form."""
+    title = f": *{words.title(draft, _DETAIL)}*" if draft.content.title else "."
+    text = (
+        f"This looks like a practice{title}\nI've filled in the form as far as I "
+        "could. Nobody else can see it until you share it."
+    )
+    review = buttons.button("Check and share", buttons.CONTINUE, draft, style="primary")
+    return paragraph(text, review, other)
+
+
+def already_shared(practice: Practice) -> Post:
+    """Say that the same text has been shared before."""
+    text = f"You've already shared this as {words.named(practice)}."
+    edit = buttons.button("Edit", buttons.EDIT, practice)
+    return paragraph(text, buttons.read(practice), edit)
+
+
+def _inputs(idea: Idea) -> list[Block]:
+    # The editor takes more than the 3,000 characters of a plain input.
+    document = idea.document or plain_document(idea.what)
+    editor = RichTextInputElement(
+        action_id=forms.VALUE,
+        initial_value=to_slack(document) if document else None,
+        placeholder="A few sentences, or paste a description you already have",
+    )
+    return [
+        forms.text(
+            "title",
+            "Title",
+            idea.title,
+            limit=LIMITS["title"],
+            placeholder="For example: Remote heart checks in villages",
+        ),
+        forms.field("what", "What do you do?", editor, required=True),
+        forms.text(
+            "where",
+            "Where?",
+            idea.where,
+            limit=_LONGEST_PLACE,
+            placeholder="A town or region, and its country",
+        ),
+        forms.text(
+            "result",
+            "What was the result?",
+            idea.result,
+            limit=_LONGEST_RESULT,
+            lines=True,
+            placeholder="One sentence, with a figure if you have one",
+        ),
+    ]
+
+
+def _permission(idea: Idea, licence: str) -> Block:
+    allows = f"It may be printed under {labels.LICENCES.get(licence, licence)}"
+    return forms.ticks(
+        MAY_PRINT,
+        "White paper",
+        {MAY_PRINT: allows},
+        [MAY_PRINT] if idea.may_print else [],
+        meaning={MAY_PRINT: _DECLARATION},
+        hint=_NOTE,
+    )
+
+
+def _details(content: PracticeContent) -> Block | None:
+    """List what is saved along with the five answers, so that nothing goes unseen."""
+    values = {
+        name: " ".join(words.value(content, name, {}).split()) for name in _DETAILS
+    }
+    lines = [
+        f"*{words.heading(name)}:* {mrkdwn(cut(value, _DETAIL))}"
+        for name, value in values.items()
+        if value
+    ]
+    head = "Also included (change it under *More questions*):"
+    return forms.note("\n".join((head, *lines))) if lines else None
