@@ -61,12 +61,9 @@ def _field(topic: str, sections: Sequence[Section]) -> str:
         parts = sentences.split(body[:_SEARCHED])
         if topic == "evidence" and sentences.is_outlook(parts):
             continue
-        if len(body) <= limit:
-            found = body
-        elif topic == "evidence":
-            found = sentences.results(parts, limit) or sentences.leading(parts, limit)
-        else:
-            found = sentences.leading(parts, limit)
+        found = body if len(body) <= limit else sentences.leading(parts, limit)
+        if topic == "evidence" and found != body and not sentences.has_figure(found):
+            found = sentences.results(parts, limit) or found
         if found:
             return found
     return ""

@@ -187,8 +187,8 @@ def _addresses(texts: Sequence[str]) -> tuple[str, ...]:
     found = []
     for written in _URL.findall("\n".join(texts)):
         address = written.rstrip(".,;:!?'”»]")
-        if address.count(")") > address.count("("):
-            address = address[: address.rindex(")")].rstrip(".")
+        if (extra := address.count(")") - address.count("(")) > 0:
+            address = address.rsplit(")", extra)[0].rstrip(".")
         found.append(address if "://" in address else f"https://{address}")
     usable = (each for each in found if is_web_link(each) and not _PRIVATE.search(each))
     return tuple(dict.fromkeys(usable))

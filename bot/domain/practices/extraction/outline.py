@@ -17,7 +17,6 @@ _ITEM = re.compile(r"[-*+•▪◦●\u2013]\s+")
 _NUMBERED = re.compile(r"\d{1,2}[.)] ")
 _LABEL = re.compile(r"([^:\t]{1,60})(?::(?!//)|\t)\s*+(.+)")
 _INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
-_BLANK_LINES = re.compile(r"\n{3,}")
 _SHORTEST_WRAPPED, _LONGEST_HEADING = 55, 60
 # Headings that are only recognised by their look rank below those marked with #.
 _UNMARKED = 7
@@ -45,7 +44,7 @@ class Section:
     @property
     def body(self) -> str:
         """The text under the heading."""
-        return _BLANK_LINES.sub("\n\n", "\n".join(self.lines)).strip("\n")
+        return "\n".join(self.lines).strip("\n")
 
     @property
     def text(self) -> str:
@@ -70,7 +69,7 @@ def sections_of(text: str) -> list[Section]:
     sections = [Section()]
     for before, line, after in zip(["", *lines], lines, [*lines[1:], ""], strict=False):
         current = sections[-1]
-        is_first = len(sections) == 1 and not any(current.lines[-2:])
+        is_first = len(sections) == 1 and not current.lines
         new = _opened(line, before, after, is_first=is_first)
         if new and (new.topic or not _is_under(new, current)):
             new.gap = "\n" if before and not new.level else "\n\n"
@@ -79,7 +78,7 @@ def sections_of(text: str) -> list[Section]:
             sections.append(
                 Section(lines=[_plain(line)], gap="\n" + "\n" * (not before))
             )
-        else:
+        elif line or any(current.lines[-1:]):
             current.lines.append(new.heading if new else _plain(line))
     return [each for each in sections if each.heading or each.body]
 
@@ -89,14 +88,14 @@ def _is_under(heading: Section, current: Section) -> bool:
     if current.topic in {"", "kind"}:
         return False
     if current.is_marked and heading.level > current.level:
-        return current.topic not in _BRIEF or not any(current.lines)
-    return not heading.is_marked and not any(current.lines)
+        return current.topic not in _BRIEF or not current.lines
+    return not heading.is_marked and not current.lines
 
 
 def _is_complete(section: Section, before: str, line: str) -> bool:
     """Return whether a label's value has ended; a heading's text runs on."""
     if section.topic in _BRIEF:
-        return any(section.lines[-2:]) and not (section.level and _is_item(line))
+        return bool(section.lines) and not (section.level and _is_item(line))
     if section.topic and not section.level:
         return not _is_item(line) and (not before or bool(_LABEL.fullmatch(line)))
     return False

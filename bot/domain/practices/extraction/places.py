@@ -20,7 +20,8 @@ _AMBIGUOUS = {
     *("island", "america", "georgia", "jersey", "jordan", "chad", "franca", "viro"),
     *("reunion", "dominica", "india", "mali", "cuba", "togo", "serbi", "rusi", "dania"),
 }
-# What follows "German" where it is the language: "available in German and French".
+# What surrounds "German" where it is the language: "available in German and French".
+_AS = {"in", "into", "and", "or", "the", "en", "et", "auf", "und"}
 _LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
 _LONGEST_NAME = 4
 _OPENING = 300
@@ -91,7 +92,7 @@ def _mentions(text: str, weight: float) -> Iterator[_Mention]:
                 break
         else:
             position = index + 1
-            is_language = _LANGUAGE.match(text, word.end())
+            is_language = keys[index - 1] in _AS and _LANGUAGE.match(text, word.end())
             if (found_ := _adjectives().fullmatch(keys[index])) and not is_language:
                 yield _Mention(str(found_.lastgroup), factor * _ENOUGH / 2)
 

@@ -96,6 +96,11 @@ def is_outlook(sentences: Sequence[str]) -> bool:
     return all(_FUTURE.search(fold(each)) for each in sentences)
 
 
+def has_figure(text: str) -> bool:
+    """Return whether a text has a number or share in it; a year is none."""
+    return bool(_FIGURE.search(fold(text)))
+
+
 def _rank(sentence: str) -> int:
     text = fold(sentence)
     if _FUTURE.search(text) or text.endswith(("?", ":")) or "://" in text:
