@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bot import slack_files
+from bot.domain.content import ContentKind
 from bot.domain.errors import ConvenorError, NotAllowedError
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.outside import Outside, Reading
@@ -23,23 +24,15 @@ from templates.practices import files as practice_files
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.file("/practice import", then=_shared, is_it=_is_known)
-    on.file("/practice import", then=_refuse_text, is_it=practice_files.is_text)
+    on.content(ContentKind.EXPORT, then=_shared)
     on.action(views.TAKE, then=_take)
 
 
-def _shared(ask: Ask, file: SharedFile) -> None:
-    ask.tell(_look(ask, file, ask.args.body["file_id"]))
-
-
-def _refuse_text(ask: Ask, _: SharedFile) -> None:
-    ask.tell(practice_files.only_to_read())
-
-
-def _is_known(data: bytes) -> bool:
-    is_practices = is_table(data, practice_files.COLUMNS)
-    is_actions = action_tables.is_known(data)
-    return is_practices or is_actions or practice_files.is_exchange(data)
+def _shared(ask: Ask, file: SharedFile, _: str) -> None:
+    if practice_files.is_text(file.data):
+        ask.tell(practice_files.only_to_read())
+    else:
+        ask.tell(_look(ask, file, ask.args.body["file_id"]))
 
 
 def _look(ask: Ask, file: SharedFile, file_id: str) -> Post:
