@@ -30,9 +30,9 @@ from templates.actions import (
     forms,
     newforms,
     previews,
-    reminders,
     words,
 )
+from templates.actions import digests as summary
 from templates.messages import Post
 
 COMMAND = "/action"
@@ -105,7 +105,7 @@ def register(on: Asking) -> None:
     on.action(words.SHOW, then=lambda ask: _show(*_pressed(ask)))
     on.word(COMMAND, "export", then=_export)
     on.word(COMMAND, "reminders", then=_setting)
-    on.action(reminders.PAUSE, reminders.STOP, reminders.RESUME, then=_set)
+    on.action(summary.PAUSE, summary.STOP, summary.RESUME, then=_set)
     for action_id, step in _STEPS.items():
         word = action_id.removeprefix("action_")
         on.word(COMMAND, word, then=partial(_typed, word, step))
@@ -263,18 +263,18 @@ def _export(ask: Ask, filters: str) -> None:
 
 
 def _setting(ask: Ask, _: str) -> None:
-    ask.tell(reminders.setting(ask.read(digests.setting)))
+    ask.tell(summary.setting(ask.read(digests.setting)))
 
 
 def _set(ask: Ask) -> None:
     """Pause the weekly summary, stop it, or send it again, as the button says."""
     ask = ask.of(int(ask.value))
-    if ask.pressed == reminders.RESUME:
+    if ask.pressed == summary.RESUME:
         found = ask.save(digests.resume)
     else:
-        found = ask.save(digests.pause, for_good=ask.pressed == reminders.STOP)
+        found = ask.save(digests.pause, for_good=ask.pressed == summary.STOP)
     # Below the summary, or in the place of such an answer.
-    ask.tell(reminders.setting(found), instead=_is_answer(ask))
+    ask.tell(summary.setting(found), instead=_is_answer(ask))
 
 
 def _typed(word: str, step: _Step, ask: Ask, rest: str) -> None:

@@ -17,7 +17,7 @@ from bot.services.meetings import changing
 from bot.slack_canvases import Made
 from handlers import notes
 from handlers.asking import Ask, Asking, Then
-from handlers.people import slack_names
+from handlers.people import plain_text, slack_names
 from templates import minutes as cards
 from templates import uploads
 from templates.holding import MINUTES
@@ -62,11 +62,7 @@ def _typed(ask: Ask, text: str) -> None:
     # As Slack sent it: a mention is an account only before it is decoded.
     raw = str(ask.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]
     pasted = (
-        notes.plain_text(raw, slack_names(ask))
-        if "<@" in raw
-        else rest
-        if is_named
-        else text
+        plain_text(raw, slack_names(ask)) if "<@" in raw else rest if is_named else text
     )
     notes.receive(ask, pasted, held=parse(first, Kind.MEETING) if is_named else None)
 

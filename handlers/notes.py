@@ -17,7 +17,7 @@ from bot.domain.meetings import Meeting
 from bot.domain.minutes_drafts import NotesDraft, Preview
 from bot.domain.permissions import Permission
 from bot.domain.rich_text.blocks import from_slack, readable
-from bot.domain.text import MENTION, decode_slack
+from bot.domain.text import MENTION
 from bot.domain.whitepaper.markers import require_size
 from bot.services import holding
 from bot.services.notes import drafts, saving, threads
@@ -27,7 +27,7 @@ from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking, Then
 from handlers.errors import tell_directly
 from handlers.memory import is_from_home
-from handlers.people import slack_names
+from handlers.people import plain_text, slack_names
 from templates import uploads
 from templates.minutes import document, notes, preview, requests
 from templates.minutes.notes import NotesState
@@ -107,14 +107,6 @@ def read_thread(ask: Ask, number: int, names: SlackNames | None = None) -> int:
         replace(each, text=plain_text(each.text, names or {})) for each in replies
     ]
     return ask.save(threads.keep, number=number, replies=decoded) if replies else 0
-
-
-def plain_text(message: str, names: SlackNames) -> str:
-    """Return the text of a Slack message with its mentions as full names."""
-    named = MENTION.sub(
-        lambda m: f"<@{m[1]}|{names.get(m[1]) or m[2] or m[1]}>", message
-    )
-    return decode_slack(named)
 
 
 def _replies(ask: Ask, thread: Thread) -> Iterator[Reply]:

@@ -158,6 +158,39 @@ def release(
     )
 
 
+def defer(session: Session, message: Message, *, worker: str, until: datetime) -> bool:
+    """Put a message back with a later due time, so that it does not count as late."""
+    return _settle(
+        session,
+        message,
+        worker=worker,
+        state=MessageState.PENDING,
+        claimed_by=None,
+        lease_until=None,
+        first_tried_at=None,
+        due_at=until,
+        not_after=message.not_after,
+        attempts=message.attempts - 1,
+    )
+
+
+def has_sent(
+    session: Session,
+    message: Message,
+    *,
+    kinds: Collection[MessageKind],
+    since: datetime,
+) -> bool:
+    """Whether its recipient got one of these kinds from its group since a moment."""
+    where = {
+        "sig_id": message.sig_id,
+        "recipient": message.recipient,
+        "kind": sorted(kinds),
+    }
+    sent = {"state": MessageState.SENT, "sent_at": After(since)}
+    return bool(column(session, OutboxRow.id, **where, **sent))
+
+
 def hold(
     session: Session, message: Message, *, worker: str, until: datetime, is_try: bool
 ) -> bool:

@@ -13,7 +13,7 @@ from bot.domain.agendas import STATE_WORDS, TITLE_LIMIT, AgendaKind, Move, Openi
 from bot.domain.agendas.openings import Agenda, Choices, Opening
 from bot.domain.meetings import AgendaItem, AgendaState
 from templates import forms, pages
-from templates.actions.words import carried
+from templates.actions.words import carried, distinct
 from templates.documents.words import count
 from templates.forms import About
 from templates.growing import Growing
@@ -208,10 +208,15 @@ def _opening(found: Opening) -> tuple[str, list[str]]:
         else "nothing is"
     )
     late = f" ({found.overdue} past their day)" if found.overdue else ""
-    titles = _first([_action(each) for each in found.actions])
+    titles = _first([_action(each) + more for each, more in distinct(found.actions)])
     if found.done:
         titles.append(":white_check_mark: Done since the last meeting:")
-        titles += _first([f"{each.ref} {_short(each.title)}" for each in found.done])
+        titles += _first(
+            [
+                f"{each.ref} {_short(each.title)}{more}"
+                for each, more in distinct(found.done)
+            ]
+        )
     return f"*Review of actions* — {said} open{late}", titles
 
 

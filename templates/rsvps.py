@@ -168,5 +168,7 @@ def reminded(number: int) -> Post:
     if not number:
         return paragraph("Every other cluster that I can write to has answered.")
     return paragraph(
-        f"I remind {count(number, 'silent cluster')} in private, once today."
+        f"I'll remind {count(number, 'cluster')} privately. Anyone who has already had "
+        "this week's message from me won't get a second one: I'll ask them in their "
+        "weekly summary."
     )

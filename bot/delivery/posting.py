@@ -11,7 +11,7 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 from bot.delivery import refusals
-from bot.domain.outbox import Message
+from bot.domain.outbox import Message, MessageKind
 from templates.messages import Post
 
 
@@ -81,10 +81,14 @@ class Poster:
             SlackApiError: Slack refuses it.
         """
         is_shared = "," in place.recipient
+        payload: dict[str, Any] = {"key": message.key}
+        if message.kind is MessageKind.ACTION_DIGEST:
+            # Not all of its buttons name their group, and a reader may be in several.
+            payload["g"] = message.sig_id
         answer = self.client.chat_postMessage(
             channel=self._channel_of(place) if is_shared else place.recipient,
             thread_ts=place.thread_ts,
-            metadata={"event_type": EVENT_TYPE, "event_payload": {"key": message.key}},
+            metadata={"event_type": EVENT_TYPE, "event_payload": payload},
             client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key)),
             **post.arguments(),
         )

@@ -19,14 +19,15 @@ from bot.delivery.posting import (
 )
 from bot.delivery.refusals import Meaning, Refusal
 from bot.domain.clock import Clock
-from bot.domain.outbox import LATE, Message, MessageState
+from bot.domain.outbox import LATE, Message, MessageKind, MessageState
 from bot.rendering import INSTEAD, RENDER, UPDATES
+from bot.services import budget, privacy
 from bot.services import outbox as outbox_cases
-from bot.services import privacy
 from bot.workspaces import Workspaces
 from storage import outbox as rows
 from storage.database import Database
 from templates import notices
+from templates.actions.digests import with_enclosed
 from templates.messages import Post
 
 logger = logging.getLogger(__name__)
@@ -36,6 +37,7 @@ LEASE = timedelta(seconds=60)
 # lease left, another worker may look the message up before the post has arrived.
 _MARGIN = 3
 _NEVER_POSTED = {MessageState.CANCELLED, MessageState.MISSED, MessageState.FAILED}
+_SUMMARIES = {MessageKind.ACTION_DIGEST, MessageKind.ACTION_DIGEST_REFRESH}
 _TOO_LATE = "too late to be useful"
 # What passes is asked again after 1, 1, 3, 7 minutes and so on, for almost a day.
 _TRIES = 28
@@ -102,7 +104,7 @@ class Delivery:
         """Post it, unless it stands there already or there is nothing to say."""
         now = self.clock()
         place = self._place_of(message)
-        post = RENDER[message.kind](self.db, message) if place else None
+        post = self._render(message) if place else None
         try:
             found = None
             if place is not None and message.is_uncertain:
@@ -113,6 +115,8 @@ class Delivery:
                 self._cancel(message)
             elif _is_over(message, now):
                 self._finish(message, MessageState.MISSED, _TOO_LATE)
+            elif budget.hold_back(self.db, message, worker=self.worker, now=now):
+                logger.info("Message %s is held back by the weekly limit.", message.id)
             elif self._has_time(since=now):
                 post = notices.marked_late(post, late=now - message.due_at > LATE)
                 self._confirm(message, *poster.post(message, post, place))
@@ -123,11 +127,19 @@ class Delivery:
         except refusals.UNANSWERED as error:
             self._note_doubt(message, type(error).__name__)
 
+    def _render(self, message: Message) -> Post | None:
+        """Return what a message says; a weekly summary carries what was deferred."""
+        post = RENDER[message.kind](self.db, message)
+        if post is None or message.kind not in _SUMMARIES:
+            return post
+        deferred = budget.enclosed_in(self.db, message) or ()
+        return with_enclosed(post, (RENDER[e.kind](self.db, e) for e in deferred))
+
     def _update(self, message: Message, poster: Poster) -> None:
         """Render an earlier message anew where it stands, once it stands somewhere."""
         now = self.clock()
         earlier = UPDATES[message.kind](self.db, message)
-        post = RENDER[message.kind](self.db, message)
+        post = self._render(message)
         if _is_over(message, now):
             self._finish(message, MessageState.MISSED, _TOO_LATE)
         elif earlier is None or post is None or earlier.state in _NEVER_POSTED:

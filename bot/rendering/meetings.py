@@ -30,6 +30,7 @@ from templates import holding as thread
 from templates import minutes as minutes_views
 from templates import polls as poll_cards
 from templates.actions import answers as action_answers
+from templates.actions import digests as digest_views
 from templates.actions import newforms as action_views
 from templates.actions import reminders as action_reminders
 from templates.meetings import notices as meeting_notices
@@ -143,9 +144,9 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.ACTION_REMINDER_REFRESH: renderer(
         nudging.for_message, action_reminders.reminder
     ),
-    MessageKind.ACTION_DIGEST: renderer(digests.for_message, action_reminders.digest),
+    MessageKind.ACTION_DIGEST: renderer(digests.for_message, digest_views.digest),
     MessageKind.ACTION_DIGEST_REFRESH: renderer(
-        digests.for_message, action_reminders.digest
+        digests.for_message, digest_views.digest
     ),
     MessageKind.MINUTES_CIRCULATED: renderer(minutes.for_message, minutes_views.public),
     MessageKind.MINUTES_REFRESH: renderer(minutes.for_message, minutes_views.public),

@@ -17,8 +17,7 @@ from bot.domain.outbox import FILE, Message, MessageKind
 from bot.domain.permissions import Actor, Permission, may
 from bot.domain.registers.typed import Typed, Values
 from bot.domain.sigs import Person, Sig
-from bot.services.decisions import cluster_of
-from bot.services.meetings import seats_of
+from bot.services.meetings import cluster_of, seats_of
 from bot.services.work import Asked, Work, earlier, reads, saves, tells
 from storage import calls as rows
 from storage import mailboxes, sigs

@@ -4,7 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.domain import decisions as rules
-from bot.domain.clusters import Cluster, OrganisationStatus
+from bot.domain.clusters import Cluster
 from bot.domain.decisions import (
     BALLOTED,
     Choice,
@@ -28,7 +28,8 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers import Edited
 from bot.domain.registers.typed import Values
 from bot.services import holding
-from bot.services.meetings import count_of, seats_of
+from bot.services.meetings import cluster_of as cluster_of  # noqa: PLC0414
+from bot.services.meetings import count_of, seats_of, voting_cluster_of
 from bot.services.work import Asked, Work, earlier, reads, saves, settles, tells
 from storage import decisions as rows
 from storage import meetings as meeting_rows
@@ -253,17 +254,11 @@ def _rewordable(work: Asked, found: Recorded) -> Recorded:
     return found
 
 
-_NO_CLUSTER = (
-    "You speak for no cluster, so you have no voice here. The chair can give you a "
-    "place: /sig members."
-)
-
-
 @saves(Permission.VOTE)
 def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
     """Store what the caller's cluster says; its latest word counts, whoever says it."""
     found = _open(work, rows.lock(work.session, work.sig.id, number))
-    cluster = cluster_of(work)
+    cluster = voting_cluster_of(work)
     line = lineage(work.session, work.sig.id)
     mine = [each for each in found.ballots if line.voice(each.cluster) == cluster.key]
     before = max(mine, key=lambda each: each.cast_at).choice if mine else None
@@ -277,7 +272,8 @@ def vote(work: Asked, *, number: int, choice: Choice) -> Voted:
 def to_enter(work: Asked, *, number: int) -> tuple[Recorded, tuple[Cluster, ...]]:
     """Return a vote whose result the caller can enter, and who has a voice."""
     found = _enterable(work, rows.find(work.session, work.sig.id, number))
-    return found, work.active_clusters()
+    voting = seats_of(work).voting
+    return found, tuple(e for e in work.active_clusters() if e.key in voting)
 
 
 @saves(Permission.RECORD_DECISION)
@@ -364,16 +360,6 @@ def _settled(work: Work, now: Standing) -> Standing:
 def _cast(work: Asked, found: Recorded, cluster_id: int, choice: Choice) -> bool:
     who = {"cluster_id": cluster_id, "person_id": work.caller.person.id}
     return rows.cast(work.session, found.decision.id, choice=choice, **who)
-
-
-def cluster_of(work: Asked) -> Cluster:
-    """Return the cluster for which the caller speaks today."""
-    seats = seats_of(work)
-    voice = seats.voice_of(work.caller.actor.cluster_id)
-    for each in seats.clusters:
-        if each.key == voice and each.status is OrganisationStatus.ACTIVE:
-            return each
-    raise NotAllowedError(_NO_CLUSTER)
 
 
 def _open(work: Work, found: Recorded) -> Recorded:

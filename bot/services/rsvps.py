@@ -1,5 +1,6 @@
 """Answers to invitations, and the forecast of the quorum that they make."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain import rsvps as rules
@@ -8,7 +9,7 @@ from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import CLUSTER_VOICES, Permission
-from bot.domain.quorum import Answer, Forecast, forecast
+from bot.domain.quorum import Answer, Forecast, forecast, needed
 from bot.domain.rsvps import Guest, Replies
 from bot.domain.sigs import Person, Sig
 from bot.services.meetings import Seats, asked, seats_of, told, with_id
@@ -132,7 +133,12 @@ def _forecast(sig: Sig, seats: Seats, given: list[tuple[Member, Reply]]) -> Fore
         if member.is_active and member.place.role in CLUSTER_VOICES
     )
     percent = sig.quorum_percent
-    return forecast(said, clusters=seats.active, lineage=seats.lineage, percent=percent)
+    found = forecast(
+        said, clusters=seats.active, lineage=seats.lineage, percent=percent
+    )
+    return replace(
+        found, needed=needed(len(seats.lineage.voices(seats.voting)), percent)
+    )
 
 
 def _replies(work: Asked, meeting: Meeting) -> Replies:

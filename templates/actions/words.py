@@ -4,7 +4,7 @@ They say which group they are about, so they work in a channel, a direct message
 App Home alike.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date
 
 from slack_sdk.models.blocks import Block, ButtonElement
@@ -154,3 +154,14 @@ def buttons(shown: Shown) -> list[Block]:
         if shown.action.is_open and not shown.copies
         else row(shown, SHOW)
     )
+
+
+def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
+    """Return each task once for a list without owners, with how many have it."""
+    groups: dict[object, list[ActionItem]] = {}
+    for each in actions:
+        groups.setdefault((each.title, each.meeting), []).append(each)
+    return [
+        (first, f" ({len(rest) + 1} owners)" if rest else "")
+        for first, *rest in groups.values()
+    ]

@@ -6,7 +6,7 @@ the same: a message is known by a key that says whom it is for and what day it i
 """
 
 from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 from bot.domain.actions import ActionStatus, Shown
 from bot.domain.calls import Standing
 from bot.domain.externals import is_over
+from bot.domain.inbox import Inbox
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import Due
 from bot.domain.members import Member, speaks_for_a_cluster
@@ -60,6 +61,7 @@ class Task:
     snoozed_until: date | None = None
     owner_person_id: int | None = None
     owner_cluster_id: int | None = None
+    meeting_id: int | None = None
     version: int = 1
 
 
@@ -195,6 +197,8 @@ class Digest:
     next one if they have not said whether they come; ``rounds`` are recommendations
     to which their cluster has not answered, ``calls`` are questions to all clusters;
     ``sections`` are those of the paper that they own and nobody has written.
+    ``missed`` is a meeting without their cluster whose minutes have just been posted.
+    ``inbox`` is what needs a decision, for those who lead the group.
     """
 
     sig: Sig
@@ -207,12 +211,16 @@ class Digest:
     calls: tuple[Standing, ...] = ()
     meeting: Meeting | None = None
     sections: tuple[Section, ...] = ()
+    missed: Meeting | None = None
+    inbox: Inbox = field(default_factory=Inbox)
 
     @property
     def is_empty(self) -> bool:
         """Whether there is nothing to say."""
         asked = (self.reviews, self.polls, self.rounds, self.calls, self.sections)
-        return not (self.actions or any(asked)) and self.meeting is None
+        return not (self.actions or any(asked)) and not (
+            self.meeting or self.missed or self.inbox
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -224,18 +232,25 @@ class Setting:
     until: date | None = None
 
 
-def to_do(owned: Iterable[Task], today: date) -> tuple[tuple[Task, ...], int]:
+def to_do(
+    owned: Iterable[Task], today: date, *, from_meeting: int = 0
+) -> tuple[tuple[Task, ...], int]:
     """Return what to show of somebody's actions, and how many more there are.
 
     Those whose day is over come first, then the next, then those without a day.
-    What is blocked, or put off until later, is neither shown nor counted.
+    What is blocked, or put off until later, is neither shown nor counted. Those
+    ``from_meeting``, by its id, are shown however far off they are.
     """
     waiting = [
         each
         for each in owned
         if each.status in ACTIVE and (each.snoozed_until or today) <= today
     ]
-    near = [each for each in waiting if (each.due_on or today) <= today + COMING]
+    near = [
+        each
+        for each in waiting
+        if (each.due_on or today) <= today + COMING or each.meeting_id == from_meeting
+    ]
     near.sort(key=lambda each: (each.due_on or date.max, each.number))
     shown = tuple(near[:SHOWN])
     return shown, len(waiting) - len(shown)

@@ -5,16 +5,18 @@ from collections.abc import Iterator
 from bot.domain.actions import Shown, reminders
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.reminders import Digest, Setting
+from bot.domain.budget import WEEK, week_start
+from bot.domain.inbox import Inbox
 from bot.domain.meetings import Meeting
 from bot.domain.members import Member, asked_in_private
 from bot.domain.outbox import Message, MessageKind
-from bot.domain.permissions import CLUSTER_VOICES, Permission, Role
+from bot.domain.permissions import CLUSTER_VOICES, LEADERS, Permission, Role
 from bot.domain.polls import Poll, PollState
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.rsvps import is_open
 from bot.domain.whitepaper import Section
-from bot.services import calls
+from bot.services import calls, inbox
 from bot.services.actions import common, reminding
 from bot.services.actions.nudging import reader_of
 from bot.services.polls import planning as polls
@@ -22,10 +24,12 @@ from bot.services.recommendations import rounds
 from bot.services.work import Asked, Work, reads, saves, tells
 from storage import actions as action_rows
 from storage import meetings as meeting_rows
+from storage import outbox
 from storage import polls as poll_rows
 from storage import reviews as review_rows
 from storage import rsvps as rsvp_rows
 from storage.actions import reminders as rows
+from storage.conditions import After
 from storage.whitepaper import sections as section_rows
 
 
@@ -45,7 +49,8 @@ def for_message(work: Work, message: Message) -> Digest | None:
 
 def _of_person(work: Work, reader: Member) -> Digest:
     """Return everything that waits for somebody in a group."""
-    actions, more = _actions(work, reader)
+    missed = _missed(work, reader)
+    actions, more = _actions(work, reader, missed)
     asked = _asked(work, reader)
     return Digest(
         sig=work.sig,
@@ -58,6 +63,8 @@ def _of_person(work: Work, reader: Member) -> Digest:
         calls=calls.waiting_for(work, reader, asked),
         meeting=_meeting(work, reader),
         sections=_sections(work, reader),
+        missed=missed,
+        inbox=inbox.pending(work) if reader.place.role in LEADERS else Inbox(),
     )
 
 
@@ -102,11 +109,13 @@ def _is_wanted(work: Work, reader: Member, message: Message) -> bool:
     return reminders.is_reachable(reader, work.sig, work.today) and not is_paused
 
 
-def _actions(work: Work, reader: Member) -> tuple[tuple[Shown, ...], int]:
+def _actions(
+    work: Work, reader: Member, missed: Meeting | None
+) -> tuple[tuple[Shown, ...], int]:
     session, sig_id = work.session, work.sig.id
     tasks = rows.tasks(session, sig_id)
     mine = [each for each in tasks if reminders.owns(each, reader)]
-    first, more = rules.to_do(mine, work.today)
+    first, more = rules.to_do(mine, work.today, from_meeting=missed.id if missed else 0)
     if not first:
         return (), more
     who = work.directory()
@@ -165,6 +174,27 @@ def _meeting(work: Work, reader: Member) -> Meeting | None:
         return None
     answer = rsvp_rows.of_person(work.session, meeting.id, reader.person.id)
     return meeting if answer is None else None
+
+
+def _missed(work: Work, reader: Member) -> Meeting | None:
+    """Return the meeting that their cluster missed, if its minutes came last week."""
+    if reader.place.role not in CLUSTER_VOICES or reader.place.cluster_id is None:
+        return None
+    monday = week_start(work.now, work.sig.clock_of(reader.person.zone))
+    kind, since = MessageKind.MINUTES_CIRCULATED, After(monday - WEEK)
+    posted = outbox.MESSAGES.all(
+        work.session, sig_id=work.sig.id, kind=kind, due_at=since
+    )
+    ids = [each.object_id for each in posted if each.due_at < monday]
+    if not ids:
+        return None
+    cluster = work.directory().clusters.get(reader.place.cluster_id)
+    missed = [
+        each
+        for each in meeting_rows.all_meetings(work.session, work.sig.id, id=ids)
+        if each.attendance.present and cluster not in each.attendance.present
+    ]
+    return max(missed, key=lambda each: each.starts_at, default=None)
 
 
 def _sections(work: Work, reader: Member) -> tuple[Section, ...]:

@@ -146,7 +146,9 @@ def changed(
 def _hearers(work: Work, found: Shown, verb: Verb) -> Iterator[int | None]:
     """Yield who has it, who wrote it down, and who can help."""
     yield from found.people
-    if verb is not Verb.MOVED:
+    # What comes from a meeting and is done is reported at the next one.
+    is_reported = verb is Verb.DONE and found.action.meeting is not None
+    if verb is not Verb.MOVED and not is_reported:
         yield found.action.recorded_by
     if verb in {Verb.BLOCKED, Verb.UNBLOCKED}:
         leaders = work.people_with(_LEADERS)

@@ -6,7 +6,7 @@ from typing import TypeVar
 
 from bot.domain import meetings
 from bot.domain.clusters import Cluster, OrganisationStatus
-from bot.domain.errors import NotFoundError
+from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.recurrence import Series
 from bot.domain.members import Member, asked_in_private
@@ -16,6 +16,7 @@ from bot.domain.references import Kind, label, parse
 from bot.domain.successions import Lineage
 from bot.services.work import Asked, Told, Work, named, tells
 from storage import meetings as rows
+from storage import proposals
 from storage.meetings import series as series_rows
 from storage.queries import only
 from storage.successions.loading import lineage
@@ -23,6 +24,10 @@ from storage.successions.loading import lineage
 T = TypeVar("T")
 COMING = meetings.COMING
 _NEXT = {"", "next"}
+_NO_CLUSTER = (
+    "You speak for no cluster, so you have no voice here. The chair can give you a "
+    "place: /sig members."
+)
 
 
 def asked(work: Asked, text: str) -> Meeting:
@@ -69,11 +74,18 @@ class Seats:
 
     clusters: tuple[Cluster, ...]
     lineage: Lineage
+    unconfirmed: Collection[int] = ()
 
     @property
     def active(self) -> list[str]:
         """The keys of those that still exist under their name."""
         return [e.key for e in self.clusters if e.status is OrganisationStatus.ACTIVE]
+
+    @property
+    def voting(self) -> list[str]:
+        """The same without those that a newcomer added and no chair has confirmed."""
+        waiting = {each.key for each in self.clusters if each.id in self.unconfirmed}
+        return [key for key in self.active if key not in waiting]
 
     def key_of(self, cluster_id: int | None) -> str:
         """Return the key of a cluster, or nothing."""
@@ -101,13 +113,35 @@ class Seats:
 
 def seats_of(work: Work) -> Seats:
     """Return the clusters of a group, and what became of which."""
-    return Seats(work.clusters(), lineage(work.session, work.sig.id))
+    session, sig_id = work.session, work.sig.id
+    unconfirmed = proposals.without_vote(session, sig_id)
+    return Seats(work.clusters(), lineage(session, sig_id), unconfirmed)
+
+
+def cluster_of(work: Asked) -> Cluster:
+    """Return the cluster for which the caller speaks today."""
+    seats = seats_of(work)
+    voice = seats.voice_of(work.caller.actor.cluster_id)
+    for each in seats.clusters:
+        if each.key == voice and each.status is OrganisationStatus.ACTIVE:
+            return each
+    raise NotAllowedError(_NO_CLUSTER)
+
+
+def voting_cluster_of(work: Asked) -> Cluster:
+    """Return the caller's cluster, if it has a vote."""
+    cluster = cluster_of(work)
+    if cluster.key not in seats_of(work).voting:
+        raise NotAllowedError("Your cluster can vote once the chair has confirmed it.")
+    return cluster
 
 
 def count_of(work: Work, keys: Iterable[str]) -> Count:
     """Return how many voices these clusters are, and how many a quorum needs."""
     seats, percent = seats_of(work), work.sig.quorum_percent
-    return counted(keys, clusters=seats.active, lineage=seats.lineage, percent=percent)
+    waiting = set(seats.active) - set(seats.voting)
+    keys = [key for key in keys if key not in waiting]
+    return counted(keys, clusters=seats.voting, lineage=seats.lineage, percent=percent)
 
 
 def told(find: Callable[[Work, Meeting, Message], T | None]) -> Told[T]:

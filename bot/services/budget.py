@@ -1,0 +1,87 @@
+"""Applies the weekly limit to a private message just before it is sent."""
+
+from dataclasses import replace
+from datetime import datetime, timedelta
+
+from bot.domain import budget as rules
+from bot.domain.actions.reminders import digest_key
+from bot.domain.outbox import Message, MessageKind, MessageState
+from bot.services.actions.nudging import reader_of
+from bot.services.actions.reminding import AGAIN
+from bot.services.work import Work, tells
+from storage import outbox, sigs
+from storage.conditions import After
+from storage.database import Database
+
+_MOMENT = timedelta(seconds=1)
+_MORNING = timedelta(hours=9)
+
+
+def hold_back(db: Database, message: Message, *, worker: str, now: datetime) -> bool:
+    """Defer or cancel a claimed message that exceeds the limit; say whether it did."""
+    if message.kind not in rules.UNASKED or message.is_uncertain:
+        return False
+    with db.begin() as session:
+        work = Work(session=session, sig=sigs.get(session, message.sig_id), now=now)
+        reader = reader_of(work, message)
+        if reader is None:
+            return False
+        zone = work.sig.clock_of(reader.person.zone)
+        start = rules.week_start(now, zone)
+        key = digest_key(work.sig.id, reader.person.id, now.astimezone(zone).date())
+        summary = outbox.by_key(session, key)
+        if summary and _comes_first(summary, message):
+            outbox.defer(
+                session, message, worker=worker, until=summary.due_at + _MOMENT
+            )
+            return True
+        if not outbox.has_sent(session, message, kinds=rules.UNASKED, since=start):
+            return False
+        sent = summary if summary and summary.state is MessageState.SENT else None
+        if message.kind in rules.DEFERRED and not (
+            sent and message.due_at <= sent.due_at + _MOMENT
+        ):
+            # Half a week into the next one, whether or not the clocks change.
+            monday = rules.week_start(start + rules.WEEK * 1.5, zone) + _MORNING
+            until = work.sig.when_awake(monday, reader.person.zone)
+            later = replace(message, not_after=message.not_after and until + rules.WEEK)
+            outbox.defer(session, later, worker=worker, until=until)
+            return True
+        cancelled = MessageState.CANCELLED
+        outbox.finish(
+            session, message, state=cancelled, worker=worker, reason=rules.HELD_BACK
+        )
+        if sent and message.kind in rules.SUMMARISED:
+            # An edit notifies nobody, and the question is there to be found.
+            kind, again = (
+                MessageKind.ACTION_DIGEST_REFRESH,
+                f"{key}{AGAIN}m{message.id}",
+            )
+            work.send(kind, sent.object_id, to=sent.recipient, key=again)
+        return True
+
+
+def _comes_first(summary: Message, message: Message) -> bool:
+    """Whether this week's summary is still to come, and in time for the message."""
+    is_waiting = summary.state is MessageState.PENDING and summary.id != message.id
+    is_in_time = message.not_after is None or summary.due_at < message.not_after
+    return is_waiting and is_in_time and message.due_at <= summary.due_at
+
+
+@tells
+def enclosed_in(work: Work, message: Message) -> list[Message]:
+    """Return the deferred messages that a weekly summary carries."""
+    summary = outbox.by_key(work.session, message.key.partition(AGAIN)[0]) or message
+    theirs = {
+        "sig_id": work.sig.id,
+        "recipient": summary.recipient,
+        "kind": sorted(rules.DEFERRED),
+    }
+    waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **theirs)
+    since = After(summary.due_at - rules.WEEK / 2)
+    held = outbox.MESSAGES.all(
+        work.session, reason=rules.HELD_BACK, due_at=since, **theirs
+    )
+    return [
+        each for each in (*held, *waiting) if each.due_at <= summary.due_at + _MOMENT
+    ]

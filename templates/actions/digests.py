@@ -1,0 +1,193 @@
+"""The weekly summary: everything that needs one person, each with its buttons."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from slack_sdk.models.blocks import Block, ButtonElement
+
+from bot.domain.actions.reminders import SHOWN_OTHERS, Digest, Setting
+from bot.domain.meetings import DecisionStatus
+from bot.domain.sigs import Sig
+from templates import calls as call_cards
+from templates import inbox, recommendations, rsvps
+from templates import polls as poll_words
+from templates.actions import words
+from templates.documents.words import count, long_date
+from templates.holding import MINUTES
+from templates.messages import Content, Post, button, paragraph, section, some
+from templates.practices import buttons as practice_buttons
+from templates.practices.buttons import button as practice_button
+from templates.recommendations import forms as recommendation_words
+from templates.text import cut, mrkdwn
+from templates.times import reader_time
+from templates.whitepaper.outlining import WRITE
+
+PAUSE = "digest_pause"
+STOP = "digest_stop"
+RESUME = "digest_resume"
+_CHOICES = {
+    PAUSE: "Pause these for 4 weeks",
+    STOP: "Stop these",
+    RESUME: "Send them again",
+}
+_SHORT = 150
+_DECISION = 250
+_DECISIONS = 10
+_NAME = 80
+# Slack's limit, less one for the remark that a message is late.
+_BLOCKS = 49
+
+
+def digest(found: Digest) -> Post:
+    """Tell somebody what needs their attention in a group, once a week."""
+    name = mrkdwn(cut(found.sig.name, _NAME))
+    if found.is_empty:
+        return paragraph(f"*{name}:* you're all caught up. Thank you!")
+    head = f":calendar: *Your week in {name}*"
+    channel = found.sig.channel_id
+    where = f"<#{channel}>" if channel else "the group's channel"
+    post = Post.of(
+        head,
+        _missed(found),
+        _invitation(found),
+        inbox.blocks(found.inbox),
+        (
+            (words.line(each, found.today, with_owner=False), words.buttons(each))
+            for each in found.actions
+        ),
+        f"… and {found.more} more: `/action mine` in {where}" if found.more else "",
+        _polls(found),
+        _reviews(found),
+        _rounds(found),
+        map(call_cards.waiting, found.calls[:SHOWN_OTHERS]),
+        _sections(found),
+        _settings(found.sig, PAUSE, STOP),
+        text=f"{head}\n{_counted(found)}",
+    )
+    return _fitted(post, ())
+
+
+def with_enclosed(summary: Post, deferred: Iterable[Post | None]) -> Post:
+    """Add the messages that were held back for this summary, each once."""
+    distinct = {each.text: each for each in deferred if each}
+    return _fitted(summary, [e for post in distinct.values() for e in post.blocks])
+
+
+def _fitted(summary: Post, added: Sequence[Block]) -> Post:
+    """Insert blocks above the last row; what no longer fits is left to the Home tab."""
+    *blocks, last = summary.blocks
+    room = max(1, _BLOCKS - len(added) - 1)
+    if len(blocks) > room:
+        blocks = [*blocks[: room - 1], section("There's more on my Home tab.")]
+    order = (*blocks, *added, last) if blocks else (last, *added)
+    return replace(summary, blocks=order[:_BLOCKS])
+
+
+def setting(found: Setting) -> Post:
+    """Tell somebody whether they get the summary, with the other choices."""
+    name = mrkdwn(cut(found.sig.name, _NAME))
+    if not found.is_paused:
+        text = (
+            f"On Monday mornings I send you a summary of {name}, if anything needs "
+            "your attention. I also remind you of an action three days before it is "
+            "due and on the day; press Snooze to put that off."
+        )
+        choices = [PAUSE, STOP]
+    else:
+        until = found.until
+        when = f"until {long_date(until)}" if until else "until you want it again"
+        text = (
+            f"You get no weekly summary of {name} {when}. Reminders of single actions "
+            "still come on their days. `/action mine` shows everything at any time."
+        )
+        choices = [RESUME] if until is None else [RESUME, STOP]
+    return paragraph(text, *_settings(found.sig, *choices))
+
+
+def _missed(found: Digest) -> Iterator[Content]:
+    if meeting := found.missed:
+        decided = [
+            f"• *{each.ref}* {cut(mrkdwn(each.text), _DECISION)}"
+            for each in meeting.decisions
+            if each.status is DecisionStatus.ADOPTED
+        ]
+        day = long_date(meeting.starts_local.date())
+        lead = "The group decided:" if decided else "No decisions were recorded."
+        lines = (
+            f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
+            *some(decided, _DECISIONS, "… and {} more."),
+        )
+        read = button("Read the minutes", MINUTES, meeting.number, found.sig.id)
+        yield section("\n".join(lines), read)
+
+
+def _invitation(found: Digest) -> Iterator[Content]:
+    if meeting := found.meeting:
+        title = mrkdwn(cut(meeting.title, _SHORT))
+        day = long_date(meeting.starts_local.date())
+        yield f"Will you come to *{meeting.ref}* {title} on {day}?"
+        yield rsvps.buttons(meeting)
+
+
+def _polls(found: Digest) -> Iterator[Content]:
+    for poll in found.polls[:SHOWN_OTHERS]:
+        text = (
+            f"Your cluster has not answered {poll_words.named(poll)}, open until "
+            f"{poll_words.deadline(poll)}."
+        )
+        value = poll_words.value(poll, found.sig.id)
+        yield section(text, button("Answer", poll_words.ANSWER, value))
+
+
+def _reviews(found: Digest) -> Iterator[Content]:
+    for practice in found.reviews[:SHOWN_OTHERS]:
+        title = mrkdwn(cut(practice.content.title, _SHORT))
+        review = practice_button("Review", practice_buttons.REVIEW, practice)
+        yield section(f"Please review *{practice.ref}* {title}", review)
+    if more := len(found.reviews[SHOWN_OTHERS:]):
+        yield f"… and {count(more, 'more review')}."
+
+
+def _rounds(found: Digest) -> Iterator[Content]:
+    for asked in found.rounds[:SHOWN_OTHERS]:
+        until = f" until {reader_time(asked.round.closes_at)}" if asked.round else ""
+        text = (
+            f"Your cluster is asked about {recommendation_words.named(asked)}{until}. "
+            "Silence is consent."
+        )
+        yield section(text, recommendations.open_button(asked))
+    if more := len(found.rounds[SHOWN_OTHERS:]):
+        yield f"… and {count(more, 'more recommendation')}."
+
+
+def _sections(found: Digest) -> Iterator[Content]:
+    for each in found.sections[:SHOWN_OTHERS]:
+        due = ""
+        if each.due_on is not None:
+            is_over = each.due_on < found.today
+            due = f", {'was due' if is_over else 'due'} {long_date(each.due_on)}"
+        title = mrkdwn(cut(each.title, _SHORT))
+        text = f"Your section of the white paper is not written yet: *{title}*{due}"
+        yield section(text, button("Write it", WRITE, each.id))
+    if len(found.sections) > SHOWN_OTHERS:
+        yield f"… and {len(found.sections) - SHOWN_OTHERS} more sections."
+
+
+def _counted(found: Digest) -> str:
+    actions = len(found.actions) + found.more
+    named = (
+        (int(found.missed is not None), "missed meeting"),
+        (len(found.inbox), "pending decision"),
+        (actions, "action"),
+        (len(found.reviews), "review"),
+        (len(found.rounds), "recommendation"),
+        (len(found.calls), "question"),
+        (len(found.polls), "poll"),
+        (int(found.meeting is not None), "invitation"),
+        (len(found.sections), "section"),
+    )
+    return ", ".join(count(number, what) for number, what in named if number) + "."
+
+
+def _settings(sig: Sig, *choices: str) -> list[ButtonElement]:
+    return [button(_CHOICES[each], each, str(sig.id)) for each in choices]
