@@ -79,7 +79,7 @@ class Convenor:
         self._postman = Courier(mails.deliver_due, then=courier.wake)
         self._upkeep = upkeep
         self._homes = homes
-        self._chores = Chores(deps, settings.convenor_backups)
+        self._chores = Chores(deps, settings.backup_folder)
         self._caretaker = Courier(tuple, self._chores.when_due)
         self._pools = (listeners, slow)
         self._scheduler = BackgroundScheduler(timezone="UTC")
@@ -334,7 +334,7 @@ def build(
     if slack_url is not None:
         settings = settings.model_copy(update={"slack_api_url": slack_url})
     custom = own_templates.load(settings.convenor_templates)
-    backups.upgrade(settings.database_url, clock, settings.convenor_backups)
+    backups.upgrade(settings.database_url, clock, settings.chosen_backup_folder)
     db = db or open_database(settings.database_url, clock=clock)
     workspaces = _workspaces(settings, db, clock)
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")

@@ -2,7 +2,7 @@
 
 import threading
 from collections.abc import Iterator, Sequence
-from datetime import date
+from datetime import date, datetime, timedelta
 from functools import partial
 from pathlib import Path
 
@@ -14,22 +14,22 @@ from bot.services.upkeep import Upkeep, Work
 
 
 class Chores(Upkeep):
-    """Has a thread of its own; ``folder`` is that of the nightly backups."""
+    """Has a thread of its own; ``folder`` is that of the nightly backups, if any."""
 
     def __init__(self, deps: Deps, folder: Path | None) -> None:
         super().__init__(*deps.given)
         self._deps, self._folder = deps, folder
         self._begun_on: dict[str, date] = {}
+        self._retry_backup_at: datetime | None = None
         self._turn = threading.Lock()
 
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
         """Yield each thing to do alone."""
         given, keeping = self._deps.given, self._deps.keeping
-        back_up = partial(backups.nightly, *given, self._folder, days=keeping.backups)
         for work in (
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
-            partial(self._daily, "backup", back_up),
+            self._back_up,
             partial(self._daily, "sweep", partial(privacy.sweep, *given, keeping)),
         ):
             yield partial(self._in_turn, work)
@@ -38,6 +38,16 @@ class Chores(Upkeep):
         """Let ``run`` wait for what the thread has begun."""
         with self._turn:
             work()
+
+    def _back_up(self) -> None:
+        """Back up once a day; after a failure, try again every hour."""
+        now, days = self.clock(), self._deps.keeping.backups
+        is_retry = self._retry_backup_at is not None and self._retry_backup_at <= now
+        if is_retry or self._begun_on.get("backup") != now.date():
+            self._begun_on["backup"] = now.date()
+            self._retry_backup_at = now + timedelta(hours=1)
+            if backups.nightly(*self._deps.given, self._folder, days=days):
+                self._retry_backup_at = None
 
     def _daily(self, name: str, work: Work) -> None:
         today = self.clock().date()

@@ -6,6 +6,7 @@ import time
 import uuid
 from collections.abc import Iterator
 from contextlib import contextmanager
+from datetime import datetime
 
 import prometheus_client as prometheus
 
@@ -65,6 +66,21 @@ class Meter:
         self._ready = prometheus.Gauge(
             "convenor_ready", "1 when /readyz says so.", registry=registry
         )
+        self._backup_at = prometheus.Gauge(
+            "convenor_last_backup_timestamp_seconds",
+            "When the last good nightly backup was made; 0 if there is none.",
+            registry=registry,
+        )
+        self._backup_failed = prometheus.Gauge(
+            "convenor_backup_failed",
+            "1 when the latest nightly backup failed.",
+            registry=registry,
+        )
+
+    def note_backup(self, last_good: datetime | None, *, has_failed: bool) -> None:
+        """Set the figures of the nightly backup, which any process may have made."""
+        self._backup_at.set(last_good.timestamp() if last_good else 0)
+        self._backup_failed.set(has_failed)
 
     @contextmanager
     def request(self, feature: str) -> Iterator[None]:

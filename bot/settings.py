@@ -3,7 +3,7 @@
 import re
 from pathlib import Path
 from typing import Annotated, Any, TypeVar
-from urllib.parse import urlsplit
+from urllib.parse import unquote, urlsplit
 from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from pydantic import Field, SecretStr, ValidationError, field_validator, model_validator
@@ -25,6 +25,13 @@ _HERE = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
 _PERIODS = {each: f"convenor_keep_{each}_days" for each in Period}
 _DAYS = range(30, 3651)
+_PREFIXES = {
+    "slack_bot_token": "xoxb-",
+    "slack_app_token": "xapp-",
+    "slack_signing_secret": "",
+    "slack_client_secret": "",
+}
+_OFF = {"off", "no", "none", "false", "0"}
 _LEVELS = {"DEBUG", "INFO", "WARNING", "ERROR"}
 
 
@@ -55,8 +62,23 @@ class DatabaseSettings(BaseSettings):
         return Keeping(
             days={each: getattr(self, name) for each, name in _PERIODS.items()},
             backups=self.convenor_backup_days,
-            is_nightly=self.convenor_backups is not None,
+            is_nightly=self.backup_folder is not None,
         )
+
+    @property
+    def backup_folder(self) -> Path | None:
+        """Where nightly backups go: beside the data by default; None if off."""
+        if self.convenor_backups is not None:
+            return self.chosen_backup_folder
+        is_file = self.database_url.startswith("sqlite")
+        file = self.database_url.partition(":///")[2].partition("?")[0]
+        return Path(unquote(file) if is_file else "").parent / "backups"
+
+    @property
+    def chosen_backup_folder(self) -> Path | None:
+        """The folder that CONVENOR_BACKUPS names, if it names one."""
+        is_off = str(self.convenor_backups).lower() in _OFF
+        return None if is_off else self.convenor_backups
 
     @field_validator(*_PERIODS.values())
     @classmethod
@@ -202,10 +224,13 @@ class Settings(DatabaseSettings):
 
     @model_validator(mode="after")
     def _tokens(self) -> "Settings":
-        if self.slack_api_url == SLACK_API_URL:
-            # Other servers that speak Slack's protocol may name tokens as they like.
-            _expect("SLACK_BOT_TOKEN", self.slack_bot_token, "xoxb-")
-            _expect("SLACK_APP_TOKEN", self.slack_app_token, "xapp-")
+        # Other servers that speak Slack's protocol may name tokens as they like.
+        is_slack = self.slack_api_url == SLACK_API_URL
+        for name, prefix in _PREFIXES.items():
+            secret = getattr(self, name)
+            token = secret.get_secret_value() if secret else None
+            if token and (problem := token_problem(token, prefix if is_slack else "")):
+                raise ValueError(f"{name.upper()} {problem}")
         if self.slack_app_token is None and self.slack_signing_secret is None:
             # pydantic has no field for "one of two", so the line is written here.
             raise ValueError(
@@ -295,15 +320,14 @@ def _ids(value: Any, letters: str, kind: str) -> Any:
     return ids
 
 
-def _expect(name: str, value: SecretStr | None, prefix: str) -> None:
+def token_problem(token: str, prefix: str) -> str | None:
+    """Say what is wrong with a pasted token, without repeating any of it."""
+    if not (token.isascii() and token.isprintable()) or {*token} & {*" '\""}:
+        return "contains quotation marks, spaces or other stray characters"
     # Pasting one token in the place of the other is the commonest mistake.
-    if value is None:
-        return
-    token = value.get_secret_value()
     if prefix not in token[:10]:
-        raise ValueError(f"{name} must start with {prefix}")
-    if token.endswith(prefix):
-        raise ValueError(f"{name} is not filled in")
+        return f"must start with {prefix}"
+    return "is not filled in" if prefix and token.endswith(prefix) else None
 
 
 def _one_line(error: ValidationError) -> str:

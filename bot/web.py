@@ -19,12 +19,14 @@ from starlette.routing import Route
 from bot import meter
 from bot.deps import Deps
 from bot.domain.errors import NotSavedError
+from bot.services import backups
 from bot.web_guard import Guard
 from templates.linked import Page
 
 # A view may have 250 kB; with everything around it a request stays below this.
 MAX_BODY_BYTES = 1_000_000
 _STAMP_DIGITS = 12
+_UNREADABLE = (ValueError, TypeError, LookupError, AttributeError, RecursionError)
 _ETAG = 32
 # Kept by nobody on the way, and asked for anew each time (RFC 9111, 5.2.2).
 _PRIVATE = {"Cache-Control": "private, no-cache"}
@@ -89,22 +91,12 @@ def create(
     async def alive(_: Request) -> Response:
         return PlainTextResponse("ok")
 
-    async def events(request: Request) -> Response:
-        # Bolt's own Starlette adapter would block the event loop here.
-        if not _has_sane_timestamp(request):
-            return PlainTextResponse("invalid request", status_code=401)
-        body = await _body_up_to(request, MAX_BODY_BYTES)
-        if body is None:
-            return PlainTextResponse("too large", status_code=413)
-        bolt_request = to_bolt_request(request, body)
-        with service.deps.meter.in_flight.one():
-            response = await run_in_threadpool(service.slack.dispatch, bolt_request)
-        return to_starlette_response(response)
-
     routes = [Route("/healthz", alive), Route("/readyz", ready), *service.routes]
     routes.append(Route("/metrics", partial(_figures, service)))
     if slack_over_http:
-        routes.append(Route("/slack/events", events, methods=["POST"]))
+        routes.append(
+            Route("/slack/events", partial(_events, service), methods=["POST"])
+        )
     if has_calendars:
         routes.append(Route("/calendar/{secret}.ics", partial(_calendar, service)))
     if service.deps.has_links:
@@ -114,7 +106,26 @@ def create(
     return Starlette(routes=routes, lifespan=lifespan, middleware=[guard])
 
 
+async def _events(service: Service, request: Request) -> Response:
+    # Bolt's own Starlette adapter would block the event loop here.
+    if not _has_sane_signature(request):
+        return PlainTextResponse("invalid request", status_code=401)
+    body = await _body_up_to(request, MAX_BODY_BYTES)
+    if body is None:
+        return PlainTextResponse("too large", status_code=413)
+    try:
+        bolt_request = to_bolt_request(request, body)
+    except _UNREADABLE:  # Bolt parses the body before it checks the signature
+        return PlainTextResponse("invalid request", status_code=401)
+    with service.deps.meter.in_flight.one():
+        response = await run_in_threadpool(service.slack.dispatch, bolt_request)
+    return to_starlette_response(response)
+
+
 def _figures(service: Service, _: Request) -> Response:
+    with contextlib.suppress(NotSavedError):
+        last_good, error = backups.status(service.deps.db)
+        service.deps.meter.note_backup(last_good, has_failed=error is not None)
     report = service.deps.meter.report(is_ready=not service.problems())
     return Response(report, media_type=meter.CONTENT_TYPE)
 
@@ -167,7 +178,8 @@ async def _body_up_to(request: Request, limit: int) -> bytes | None:
     return body
 
 
-def _has_sane_timestamp(request: Request) -> bool:
-    """Whether the signature's time is a number; Bolt answers 500 when it is not."""
+def _has_sane_signature(request: Request) -> bool:
+    """Whether Bolt can check the signature; it answers 500 when it cannot."""
     stamp = request.headers.get("x-slack-request-timestamp", "")
-    return stamp.isascii() and stamp.isdecimal() and len(stamp) <= _STAMP_DIGITS
+    is_ascii = (stamp + request.headers.get("x-slack-signature", "")).isascii()
+    return is_ascii and stamp.isdecimal() and len(stamp) <= _STAMP_DIGITS

@@ -8,6 +8,7 @@ import base64
 import csv
 import io
 import json
+import re
 import secrets
 import zlib
 from collections.abc import Iterator, Mapping, Sequence
@@ -29,10 +30,17 @@ from storage.tables import metadata
 from storage.tables.personal import Holds
 
 _ABOUT = "about.json"
+_FOREIGN = "{} is no archive of Convenor, or it is damaged. Nothing was changed."
 _AT_ONCE = 500
 # Rebuilt after a restore, or only meaningful to the processes that are running now.
 _NOT_ARCHIVED = {"practice_search", "pulse", "job"}
-_DAMAGED = (BadZipFile, zlib.error, KeyError, TypeError, ValueError)
+_LONGEST_ABOUT = 100_000
+_LONGEST_ROW = 200_000_000
+# RuntimeError is what zipfile raises for a password or an unknown compression.
+_DAMAGED = (
+    *(BadZipFile, zlib.error, EOFError, RuntimeError),
+    *(LookupError, TypeError, ValueError, AttributeError, OverflowError),
+)
 
 
 class About(NamedTuple):
@@ -63,8 +71,14 @@ def write(
 
 def about(path: Path) -> About:
     """Return what an archive holds, or raise ``ConvenorError``."""
-    with _opened(path) as archive:
-        return About(**json.loads(archive.read(_ABOUT)))
+    with _opened(path) as archive, archive.open(_ABOUT) as part:
+        found = About(**json.loads(part.read(_LONGEST_ABOUT)))
+        counts = found.rows.values()
+        if not re.fullmatch(r"\d{4}", found.schema) or {*map(type, counts)} != {int}:
+            raise BadZipFile
+        if found.made_at != "":
+            datetime.fromisoformat(found.made_at)
+        return found
 
 
 def load(url: str, path: Path) -> None:
@@ -74,11 +88,28 @@ def load(url: str, path: Path) -> None:
     def fill(connection: sa.Connection) -> None:
         with _opened(path) as archive:
             for table in _tables(connection):
-                if said.rows.get(table.name):
-                    with archive.open(f"{table.name}.jsonl") as lines:
-                        _fill(connection, table, map(json.loads, lines))
+                if (
+                    table.name in said.rows
+                    or f"{table.name}.jsonl" in archive.namelist()
+                ):
+                    declared = said.rows.get(table.name, 0)
+                    _fill(connection, table, _read_rows(archive, table.name, declared))
 
     migrate.replace(url, said.schema, fill)
+
+
+def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
+    """Yield the rows of a table; raise ``ConvenorError`` if some are missing."""
+    count = 0
+    with archive.open(f"{name}.jsonl") as lines:
+        while line := lines.readline(_LONGEST_ROW):
+            count += 1
+            yield json.loads(line)
+    if count != declared:
+        raise ConvenorError(
+            f"{archive.filename} is damaged: it declares {declared} rows of {name} but "
+            f"holds {count}. Nothing was changed."
+        )
 
 
 @contextmanager
@@ -89,10 +120,11 @@ def _opened(path: Path) -> Iterator[ZipFile]:
     except OSError as error:
         raise ConvenorError(f"{path} cannot be read: {error.strerror}.") from None
     except _DAMAGED:
-        said = (
-            f"{path} is no archive of Convenor, or it is damaged. Nothing was changed."
-        )
-        raise ConvenorError(said) from None
+        raise ConvenorError(_FOREIGN.format(path)) from None
+    except sa.exc.StatementError as error:
+        if isinstance(error, sa.exc.DBAPIError):
+            raise
+        raise ConvenorError(_FOREIGN.format(path)) from None  # a value of a wrong type
 
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:

@@ -13,7 +13,7 @@ from sqlmodel import Session
 
 from bot.domain.clock import Clock, system_clock
 from bot.domain.errors import NotSavedError
-from storage.engines import WRITING, make_engine, read_url
+from storage.engines import WRITING, make_engine, printable, read_url
 from storage.queries import ANSWERS
 from storage.tables import metadata
 from storage.tables.practices import WORDS
@@ -116,7 +116,7 @@ class Database:
     @property
     def url(self) -> str:
         """The address, with stars for the password."""
-        return self._engine.url.render_as_string(hide_password=True)
+        return printable(self._engine.url)
 
     @property
     def is_sqlite(self) -> bool:

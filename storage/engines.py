@@ -21,6 +21,8 @@ _WRONG_URL = (
     "I do not understand DATABASE_URL. Write sqlite:///convenor.db or "
     "postgresql://user:password@host/name."
 )
+_WRONG_PORT = "The port in DATABASE_URL must be a number, such as 5432."
+_STRAY_AT = "DATABASE_URL has more than one @. In the password, write %40 for @."
 _IN_MEMORY = (
     "A database in memory would forget everything at the end. Give DATABASE_URL a "
     "file, for example sqlite:///convenor.db."
@@ -38,19 +40,39 @@ def read_url(text: str) -> URL:
     """
     try:
         url = make_url(text)
-    except sa.exc.ArgumentError:
+    except (sa.exc.ArgumentError, ValueError) as error:
         # The address may hold a password: never show it, not even as a cause.
-        raise UnavailableError(_WRONG_URL) from None
+        is_port = isinstance(error, ValueError)
+        hint = _STRAY_AT if text.count("@") > 1 else _WRONG_PORT
+        raise UnavailableError(hint if is_port else _WRONG_URL) from None
     kind = url.drivername.partition("+")[0]
     if kind == "sqlite":
         if url.database in {None, "", ":memory:"}:
             raise UnavailableError(_IN_MEMORY)
+        if url.host or url.username or url.port:
+            raise UnavailableError(_WRONG_URL)
         return url.set(drivername="sqlite+pysqlite")
     if kind not in {"postgres", "postgresql"}:
         raise UnavailableError(_WRONG_URL)
+    if _has_stray_at(url, text):
+        raise UnavailableError(_STRAY_AT)
     if find_spec("psycopg") is None:
         raise NotInstalledError("PostgreSQL databases are", extra="postgres")
     return url.set(drivername="postgresql+psycopg")
+
+
+def _has_stray_at(url: URL, text: str) -> bool:
+    """Whether an @ ended the password early, so that its tail passes for the host."""
+    if url.password is None:
+        return False
+    after_password = text.split(":", 2)[2].partition("@")[2]
+    before_options = after_password.partition("=")[0] if url.query else after_password
+    return "@" in before_options or "@" in (url.host or "")
+
+
+def printable(url: URL) -> str:
+    """Return the address without its password, which may be among the options too."""
+    return url.set(query={}).render_as_string(hide_password=True)
 
 
 def make_engine(

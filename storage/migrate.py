@@ -12,7 +12,7 @@ from sqlmodel import Session
 
 from bot.domain.clock import system_clock
 from bot.domain.errors import NotSavedError, UnavailableError
-from storage.engines import WRITING, make_engine, read_url
+from storage.engines import WRITING, make_engine, printable, read_url
 from storage.practices.indexing import index_missing
 from storage.tables import metadata
 from storage.tables.practices import WORDS
@@ -150,7 +150,7 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
             yield connection
     except (sa.exc.DatabaseError, sa.exc.InterfaceError) as error:
         reason = str(error.orig).strip().splitlines()[0]
-        name = engine.url.render_as_string(hide_password=True)
+        name = printable(engine.url)
         raise NotSavedError(_FAILED.format(name=name, reason=reason)) from error
     finally:
         engine.dispose()

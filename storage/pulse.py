@@ -1,12 +1,39 @@
-"""When the bot last worked, and what had to wait."""
+"""When the bot last worked, what had to wait, and how its backups went."""
 
 from datetime import datetime
+from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
 from bot.domain.outbox import LATE, MessageState
-from storage.statements import insert_new
+from storage.statements import insert_new, update_rows
 from storage.tables import OutboxRow, PulseRow
+
+
+class BackupStatus(NamedTuple):
+    """The last good nightly backup, and why a later one failed."""
+
+    last_good: datetime | None = None
+    error: str | None = None
+
+
+def backup_status(session: Session) -> BackupStatus:
+    """Return how the nightly backups have gone."""
+    row = session.get(PulseRow, 1, populate_existing=True)
+    return BackupStatus(row.backup_at, row.backup_error) if row else BackupStatus()
+
+
+def note_backup(
+    session: Session,
+    now: datetime,
+    *,
+    backup_at: datetime | None = None,
+    error: str | None = None,
+) -> None:
+    """Record a good backup or a failure."""
+    insert_new(session, PulseRow, id=1, ready_at=now)
+    good = {"backup_at": backup_at} if backup_at else {}
+    update_rows(session, PulseRow, {"backup_error": error, **good}, id=1)
 
 
 def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:

@@ -1,6 +1,7 @@
 """Notices about the bot's own work."""
 
 from collections import Counter
+from datetime import datetime
 
 from bot.domain.outbox import Absence, Message
 from templates.documents.words import count
@@ -135,6 +136,15 @@ def absence(away: Absence) -> Post:
         lines.append(f"I left out {count(away.missed, 'message')}: it was too late.")
     lines.append("If this happens often, please tell whoever runs Convenor.")
     return paragraph(" ".join(lines))
+
+
+def backup_failed(last_good: datetime | None) -> Post:
+    """Tell a chair that backups have stopped, and who can fix it."""
+    last = f"The last good one is from {reader_time(last_good)}. " if last_good else ""
+    return paragraph(
+        f"Convenor's nightly backup has failed. {last}Nothing is lost and you can keep "
+        "working. Please ask your Convenor administrator to run `convenor doctor`."
+    )
 
 
 def no_paper(reason: str) -> str:

@@ -46,6 +46,9 @@ if os.environ.get("CI"):
 if memory := postgres.memory():
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", memory)
 
+# Only the tests of backups need one on each of their days.
+os.environ["CONVENOR_BACKUPS"] = "off"
+
 _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
 _PREPARED = pytest.StashKey[dict[str, str]]()
 _KINDS = ("sqlite", "postgresql")

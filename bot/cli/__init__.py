@@ -1,5 +1,6 @@
 """The command line: one file per group of commands."""
 
+import errno
 import gc
 import logging
 import pkgutil
@@ -15,6 +16,7 @@ from bot.domain.errors import ConvenorError, ImportRejectedError, NotInstalledEr
 
 # Where each is, and what the help says of it. Only the one that is asked for is loaded.
 _COMMANDS = {
+    "init": ("init:init", "Connect Convenor to Slack: create the app, write .env."),
     "run": ("run:run", "Run the bot until it is told to stop."),
     "demo": ("demo:demo", "Try everything here: a local Slack with a sample group."),
     "doctor": ("doctor:doctor", "Check tokens, permissions, database and clock."),
@@ -30,6 +32,7 @@ _COMMANDS = {
     "whitepaper": ("papers:commands", "The white paper without Slack."),
     "practice": ("forms:commands", "Practices from people without Slack."),
 }
+_DISK_ERRORS = {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO}
 
 
 class _Readable(TyperGroup):
@@ -48,6 +51,12 @@ class _Readable(TyperGroup):
         except ConvenorError as error:
             for line in (f"convenor: {error}", *(f"  {each}" for each in _more(error))):
                 typer.echo(line, err=True)
+            raise typer.Exit(1) from None
+        except OSError as error:
+            if error.filename is None and error.errno not in _DISK_ERRORS:
+                raise
+            place = error.filename or "The disk"
+            typer.echo(f"convenor: {place} cannot be used: {error.strerror}.", err=True)
             raise typer.Exit(1) from None
 
 

@@ -3,7 +3,6 @@
 import logging
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing
-from dataclasses import dataclass
 from email.utils import parsedate_to_datetime
 from http import HTTPStatus
 from urllib.error import HTTPError
@@ -17,6 +16,7 @@ from slack_sdk.errors import SlackApiError
 from bot import scopes, workspaces
 from bot import settings as configuration
 from bot.cli import extras
+from bot.cli.doctor_server import Finding, check_backups, check_database, check_port
 from bot.delivery import NotSentError, refusals
 from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError
@@ -41,16 +41,8 @@ _FAILED = (SlackApiError, *refusals.UNANSWERED)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 
-@dataclass(frozen=True, slots=True)
-class Finding:
-    """One check: what was looked at, and what to do if it is not in order."""
-
-    name: str
-    advice: str | None = None
-
-
 def doctor() -> None:
-    """Check tokens, permissions, channel, database, time zones and clock."""
+    """Check tokens, permissions, channel, database, backups, port and clock."""
     # The SDK would print its own line about what is explained below.
     logging.getLogger("slack_sdk").setLevel(logging.CRITICAL)
     failed = 0
@@ -61,7 +53,7 @@ def doctor() -> None:
         if finding.advice:
             typer.echo(f"    {finding.advice}")
     if failed:
-        typer.echo(f"\n{failed} to mend. Run convenor doctor again afterwards.")
+        typer.echo(f"\n{failed} to fix. Run convenor doctor again afterwards.")
         raise typer.Exit(1)
     typer.echo("\nAll in order. Start the bot with: convenor run")
 
@@ -76,7 +68,9 @@ def findings() -> Iterator[Finding]:
         return
     yield Finding("Settings")
     yield from _templates(settings)
-    yield (database := _database(settings))
+    yield (database := check_database(settings))
+    yield check_backups(settings, has_database=database.advice is None)
+    yield check_port(settings)
     yield from _mail(settings)
     yield from _address(settings)
     if token := settings.slack_bot_token:
@@ -283,12 +277,3 @@ def _time_zones() -> Finding:
     except ZoneInfoNotFoundError as error:
         return Finding("Time zone data", f"{error}. Install it: pip install tzdata")
     return Finding("Time zone data")
-
-
-def _database(settings: Settings) -> Finding:
-    try:
-        current = migrate.is_current(settings.database_url)
-    except ConvenorError as error:
-        return Finding("Database", str(error))
-    later = "" if current else " (convenor run brings it up to date)"
-    return Finding(f"Database{later}")

@@ -51,7 +51,7 @@ def restore(
         typer.echo("Nothing was changed.")
         return
     step = f"restore-{system_clock():%H%M%S%f}"
-    folder = load_without_slack().convenor_backups
+    folder = load_without_slack().chosen_backup_folder
     if kept := backups.before(step, url, system_clock, folder):
         typer.echo(f"What was here is in {kept}: {_counted(archives.about(kept).rows)}")
     backups.restore(url, system_clock, file)

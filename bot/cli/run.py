@@ -28,7 +28,11 @@ def run() -> None:
 
 def serve(settings: Settings) -> None:
     """Run the bot; uvicorn owns this thread and the signals."""
-    listening = _listen(settings.host, settings.port)
+    with _listen(settings.host, settings.port) as listening:
+        _serve(settings, listening)
+
+
+def _serve(settings: Settings, listening: socket.socket) -> None:
     convenor = composition.build(settings)
     drained: list[bool] = []
     server = uvicorn.Server(

@@ -1,20 +1,30 @@
-"""Archives: backups while the bot runs, and everything that one group has."""
+"""Backups: each night, before an update, and on request; and restoring one."""
 
+import fcntl
+import logging
 import os
 import re
+import shutil
 import tempfile
-from contextlib import closing
-from datetime import UTC, datetime, timedelta
+from contextlib import closing, suppress
+from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 from bot.domain.clock import Clock
 from bot.domain.errors import ConvenorError
+from bot.domain.outbox import Message, MessageKind
+from bot.domain.permissions import LEADERS, Role
 from bot.services.upkeep import Upkeep
-from storage import archives, migrate, planning
+from bot.services.work import Work, tells
+from storage import archives, members, migrate, planning, pulse, sigs
 from storage.database import Database, open_database
 from storage.engines import read_url
+from storage.pulse import BackupStatus
+
+logger = logging.getLogger(__name__)
 
 _OWN = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
+_PARTIAL_PREFIX, _PARTIAL_SUFFIX = ".convenor-", ".partial"
 
 
 def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) -> None:
@@ -25,29 +35,94 @@ def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) 
     """
     made_at = "" if sig_id else clock().isoformat(timespec="seconds")
     try:
-        file.parent.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(dir=file.parent, prefix=".") as folder:
-            new = Path(folder, file.name)
-            new.touch(mode=0o600)
-            with new.open("wb") as opened, db.read() as session:
+        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        _remove_leftovers(file.parent)
+        handle, name = tempfile.mkstemp(_PARTIAL_SUFFIX, _PARTIAL_PREFIX, file.parent)
+        try:
+            with os.fdopen(handle, "wb") as opened, db.read() as session:
+                with suppress(OSError):  # some network file systems have no locks
+                    fcntl.flock(opened, fcntl.LOCK_EX)
                 archives.write(session, opened, sig_id=sig_id, made_at=made_at)
                 opened.flush()
                 os.fsync(opened)
-            new.replace(file)
+                Path(name).replace(file)
+        finally:
+            Path(name).unlink(missing_ok=True)
     except OSError as error:
         raise ConvenorError(f"{file} cannot be written: {error.strerror}.") from None
 
 
-def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> None:
-    """Make today's backup, where a folder is set; only then let the old ones go."""
-    today = clock().astimezone(UTC).date()
-    if folder and not (file := folder / f"convenor-{today}.zip").exists():
-        write(db, clock, file)
-    for each in (folder or _beside(db)).glob("convenor-*.zip"):
-        if (own := _OWN.fullmatch(each.name)) and own[1] <= str(
-            today - timedelta(days)
-        ):
+def _remove_leftovers(folder: Path) -> None:
+    """Delete what killed backups left. One that is still running holds its lock."""
+    for partial in folder.glob(f"{_PARTIAL_PREFIX}*{_PARTIAL_SUFFIX}"):
+        with suppress(OSError), partial.open("r+b") as opened:
+            fcntl.flock(opened, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            partial.unlink()
+    # Earlier releases wrote into a hidden temporary folder.
+    for partial in [*folder.glob(".????????/convenor-*.zip")]:
+        with suppress(OSError):
+            if _OWN.fullmatch(partial.name) and [*partial.parent.iterdir()] == [
+                partial
+            ]:
+                shutil.rmtree(partial.parent)
+
+
+def nightly(db: Database, clock: Clock, folder: Path | None, *, days: int) -> bool:
+    """Make today's backup, then delete the old ones; False if it failed.
+
+    Without a folder, nightly backups are off and only the old ones are deleted.
+    """
+    now = clock()
+    today = now.astimezone(UTC).date()
+    if folder is not None:
+        file = folder / f"convenor-{today}.zip"
+        try:
+            if is_new := not os.path.isfile(file):  # noqa: PTH113 - never raises
+                write(db, clock, file)
+        except ConvenorError as error:
+            logger.error("The nightly backup failed: %s", error)  # noqa: TRY400
+            _report_failure(db, now, str(error))
+            return False
+        with db.begin() as session:
+            last_good = pulse.backup_status(session).last_good
+            pulse.note_backup(
+                session, now, backup_at=now if is_new else last_good or now
+            )
+    for place in {folder or _beside(db) / "backups", _beside(db)}:
+        _delete_old(place, until=today - timedelta(days))
+    return True
+
+
+def _delete_old(folder: Path, *, until: date) -> None:
+    _remove_leftovers(folder)
+    for each in folder.glob("convenor-*.zip"):
+        if (own := _OWN.fullmatch(each.name)) and own[1] <= str(until):
             each.unlink(missing_ok=True)
+
+
+def _report_failure(db: Database, now: datetime, reason: str) -> None:
+    """Record it, and tell each group's chair once until a backup succeeds again."""
+    with db.begin() as session:
+        pulse.note_backup(session, now, error=reason)
+        last_good = pulse.backup_status(session).last_good
+        since = int(last_good.timestamp()) if last_good else 0
+        for sig in sigs.all_sigs(session):
+            if chair := members.first_with(session, sig.id, [Role.CHAIR], LEADERS):
+                work, key = Work(session=session, sig=sig, now=now), f"{sig.id}:{since}"
+                work.tell(chair, MessageKind.BACKUP_FAILED, sig.id, key=f"backup:{key}")
+
+
+def status(db: Database) -> BackupStatus:
+    """Return how the nightly backups have gone."""
+    with db.read() as session:
+        return pulse.backup_status(session)
+
+
+@tells
+def for_message(work: Work, _: Message) -> BackupStatus | None:
+    """Return the same for the chair, unless a backup has succeeded since."""
+    found = pulse.backup_status(work.session)
+    return found if found.error else None
 
 
 def before(step: str, url: str, clock: Clock, folder: Path | None) -> Path | None:

@@ -2,6 +2,7 @@
 
 import json
 import re
+import socket
 import sys
 from pathlib import Path
 
@@ -21,7 +22,7 @@ CHANNEL = "CSIG"
 def environment(slack, sqlite_url, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     values = environment_of(slack, sqlite_url, channel=CHANNEL)
-    for name, value in values.items():
+    for name, value in (values | {"PORT": "0"}).items():
         monkeypatch.setenv(name, value)
     return monkeypatch
 
@@ -73,6 +74,7 @@ def test_the_doctor_finds_the_bot_outside_the_channel(environment, slack):
         ("DATABASE_URL", "sqlite:////nowhere/x.db", "Database", "unable to open"),
         ("DATABASE_URL", "sqlite:///old.txt", "Database", "not a database"),
         ("PORT", "x", "Settings", "PORT"),
+        ("CONVENOR_BACKUPS", "old.txt/backups", "backups", "cannot be written"),
     ],
 )
 def test_the_doctor_says_what_to_do(environment, name, value, found, advice):
@@ -175,6 +177,47 @@ def test_a_missing_setting_is_one_line(environment, capsys):
 
     line = "convenor: SLACK_BOT_TOKEN is not set; see .env.example\n"
     assert (ended.value.code, capsys.readouterr().err) == (1, line)
+
+
+def test_the_doctor_notices_a_port_that_is_taken(environment):
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        environment.setenv("PORT", str(other.getsockname()[1]))
+
+        ((_, advice),) = crosses(run("doctor").output)
+
+    assert advice == "Another program is using it. Set another PORT in .env."
+
+
+@pytest.mark.parametrize("command", ["run", "doctor"])
+@pytest.mark.parametrize(
+    ("name", "value", "hint"),
+    [
+        ("SLACK_BOT_TOKEN", "\u201cxoxb-hunter2\u201d", "quotation marks"),
+        ("SLACK_APP_TOKEN", "xapp-hunter2\u200b", "stray characters"),
+        ("SLACK_BOT_TOKEN", "xoxb-hunter2\nmore", "stray characters"),
+        ("DATABASE_URL", "postgresql://me:hunter2@localhost:abc/db", "be a number"),
+        ("DATABASE_URL", "postgresql://me:hunter2/db", "be a number"),
+        ("DATABASE_URL", "postgresql://me:a@hunter2@localhost/db", "write %40"),
+        ("DATABASE_URL", "postgresql://me:a@b/hunter2@localhost/db", "write %40"),
+        ("DATABASE_URL", "postgresql://me:a@b:hunter2@localhost/db", "write %40"),
+        ("DATABASE_URL", "postgresql://me:a@hunter2?b@localhost/db", "write %40"),
+        ("DATABASE_URL", "postgresql://me:a@hunter2=@localhost/db?a=b", "write %40"),
+        ("DATABASE_URL", "postgresql:///db?host=/none&password=hunter2", "prepared"),
+        ("DATABASE_URL", "sqlite://data/convenor.db", "Write sqlite:///"),
+    ],
+)
+def test_a_mistake_gets_one_line_without_the_secret(
+    environment, command, name, value, hint
+):
+    environment.setenv(name, value)
+    environment.setattr("logging.basicConfig", lambda **_: None)
+
+    result = run(command)
+
+    assert isinstance(result.exception, SystemExit)
+    assert hint in result.output
+    assert "hunter2" not in result.output
+    assert command == "doctor" or len(result.output.splitlines()) == 1
 
 
 def test_the_version_is_said():

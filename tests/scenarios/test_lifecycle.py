@@ -249,6 +249,8 @@ def test_over_signed_http_it_serves_the_same(environment, tmp_path):
             slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
             now = str(int(system_clock().timestamp()))
             assert post(url, "secret-body", timestamp=now) == 401
+            for body in ("{", "payload=[]", "payload={", '{"team": 1, "user": 1}'):
+                assert post(url, body, timestamp=now) == 401
             for odd in ("soon", "", "1" * 5000, "\u0661"):
                 assert post(url, "secret-body", timestamp=odd) == 401
             assert post(url, "secret-body" * 100_000, timestamp=now) == 413

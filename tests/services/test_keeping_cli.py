@@ -3,6 +3,7 @@
 import shutil
 from contextlib import closing
 from pathlib import Path
+from zipfile import ZipFile
 
 import pytest
 from clocks import Clock
@@ -57,6 +58,36 @@ def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
 
     assert rows("practice_revision") == before
     assert rows("practice_search")
+
+
+def rewritten(changes):
+    """Return a copy of a fresh backup in which these members are changed."""
+    run("backup good.zip")
+    with ZipFile("good.zip") as good, ZipFile("bad.zip", "w") as bad:
+        for name in good.namelist():
+            bad.writestr(name, changes.get(name, bytes)(good.read(name)))
+    return "bad.zip"
+
+
+@pytest.mark.parametrize(
+    ("member", "change", "said"),
+    [
+        ("audit_event.jsonl", lambda rows: rows.partition(b"\n")[2], "declares"),
+        ("consent.jsonl", lambda _: b"", "but holds 0"),
+        ("sig.jsonl", lambda _: b"[]\n", "damaged"),
+        ("about.json", lambda _: b'{"schema": "0017", "rows": []}', "no archive"),
+        ("about.json", lambda _: b'{"schema": "0017", "rows": {}}', "no archive"),
+        ("about.json", lambda _: b'{"schema": 1, "rows": {"sig": 1}}', "no archive"),
+        ("about.json", lambda _: b'{"name": "another program"}', "no archive"),
+        ("about.json", lambda _: b"[" * 50_000, "no archive"),
+    ],
+)
+def test_an_incomplete_or_foreign_backup_is_refused(member, change, said):
+    before = rows("consent")
+
+    assert said in run(f"restore {rewritten({member: change})} --yes", ends=1)
+
+    assert rows("consent") == before
 
 
 def test_a_backup_writes_over_nothing_else():

@@ -1,0 +1,92 @@
+"""`convenor doctor`'s checks of this machine: database, backups and port."""
+
+import errno
+import json
+import socket
+import tempfile
+from contextlib import closing
+from dataclasses import dataclass
+from http.client import HTTPConnection, HTTPException
+from pathlib import Path
+
+from bot.domain.errors import ConvenorError
+from bot.services import backups
+from bot.settings import Settings
+from storage import migrate
+from storage.database import open_database
+from storage.pulse import BackupStatus
+
+_SECONDS = 3
+_LONGEST_ANSWER = 10_000
+
+
+@dataclass(frozen=True, slots=True)
+class Finding:
+    """One check: what was looked at, and what to do if it is not in order."""
+
+    name: str
+    advice: str | None = None
+
+
+def check_database(settings: Settings) -> Finding:
+    """Open the database."""
+    try:
+        current = migrate.is_current(settings.database_url)
+    except ConvenorError as error:
+        return Finding("Database", str(error))
+    later = "" if current else " (convenor run brings it up to date)"
+    return Finding(f"Database{later}")
+
+
+def check_backups(settings: Settings, *, has_database: bool) -> Finding:
+    """Try the folder, and ask the database how the last nightly backup went."""
+    folder, status = settings.backup_folder, BackupStatus()
+    if folder is None:
+        return Finding("Nightly backups are off (CONVENOR_BACKUPS=off)")
+    if has_database and migrate.is_current(settings.database_url):
+        with closing(open_database(settings.database_url)) as database:
+            status = backups.status(database)
+    last = f"{status.last_good:%Y-%m-%d %H:%M} UTC" if status.last_good else "none yet"
+    name = f"Nightly backups in {folder.absolute()} (last: {last})"
+    if reason := _why_unwritable(folder.absolute()):
+        advice = "Fix that, or set CONVENOR_BACKUPS to another folder."
+        return Finding(name, f"The folder cannot be written: {reason}. {advice}")
+    if status.error:
+        advice = "The bot tries again every hour, and when it starts."
+        return Finding(name, f"The last one failed: {status.error} {advice}")
+    return Finding(name)
+
+
+def _why_unwritable(folder: Path) -> str | None:
+    """Try the folder, or the one in which it would be created."""
+    try:
+        nearest = next(each for each in (folder, *folder.parents) if each.exists())
+        tempfile.TemporaryFile(dir=nearest).close()
+    except OSError as error:
+        return (error.strerror or type(error).__name__).lower()
+    return None
+
+
+def check_port(settings: Settings) -> Finding:
+    """Try to listen where the bot will; it may be listening there already."""
+    name = f"Port {settings.port}"
+    try:
+        socket.create_server((settings.host, settings.port)).close()
+    except OSError as error:
+        if error.errno != errno.EADDRINUSE:
+            advice = f"I cannot listen on {settings.host}. Check HOST and PORT in .env."
+            return Finding(name, advice)
+        if _is_convenor(settings.host, settings.port):
+            return Finding(f"{name} (Convenor is already running there)")
+        return Finding(name, "Another program is using it. Set another PORT in .env.")
+    return Finding(name)
+
+
+def _is_convenor(host: str, port: int) -> bool:
+    try:
+        with closing(HTTPConnection(host, port, timeout=_SECONDS)) as connection:
+            connection.request("GET", "/readyz")
+            answer = json.loads(connection.getresponse().read(_LONGEST_ANSWER))
+    except (OSError, HTTPException, ValueError):
+        return False
+    return isinstance(answer, dict) and answer.keys() == {"ready", "problems"}

@@ -1,0 +1,133 @@
+"""`convenor init`: create the Slack app, write .env, and check the result."""
+
+import json
+import os
+import re
+import tempfile
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+from typing import Annotated
+from urllib.parse import quote
+
+import typer
+
+from bot import settings
+from bot.cli.doctor import doctor
+from bot.playground import manifest
+from bot.settings import SettingsError
+
+_ENV = Path(".env")
+_HEADER = "# Convenor's settings. Keep this file private: it holds the Slack tokens.\n"
+_CREATE = """\
+1. Create the Slack app. Open this link, choose your workspace, and press Next and
+   Create. Everything is filled in.
+"""
+_BOT_STEP = """
+2. On the app's page, open Install App, install it to your workspace, and copy the
+   Bot User OAuth Token.
+"""
+_APP_STEP = """
+3. Open Basic Information, App-Level Tokens, Generate Token and Scopes. Give it any
+   name, add the scope connections:write, and copy the token.
+"""
+_NEXT = """\
+Then, in the group's Slack channel, type /invite @Convenor and /sig setup."""
+
+
+def init(
+    *,
+    bot_token: Annotated[
+        str, typer.Option(envvar="SLACK_BOT_TOKEN", help="Starts with xoxb-.")
+    ] = "",
+    app_token: Annotated[
+        str, typer.Option(envvar="SLACK_APP_TOKEN", help="Starts with xapp-.")
+    ] = "",
+    slack_api_url: Annotated[
+        str, typer.Option(envvar="SLACK_API_URL", help="A server other than Slack's.")
+    ] = "",
+    yes: Annotated[
+        bool, typer.Option("--yes", help="Replace the tokens in an existing .env.")
+    ] = False,
+    link: Annotated[
+        bool, typer.Option("--link", help="Only print the link that creates the app.")
+    ] = False,
+) -> None:
+    """Connect Convenor to Slack: create the app, write .env and check everything."""
+    if link:
+        typer.echo(app_link())
+        return
+    if not os.access(_ENV.resolve().parent, os.W_OK):
+        raise SettingsError(f"{Path.cwd()} is read-only. Run this in another folder.")
+    existing = _read_existing(is_allowed=yes)
+    if not (bot_token and app_token):
+        typer.echo(f"{_CREATE}\n{app_link()}")
+    values = {
+        "SLACK_BOT_TOKEN": _token("Bot token", bot_token, "xoxb-", _BOT_STEP),
+        "SLACK_APP_TOKEN": _token("App-level token", app_token, "xapp-", _APP_STEP),
+    }
+    if slack_api_url:
+        values["SLACK_API_URL"] = slack_api_url
+    _write_private(_ENV.resolve(), _with_values(existing, values))
+    typer.echo(f"\nSaved in {_ENV.resolve()}, which only you can read.\n")
+    for name in (
+        each for each in values if os.getenv(each, "") not in {"", values[each]}
+    ):
+        typer.echo(f"Note: {name} in your environment overrides .env. Unset it.")
+    doctor()
+    typer.echo(_NEXT)
+
+
+def app_link() -> str:
+    """Return Slack's link that creates an app from our manifest.
+
+    https://docs.slack.dev/app-manifests/configuring-apps-with-app-manifests
+    """
+    compact = json.dumps(manifest.own(), separators=(",", ":"))
+    return (
+        f"https://api.slack.com/apps?new_app=1&manifest_json={quote(compact, safe='')}"
+    )
+
+
+def _read_existing(*, is_allowed: bool) -> str:
+    if not _ENV.exists():
+        return _HEADER
+    question = ".env already exists. Replace its Slack tokens and keep the rest?"
+    with suppress(typer.Abort):  # nobody is there to answer
+        is_allowed = is_allowed or typer.confirm(question)
+    if not is_allowed:
+        raise SettingsError(".env was not changed. To replace its tokens, add --yes.")
+    return _ENV.read_text("utf-8", "surrogateescape")
+
+
+def _token(label: str, given: str, prefix: str, instructions: str) -> str:
+    """Return the token that was passed, or ask until a plausible one is pasted."""
+    if given:
+        if problem := settings.token_problem(given.strip(), prefix):
+            raise SettingsError(f"The {label.lower()} {problem}.")
+        return given.strip()
+    typer.echo(instructions)
+    while True:
+        prompt = f"{label} ({prefix}…, hidden as you paste)"
+        token = str(typer.prompt(prompt, hide_input=True)).strip()
+        if not (problem := settings.token_problem(token, prefix)):
+            return token
+        typer.echo(f"The {label.lower()} {problem}. Please try again.")
+
+
+def _with_values(text: str, values: Mapping[str, str]) -> str:
+    """Set variables in the text of a .env file, and keep all other lines."""
+    replaced = re.compile(rf"\s*(export\s+)?({'|'.join(values)})\s*=", re.IGNORECASE)
+    kept = [line for line in text.splitlines() if not replaced.match(line)]
+    return "\n".join([*kept, *(f"{name}={each}" for name, each in values.items()), ""])
+
+
+def _write_private(file: Path, text: str) -> None:
+    """Replace the file in one step: it may hold a key that must not get lost."""
+    with tempfile.TemporaryDirectory(dir=file.parent, prefix=".env-") as folder:
+        new = Path(folder, file.name)
+        new.touch(mode=0o600)
+        new.write_text(text, "utf-8", "surrogateescape")
+        with suppress(OSError):  # root may be mending the file of the service's user
+            os.chown(new, file.stat().st_uid, file.stat().st_gid)
+        new.replace(file)
