@@ -8,7 +8,7 @@ from functools import partial
 
 from bot.domain.clock import Clock
 from bot.domain.sigs import Sig
-from bot.services import calls, letters, outbox, practices, unsent
+from bot.services import calls, holding, letters, outbox, practices, unsent
 from bot.services.actions import reminding as actions
 from bot.services.meetings import reminding, scheduling
 from bot.services.recommendations import rounds
@@ -55,6 +55,7 @@ class Upkeep:
         """Yield each thing to do alone, so that one that fails hinders no other."""
         given = self.db, self.clock
         for sig in groups:
+            yield partial(holding.close_past, *given, sig)
             yield partial(self._top_up, sig.id)
             for plan in (reminding.plan_all, actions.plan_all, calls.plan_all):
                 yield partial(plan, *given, [sig])

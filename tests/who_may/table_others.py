@@ -70,6 +70,7 @@ OTHERS = {
     "calls.plan_all": CLOCK,
     "recommendations.rounds.count_what_is_over": CLOCK,
     "backups.nightly": CLOCK,
+    "backups.status": OPERATOR,
     "backups.write": OPERATOR,
     "letters.plan_all": CLOCK,
     "mailboxes.opened": "a browser, with a link that is signed for one person",
