@@ -1,4 +1,4 @@
-"""Resolves owners and attendees, as people write them, to a group's people and clusters.
+"""Resolves owners and attendees, as people write them, to people and clusters.
 
 The most exact reading wins: a full name or a cluster's name, then part of a person's
 name, initials, a country or city, and last part of a cluster's name.
@@ -39,7 +39,9 @@ _TITLES = frozenset(
 _GENERIC = frozenset(
     "cluster health the of and for de life science sciences".split()  # noqa: SIM905
 )
-_SEPARATOR = re.compile(r"[,;/&+]|\s(?:and|und|et|en|y|with|mit|avec)\s|\s(?=@)")
+_SEPARATOR = re.compile(
+    r"(?:[,;/&+]|\s(?:and|und|et|en|y|with|mit|avec)\s|\s(?=@))(?![^()]{0,80}\))"
+)
 _BRACKETS = re.compile(r"([^()\[\]]*)[(\[]([^()\[\]]*)[)\]]\s*")
 _AFTER_OWNER = re.compile(
     r":|\s[-\u2013\u2014]\s|,?\s(?:to|will|should|shall|please)\s", re.IGNORECASE
@@ -89,7 +91,7 @@ class OwnerMatch:
 
 def means_everyone(written: str) -> bool:
     """Whether this is "all", "each cluster" or the like, in any supported language."""
-    return bool(_EVERYONE.fullmatch(" ".join(_words(written))))
+    return bool(_EVERYONE.fullmatch(" ".join(name_words(written))))
 
 
 def split_owners(written: str) -> tuple[str, ...]:
@@ -125,7 +127,7 @@ class OwnerIndex:
         return tuple(self.resolve(name) for name in split_owners(written))
 
     def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
-        """Resolve an attendee; a stranger from a known cluster stands for the cluster."""
+        """Resolve an attendee; a stranger from a known cluster stands for it."""
         owners = list(self.resolve(name).candidates)
         clusters = [
             owner.cluster
@@ -135,7 +137,7 @@ class OwnerIndex:
         if len(clusters) == 1:
             colleagues = [owner for owner in owners if owner.cluster == clusters[0]]
             # A full name counts even where the organisation is another one.
-            named = owners if len(_words(name)) > 1 else []
+            named = owners if len(name_words(name)) > 1 else []
             owners = colleagues or named or [Owner(cluster=clusters[0])]
         return OwnerMatch(written=name.strip(), candidates=tuple(owners))
 
@@ -157,10 +159,10 @@ class OwnerIndex:
 
     def _readings(self, written: str) -> Iterator[list[Owner]]:
         """Yield the candidates of each way to read a name, the most exact first."""
-        words = _words(written)
+        words = name_words(written)
         if not words:
             return
-        people = [(m, _words(m.person.display_name)) for m in self._members]
+        people = [(m, name_words(m.person.display_name)) for m in self._members]
         clusters = self._clusters.values()
         same_name = [
             c for c in clusters if any(names.are_same(written, n) for n in c.called)
@@ -193,7 +195,7 @@ class OwnerIndex:
                 for cluster in clusters
                 if cluster.country in countries
                 or names.are_same(written, cluster.city or "")
-                or (is_capitals and letters in _initials(_words(cluster.name)))
+                or (is_capitals and letters in _initials(name_words(cluster.name)))
             ),
         )
         yield self._owners((), (c for c in clusters if _is_part_of(words, c)))
@@ -208,7 +210,7 @@ class OwnerIndex:
         return people + [Owner(cluster=cluster) for cluster in clusters]
 
 
-def _words(name: str) -> list[str]:
+def name_words(name: str) -> list[str]:
     """Return the words of a name in lower-case ASCII, without titles."""
     words = re.findall(r"[a-z0-9]+", anyascii(name[:MAX_NAME]).lower())
     return [word for word in words if word not in _TITLES]
@@ -239,4 +241,4 @@ def _initials(name: list[str]) -> set[str]:
 def _is_part_of(words: list[str], cluster: Cluster) -> bool:
     """Whether the words are all in a cluster's name, and not only generic ones."""
     telling = set(words) - _GENERIC
-    return bool(telling) and any(telling <= set(_words(n)) for n in cluster.called)
+    return bool(telling) and any(telling <= set(name_words(n)) for n in cluster.called)

@@ -3,41 +3,34 @@
 import re
 from dataclasses import replace
 
+from bot.domain.notes import tables
 from bot.domain.notes import vocabulary as words
-from bot.domain.notes.actions import ActionReader, as_sentence, is_done
+from bot.domain.notes.actions import (
+    ActionReader,
+    as_sentence,
+    is_done,
+    is_reported_done,
+)
 from bot.domain.notes.lines import Line
-from bot.domain.notes.matching import SAME, keywords, similarity
+from bot.domain.notes.markers import SENTENCE_END, marked_items
+from bot.domain.notes.matching import without_repeats
 from bot.domain.notes.models import (
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.notes.sections import Section
+from bot.domain.notes.people import starts_with_verb
+from bot.domain.notes.sections import ATTENDANCE, Section
 from bot.domain.notes.vocabulary import fold, pattern
+from bot.domain.owners import means_everyone
 
-_MARKER = (
-    rf"(?<![\w/-])(?P<open>[(\[#@])?(?:new )?"
-    rf"(?:(?P<decision>{words.DECISION})|{words.ACTION}|(?P<short>{words.ACTION_ABBREVIATION}))"
-    r"(?: ?[#-]?\d[\d./-]{0,12})?(?![\w'])"
-)
-_AFTER_MARKER = re.compile(r"[)\]]? ?(?::|[-=]+> ?|-+ |→)|[)\]]")
-_MARKER_OWNER = re.compile(
-    r" ?[(\[]([^()\[\]]{1,80})[)\]] ?:?| (?:for |on |pour |voor |fur )?([^:]{1,60}):"
-)
-_SENTENCE_END = re.compile(r"(?<=[a-z)]{2}[.!?]) (?=[A-ZÀ-Ý])")
-_COLUMNS = {
-    "owner": words.OWNER,
-    "due": words.DUE,
-    "status": words.STATUS,
-    "action": words.ACTIONS,
-    "decision": words.DECISIONS,
-    "task": words.TASK,
-    "date": words.DATE,
-}
-_LISTS = {Section.ACTIONS, Section.REVIEW, Section.DECISIONS}
-_MOST_GUESSES = 15
-_LONGEST_HEADER = 40
+_LISTS = {Section.ACTIONS, Section.REVIEW, Section.DECISIONS, Section.MIXED}
+_MOST_GUESSES = 10
+_LONGEST_SUBJECT = 60
+_DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
+_DECIDED = rf"\b{words.DECIDED}\b"
+_COMMITS = rf" (?:{words.WILL}|{words.WILL_IN_SENTENCE}) "
 
 
 class ItemCollector:
@@ -46,23 +39,28 @@ class ItemCollector:
     def __init__(self, reader: ActionReader) -> None:
         self.is_truncated = False
         self._reader = reader
-        self._actions: list[ProposedAction] = []
-        self._decisions: list[ProposedDecision] = []
-        self._guesses = 0
+        # Each action has the number of its list, since a list does not repeat itself.
+        self._actions: list[tuple[int, ProposedAction]] = []
+        self._decisions: list[tuple[int, ProposedDecision]] = []
+        self._guessed_actions: list[ProposedAction] = []
+        self._guessed_decisions: list[ProposedDecision] = []
+        self._list = 0
         self._section = Section.OTHER
         self._previous = ""
-        self._columns: dict[str, int] = {}
-        # The list item that deeper lines belong to, and a name that heads a list.
+        self._columns: dict[str, int] | None = None
+        self._has_bullets = False
+        # The last action's line, and a name that heads some actions.
         self._item: Line | None = None
-        self._group: tuple[Line, tuple[str, ...]] | None = None
+        self._subheading: tuple[Line, tuple[str, ...]] | None = None
 
     def add(self, section: Section, line: Line | None) -> None:
         """Take the next line; None is a heading that starts a section."""
         if line is None or section is not self._section:
-            self._section, self._item, self._group = section, None, None
+            self._section, self._item, self._subheading = section, None, None
+            self._list, self._has_bullets = self._list + 1, False
         if line is None or not line.cells:
-            self._columns = {}
-        if line is None:
+            self._columns = None
+        if line is None or line.label:
             return
         if max(len(self._actions), len(self._decisions)) > MAX_ITEMS:
             self.is_truncated = True
@@ -74,270 +72,169 @@ class ItemCollector:
 
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions; one that a closing list repeats is there once."""
-        kept: list[tuple[ProposedAction, frozenset[str]]] = []
-        for action in self._actions[:MAX_ITEMS]:
-            own = keywords(action.text)
-            for place, (other, known) in enumerate(kept):
-                if _may_be_same(action, other) and similarity(own, known) >= SAME:
-                    kept[place] = _merged(other, action), known
-                    break
-            else:
-                kept.append((action, own))
-        return tuple(action for action, _ in kept)
+        guesses = [(0, guess) for guess in self._guessed_actions]
+        return without_repeats(self._actions[:MAX_ITEMS] + guesses)
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
-        """Return the decisions, each once, the marked ones first."""
-        kept: dict[frozenset[str], ProposedDecision] = {}
-        for each in sorted(self._decisions[:MAX_ITEMS], key=lambda d: not d.selected):
-            own = keywords(each.text)
-            if all(similarity(own, known) < SAME for known in kept):
-                kept[own] = each
-        return tuple(kept.values())
+        """Return the decisions, each once."""
+        guesses = [(0, guess) for guess in self._guessed_decisions]
+        return without_repeats(self._decisions[:MAX_ITEMS] + guesses)
 
     def _add_line(self, line: Line) -> None:
-        if self._add_marked(line):
-            self._item = line
-        elif self._item and line.indent > self._item.indent and line.checked is None:
-            self._add_detail(line)
+        item = self._item
+        is_beneath = item and line.indent > item.indent and line.checked is None
+        if self._add_marked(line) or (item and self._add_detail(line)):
+            return
+        is_own = self._section in _LISTS and self._is_commitment(line.text)
+        if is_beneath and not is_own:
+            self._guess(line)
         elif self._section in _LISTS:
             self._add_listed(line)
-        elif self._section is Section.OTHER and line.checked is not None:
-            self._add_action(self._reader.read(line.text), line)
-        elif self._section is Section.OTHER:
+        elif self._section not in ATTENDANCE and line.checked is not None:
+            self._keep(self._reader.read(line.text), line)
+        else:
             self._item = None
             self._guess(line)
 
     def _add_marked(self, line: Line) -> bool:
-        """Add what "ACTION:", "Decision:" and the like mark in a line."""
-        text = line.text
-        markers = [
-            (match, *rest)
-            for match in pattern(_MARKER).finditer(line.folded)
-            if (rest := self._after_marker(text, match))
-        ][: MAX_ITEMS + 1]
-        ends = [match.start() for match, _, _ in markers[1:]] + [len(text)]
-        begin = 0
-        for (match, start, owners), end in zip(markers, ends, strict=False):
-            before, body = text[begin : match.start()].strip(), text[start:end].strip()
-            begin = end
-            if match["open"] in {"(", "["} and match["open"] not in body:
-                body = body.rstrip(".").removesuffix(")").removesuffix("]")
-            if match["decision"]:
-                self._add_decision(body or before)
-                continue
-            named = () if owners else self._reader.names(body)
-            if named or not body:  # "... will ask the board. Action: Anna"
-                sentence = _SENTENCE_END.split(before or self._previous)[-1]
-                action = self._reader.read(sentence)
-                action = replace(action, owners=named or owners or action.owners)
-            else:
-                action = self._reader.read(body, owners)
-                if not action.owners and before.endswith((":", "-", "]")):
-                    action = replace(action, owners=self._reader.names(before))
-            self._add_action(action, line)
-        return bool(markers)
+        items = list(marked_items(line.text, self._previous, self._reader))
+        for item in items:
+            self._keep(item, line)
+        return bool(items)
 
-    def _after_marker(
-        self, text: str, match: re.Match[str]
-    ) -> tuple[int, tuple[str, ...]] | None:
-        """Return where a marked item starts, and the owners that its marker names.
-
-        None if the word is just a word, as in "we need action on AI: a survey".
-        """
-        start, end = match.span()
-        before = text[max(0, start - 3) : start].rstrip()
-        is_capitals = match[0].upper() == text[start:end]
-        starts_clause = not before or not before[-1].isalnum() or bool(match["open"])
-        if match["short"] and not (is_capitals and starts_clause):
-            return None
-        if not (starts_clause or is_capitals or text[start].isupper()):
-            return None
-        rest = text[end : end + MAX_ITEM_LENGTH]
-        if after := _AFTER_MARKER.match(fold(rest)):
-            is_bracket = after[0] in ")]"
-            is_weak = not starts_clause and not is_capitals and ":" not in after[0]
-            if (is_bracket and not match["open"]) or is_weak:
-                return None
-            if match["short"] and not self._is_task(rest[after.end() :].strip()):
-                return None
-            return end + after.end(), ()
-        named = _MARKER_OWNER.match(rest)
-        if named and not match["decision"]:
-            owners = self._reader.names(named[1] or named[2])
-            if owners and (
-                not match["short"]
-                or named[1]
-                or self._is_task(rest[named.end() :].strip())
-            ):
-                return end + named.end(), owners
-        is_set_off = (is_capitals and not text.isupper()) or match["open"]
-        if is_set_off and not match["short"] and rest.startswith(" "):
-            return end + (3 if rest.startswith(" on ") else 0), ()
-        return None
-
-    def _is_task(self, text: str) -> bool:
-        """Whether the words after "AI:" are a task and not about the technology."""
-        first = fold(text).partition(" ")[0]
-        return first in words.VERBS or bool(self._reader.leading_owners(text)[0])
-
-    def _add_listed(self, line: Line) -> None:
-        """Add an entry of a list of actions or decisions."""
-        if self._section is Section.DECISIONS:
-            if not line.is_title:
-                self._add_decision(line.text, selected=True)
-                self._item = line
-            return
-        if self._group and _leaves(self._group[0], line):
-            self._group = None
-        owners = self._reader.names(line.text)
-        if owners or line.is_title:
-            self._group, self._item = (line, owners), None
-            return
-        action = self._reader.read(line.text)
-        if self._group and not action.owners:
-            action = replace(action, owners=self._group[1])
-        is_listed = (
-            line.is_bullet or action.owners or not _SENTENCE_END.search(line.text)
-        )
-        is_new = self._section is Section.ACTIONS and bool(is_listed)
-        self._add_action(replace(action, selected=is_new), line)
-        self._item = line
-
-    def _add_detail(self, line: Line) -> None:
-        """Take the owner, date or status from a line beneath an action."""
-        if not self._actions or self._section is Section.DECISIONS:
-            return
-        action, detail = self._actions[-1], self._reader.read(line.text)
-        if is_done(line.text) or (detail.is_done and not detail.text):
-            self._actions[-1] = replace(action, is_done=True, selected=False)
-        elif not detail.text:
-            self._actions[-1] = replace(
+    def _add_detail(self, line: Line) -> bool:
+        """Give the last action the owner, date or status in the line after it."""
+        if not self._actions or line.level or line.text[MAX_ITEM_LENGTH:]:
+            return False
+        number, action = self._actions[-1]
+        is_beneath = self._item is not None and line.indent > self._item.indent
+        is_review = self._section is Section.REVIEW
+        if is_done(line.text) or (
+            is_beneath and is_review and is_reported_done(line.text)
+        ):
+            action = replace(action, is_done=True, selected=False)
+        elif ":" in line.text and not (detail := self._reader.read(line.text)).text:
+            action = replace(
                 action,
                 owners=detail.owners or action.owners,
                 due=detail.due or action.due,
-            )
-
-    def _add_row(self, line: Line) -> None:
-        columns = _header(line.cells)
-        if len(columns) > 1 or (
-            columns and not self._columns and self._section in _LISTS
-        ):
-            self._columns = columns
-            return
-        row = {
-            name: line.cells[place]
-            for name, place in self._columns.items()
-            if place < len(line.cells)
-        }
-        if row.get("decision"):
-            self._add_decision(row["decision"])
-        is_listed = self._section in {Section.ACTIONS, Section.REVIEW}
-        task = row.get("action") or (
-            row.get("task") if is_listed or "owner" in row else ""
-        )
-        if task and not self._reader.names(task):
-            owners = self._reader.names(row.get("owner", ""), is_certain=True)
-            action = self._reader.read(task, owners)
-            number = re.fullmatch(r"A-0*(\d{1,6})", line.cells[0])
-            action = replace(
-                action,
-                due=self._reader.due(row.get("due") or row.get("date", ""))
-                or action.due,
-                is_done=action.is_done or is_done(row.get("status", "")),
-                selected=self._section is not Section.REVIEW,
-                number=int(number[1]) if number else action.number,
-            )
-            self._add_action(action, line)
-        elif self._section in _LISTS and not self._columns:
-            self._add_listed(
-                replace(
-                    line, text=" - ".join(c for c in line.cells if c[2:] or c.isalpha())
-                )
+                is_done=action.is_done or detail.is_done,
+                selected=action.selected and not detail.is_done,
             )
         else:
-            for cell in line.cells:
-                self._add_marked(Line(text=cell))
+            return False
+        self._actions[-1] = number, action
+        return True
+
+    def _add_listed(self, line: Line) -> None:
+        """Add an entry of a list of actions or decisions."""
+        if self._subheading and _leaves(self._subheading[0], line):
+            self._subheading = None
+        if (owners := self._subheading_owners(line)) is not None:
+            self._subheading, self._item = (line, owners), None
+            return
+        is_decisions = self._section is Section.DECISIONS
+        is_sentence = line.text.endswith(".") and not starts_with_verb(line.text)
+        is_prose = not line.is_bullet and (
+            self._has_bullets or (is_sentence and not is_decisions)
+        )
+        self._has_bullets |= line.is_bullet
+        action = self._reader.read(line.text)
+        if self._subheading and not action.owners:
+            action = replace(action, owners=self._subheading[1])
+        is_task = action.owners or starts_with_verb(line.text)
+        if is_prose and (is_decisions or not action.owners):
+            self._guess(line)
+        elif is_decisions or (self._section is Section.MIXED and not is_task):
+            text = as_sentence(_DECISION_NUMBER.sub("", line.text))
+            self._keep(ProposedDecision(text=text, selected=text[-1:] != "?"), line)
+            self._item = line
+        else:
+            is_question = line.text.endswith("?") and not is_task
+            is_new = self._section is not Section.REVIEW and not is_question
+            self._keep(replace(action, selected=is_new), line)
+
+    def _subheading_owners(self, line: Line) -> tuple[str, ...] | None:
+        """Return the owners, if any, that a subheading names; None for an item."""
+        people = self._reader.people
+        may_head = line.is_title or line.has_children or not line.is_bullet
+        if people.is_person(line.text):
+            return people.names(line.text)
+        if may_head and (owners := people.names(line.text)):
+            return () if people.has_attendees else owners
+        is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
+        is_title = line.level or (line.is_title and not is_task)
+        return () if is_title and line.checked is None else None
+
+    def _add_row(self, line: Line) -> None:
+        columns = tables.read_header(line.cells)
+        if len(columns) > 1 or (columns and self._columns is None):
+            self._columns = columns
+            return
+        self._columns = self._columns or {}
+        items = list(
+            tables.row_items(line.cells, self._columns, self._section, self._reader)
+        )
+        if self._section in _LISTS and not self._columns:
+            text = tables.as_list_item(line.cells)
+            self._add_line(Line(text=text, is_bullet=True))
+            return
+        for item in items:
+            is_old = self._section is Section.REVIEW and isinstance(
+                item, ProposedAction
+            )
+            self._keep(replace(item, selected=not is_old), line)
+        for cell in () if items else line.cells:
+            for paragraph in cell.split("; "):
+                self._add_marked(Line(text=paragraph))
+                self._previous = paragraph or self._previous
 
     def _guess(self, line: Line) -> None:
-        """Offer sentences such as "we agreed that ..." and "Anna will ...", unselected."""
-        for sentence in _SENTENCE_END.split(line.text):
-            if self._guesses >= _MOST_GUESSES or sentence[MAX_ITEM_LENGTH:]:
-                return
-            folded = fold(sentence)
-            will = pattern(rf" {words.COMMITS} ").search(folded[:80])
-            if will and self._reader.names(sentence[: will.start()]):
-                action = self._reader.read(sentence)
-                if action.owners:
-                    self._guesses += 1
-                    self._add_action(replace(action, selected=False), line)
-            elif pattern(rf"\b{words.DECIDED}\b").search(folded):
-                self._guesses += 1
-                self._add_decision(sentence, selected=False)
+        """Offer sentences like "we agreed that ..." and "Anna will ...", unselected."""
+        actions, decisions = self._guessed_actions, self._guessed_decisions
+        for sentence in SENTENCE_END.split(line.text):
+            if len(sentence) > MAX_ITEM_LENGTH or sentence.endswith("?"):
+                continue
+            if len(actions) < _MOST_GUESSES and self._is_commitment(sentence):
+                actions.append(replace(self._reader.read(sentence), selected=False))
+            elif len(decisions) < _MOST_GUESSES and pattern(_DECIDED).search(
+                fold(sentence)
+            ):
+                text = as_sentence(sentence)
+                decisions.append(ProposedDecision(text=text, selected=False))
 
-    def _add_action(self, action: ProposedAction, line: Line) -> None:
-        if _says_nothing(action.text) and action.number is None:
-            return
-        done = action.is_done or line.is_struck or bool(line.checked)
-        self._actions.append(
-            replace(
-                action,
-                selected=action.selected and not done,
+    def _is_commitment(self, sentence: str) -> bool:
+        verb = pattern(_COMMITS).search(fold(sentence[:_LONGEST_SUBJECT]))
+        if verb is None or verb[0].strip() in {"can", "could", "would", "should"}:
+            return False
+        people, subject = self._reader.people, sentence[: verb.start()]
+        if "agreed" in verb[0] and means_everyone(subject):
+            return False  # a decision
+        is_task = starts_with_verb(sentence[verb.end() :])
+        return bool(people.names(subject)) and (is_task or people.is_person(subject))
+
+    def _keep(self, item: ProposedAction | ProposedDecision, line: Line) -> None:
+        self._item = None
+        has_words = any(sign.isalpha() for sign in item.text)
+        is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))
+        if isinstance(item, ProposedDecision):
+            if not is_empty:
+                self._decisions.append((self._list, item))
+        elif not is_empty or item.number:
+            is_review = self._section is Section.REVIEW
+            done = item.is_done or line.is_struck or bool(line.checked)
+            done = done or (is_review and is_reported_done(item.text))
+            item = replace(
+                item,
+                selected=item.selected and not done,
                 is_done=done,
-                is_review=self._section is Section.REVIEW,
+                is_review=is_review,
             )
-        )
-
-    def _add_decision(self, text: str, *, selected: bool = True) -> None:
-        text = as_sentence(text)
-        if not _says_nothing(text):
-            self._decisions.append(ProposedDecision(text=text, selected=selected))
-
-
-def _says_nothing(text: str) -> bool:
-    has_words = any(sign.isalpha() for sign in text)
-    return not has_words or bool(
-        pattern(words.NOTHING).fullmatch(fold(text).strip("()"))
-    )
+            self._actions.append((self._list, item))
+            self._item = line
 
 
 def _leaves(heading: Line, line: Line) -> bool:
     """Whether a line is no longer in the list under somebody's name."""
-    return heading.is_bullet and line.indent <= heading.indent
-
-
-def _header(cells: tuple[str, ...]) -> dict[str, int]:
-    """Return the known columns of a table's header by their place."""
-    columns: dict[str, int] = {}
-    if any(cell[_LONGEST_HEADER:] for cell in cells):
-        return columns
-    for place, cell in enumerate(cells):
-        for name, source in _COLUMNS.items():
-            if pattern(rf"{source}(?:\W.{{0,12}})?").fullmatch(fold(cell)):
-                columns.setdefault(name, place)
-                break
-    return columns
-
-
-def _may_be_same(one: ProposedAction, other: ProposedAction) -> bool:
-    """The same task for two people is two actions."""
-    if one.number and other.number:
-        return one.number == other.number
-    names = [
-        {word for owner in each.owners for word in fold(owner).lstrip("@").split()}
-        for each in (one, other)
-    ]
-    return not all(names) or bool(names[0] & names[1])
-
-
-def _merged(first: ProposedAction, again: ProposedAction) -> ProposedAction:
-    """Combine two mentions of an action; the marked one gives the text."""
-    main, other = (again, first) if again.selected > first.selected else (first, again)
-    done = main.is_done or (other.is_done and other is again)
-    return replace(
-        main,
-        owners=main.owners or other.owners,
-        due=main.due or other.due,
-        number=main.number or other.number,
-        is_done=done,
-        selected=main.selected and not done,
-    )
+    is_sibling = line.is_bullet and line.is_numbered == heading.is_numbered
+    return heading.is_bullet and is_sibling and line.indent <= heading.indent

@@ -2,12 +2,15 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from typing import TypeVar
 
 from bot.domain.notes import vocabulary
+from bot.domain.notes.models import ProposedAction, ProposedDecision
 from bot.domain.notes.vocabulary import fold
 
 K = TypeVar("K")
+Item = TypeVar("Item", ProposedAction, ProposedDecision)
 SAME = 0.75
 _TYPO = 80
 _STEM = 6
@@ -33,6 +36,51 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
         if place not in matches and key not in matches.values():
             matches[place] = key
     return [matches.get(place) for place in range(len(texts))]
+
+
+def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
+    """Merge what the notes say twice; each item comes with the number of its list.
+
+    Within one list only the same words are a repeat.
+    """
+    kept: list[tuple[int, Keywords, Item]] = []
+    for number, item in items:
+        words = keywords(item.text)
+        for place, (other_number, known, other) in enumerate(kept):
+            is_same = words == known or (
+                number != other_number and similarity(words, known) >= SAME
+            )
+            if is_same and (merged := _merged(other, item)):
+                kept[place] = number, known, merged
+                break
+        else:
+            kept.append((number, words, item))
+    return tuple(item for _, _, item in kept)
+
+
+def _merged(first: Item, again: Item) -> Item | None:
+    """Combine two mentions; None if they are the same task for different people."""
+    main, other = (again, first) if again.selected > first.selected else (first, again)
+    if isinstance(main, ProposedDecision):
+        return main
+    names = [
+        {word for owner in each.owners for word in fold(owner).lstrip("@").split()}
+        for each in (main, other)
+    ]
+    if all(names) and not names[0] & names[1]:
+        return None
+    if main.number and other.number and main.number != other.number:
+        return None
+    if first.is_done and again.selected:
+        return None  # done last month, and to be done again
+    return replace(
+        main,
+        owners=main.owners or other.owners,
+        due=again.due or first.due,
+        number=main.number or other.number,
+        is_done=main.is_done or other.is_done,
+        selected=main.selected and not other.is_done,
+    )
 
 
 def keywords(text: str) -> Keywords:

@@ -3,25 +3,29 @@
 import re
 from collections.abc import Sequence
 from datetime import date, timedelta
+from itertools import pairwise
 
 from bot.domain import dates
-from bot.domain.notes import attendance
+from bot.domain.notes import exports
 from bot.domain.notes import vocabulary as words
 from bot.domain.notes.actions import ActionReader
+from bot.domain.notes.attendance import read_attendance
 from bot.domain.notes.items import ItemCollector
 from bot.domain.notes.lines import Line, normalised, read_lines
-from bot.domain.notes.models import Attendee, ParsedNotes, TextKind
-from bot.domain.notes.sections import Section, with_sections
+from bot.domain.notes.models import ParsedNotes, TextKind
+from bot.domain.notes.people import People
+from bot.domain.notes.sections import with_sections
 from bot.domain.notes.vocabulary import fold, pattern
 from bot.domain.owners import OwnerIndex
 
 _HEAD_LINES = 15
 _HEAD_WIDTH = 200
+_DATE_LINE = 45
 _MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
 _DATE = re.compile(
     r"\b(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d)"
-    r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\.?(?:,? (?:de )?\d{4})?"
-    r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})\b"
+    r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
+    r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
 )
 _SAMPLE = 60_000
 _ANY_DAY = date(2000, 1, 1)
@@ -36,14 +40,13 @@ def parse_notes(
     ``held_on``. With the ``group``, owners are recognised in more places.
     """
     text = normalised(text)
-    if (present := attendance.reported(text)) is not None:
+    if (present := exports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
-    if (present := attendance.speakers(text)) is not None:
+    if (present := exports.speakers(text)) is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
     lines = read_lines(text)
     # A quoted e-mail holds earlier notes, unless the message itself has none.
-    quoted = next((i for i, line in enumerate(lines) if _starts_quote(line)), 0)
-    if quoted:
+    if quoted := _start_of_quote(lines):
         notes = _parse(lines[:quoted], held_on, group)
         if any(item.selected for item in notes.actions + notes.decisions):
             return notes
@@ -75,23 +78,24 @@ def looks_like_notes(text: str) -> float:
     return min(1.0, round(sum(weight for weight, holds in evidence if holds), 2))
 
 
-def _starts_quote(line: Line) -> bool:
-    is_short = len(line.text) <= _HEAD_WIDTH
-    return is_short and bool(pattern(words.QUOTED_MAIL).fullmatch(line.folded))
+def _start_of_quote(lines: Sequence[Line]) -> int:
+    """Return the line where a quoted e-mail starts, or 0."""
+    texts = [fold(line.text[:_HEAD_WIDTH]) for line in lines]
+    for place, (text, following) in enumerate(pairwise(texts)):
+        is_header = pattern(rf"{words.MAIL_SENDER} ?:").match(text) and pattern(
+            rf"{words.MAIL_DATE} ?:"
+        ).match(following)
+        if place and (is_header or pattern(words.QUOTED_MAIL).fullmatch(text)):
+            return place
+    return 0
 
 
 def _parse(lines: list[Line], held_on: date, group: OwnerIndex | None) -> ParsedNotes:
-    placed = list(with_sections(lines))
-    present, absent = _attendance(placed)
+    present, absent = read_attendance(list(with_sections(lines)))
     stated = _meeting_date(lines, held_on)
-    names = (fold(each.name).lstrip("@").split() for each in present + absent)
-    reader = ActionReader(
-        held_on=stated or held_on,
-        group=group,
-        attendees=frozenset(name[0] for name in names if name),
-    )
-    items = ItemCollector(reader)
-    for section, line in placed:
+    people = People("\n".join(line.text for line in lines), present + absent, group)
+    items = ItemCollector(ActionReader(stated or held_on, people))
+    for section, line in with_sections(lines, people.is_person):
         items.add(section, line)
     numbers = (_MEETING.search(line) for line in _head(lines))
     return ParsedNotes(
@@ -103,29 +107,6 @@ def _parse(lines: list[Line], held_on: date, group: OwnerIndex | None) -> Parsed
         actions=items.actions(),
         is_truncated=items.is_truncated,
     )
-
-
-def _attendance(
-    placed: Sequence[tuple[Section, Line | None]],
-) -> tuple[tuple[Attendee, ...], tuple[Attendee, ...]]:
-    lists: dict[Section, list[Attendee]] = {Section.PRESENT: [], Section.ABSENT: []}
-    for section, line in placed:
-        if (
-            line is None
-            or section not in lists
-            or line.level
-            or line.text.endswith(":")
-        ):
-            continue
-        target = lists[Section.ABSENT if line.checked is False else section]
-        if line.cells:
-            cells = [cell for cell in line.cells if cell[1:] and not cell.isdigit()]
-            if cells and not pattern(words.NAME).fullmatch(fold(cells[0])):
-                target += filter(None, [attendance.attendee(", ".join(cells[:2]))])
-        else:
-            target += attendance.listed(line.text, is_one_entry=not line.label)
-    absent = attendance.unique(lists[Section.ABSENT])
-    return attendance.unique(lists[Section.PRESENT]), absent
 
 
 def _head(lines: Sequence[Line]) -> list[str]:
@@ -140,15 +121,14 @@ def _head(lines: Sequence[Line]) -> list[str]:
 def _meeting_date(lines: Sequence[Line], around: date) -> date | None:
     """Return the date at the top of the notes; without a year, the nearest one."""
     now = dates.Now(day=max(around, _ANY_DAY) - timedelta(days=300))
-    for place, line in enumerate(_head(lines)):
-        is_about_meeting = place == 0 or pattern(
-            rf"\b(?:{words.TITLE}|{words.MEETING}|date|datum|fecha|when)\b"
-        ).search(fold(line))
+    label = pattern(rf"\b(?:{words.TITLE}|{words.MEETING}|{words.DATE}|when)\b")
+    head = _head(lines)
+    labelled = [line for line in head if label.search(fold(line))]
+    short = [line for line in head if len(line) <= _DATE_LINE]
+    for line in head[:1] + labelled + short:
         for match in _DATE.finditer(line):
-            if not is_about_meeting and len(line) > 4 * len(match[0]):
-                continue
-            written = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
-            for reading in (dates.read(written, now), dates.read(match[0], now)):
+            day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
+            for reading in (dates.read(day_first, now), dates.read(match[0], now)):
                 if isinstance(reading, dates.Understood | dates.Past):
                     return reading.day
     return None

@@ -1,9 +1,10 @@
 """Finds the section that each line of the notes belongs to."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
+from functools import lru_cache
 
 from bot.domain.notes import vocabulary as words
 from bot.domain.notes.lines import Line
@@ -11,15 +12,15 @@ from bot.domain.notes.vocabulary import fold, pattern
 
 _LONGEST_HEADING = 90
 _MOST_HEADING_WORDS = 10
-_ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]|:\w+:")
-_NUMBERING = re.compile(
-    r"^(?:topic|top|item|punt|punto|point|[ivx]+|[a-z])\b(?!')(?! faire)"
-)
-_NOT_WORDS = re.compile(r"[^a-zß'*_-]+|(?<![a-z])['*_-]+")
+_ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
+_NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
+_NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
+_WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
+_APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? from ")
 
 
 class Section(Enum):
-    """What the lines under a heading are."""
+    """What the lines under a heading are. MIXED is "Decisions and actions"."""
 
     OTHER = auto()
     PRESENT = auto()
@@ -27,99 +28,170 @@ class Section(Enum):
     ACTIONS = auto()
     REVIEW = auto()
     DECISIONS = auto()
+    MIXED = auto()
 
 
-def _heading(core: str, fillers: str) -> str:
-    return rf"(?:{fillers} )*{core}(?: (?:{fillers}|{core}))*"
+ATTENDANCE = frozenset({Section.PRESENT, Section.ABSENT})
+Placed = tuple[Section, Line | None]
+
+
+def _heading(core: str, *fillers: str) -> str:
+    filler = "|".join(fillers)
+    return rf"(?:(?:{filler}) )*{core}(?: (?:{filler}|{core}))*"
 
 
 _HEADINGS = (
+    (Section.OTHER, words.OTHER_HEADING),
     (Section.ABSENT, _heading(words.ABSENT, words.ATTENDANCE_FILLERS)),
     (Section.PRESENT, _heading(words.PRESENT, words.ATTENDANCE_FILLERS)),
     (Section.DECISIONS, _heading(words.DECISIONS, words.HEADING_FILLERS)),
     (
-        Section.ACTIONS,
-        _heading(words.ACTIONS, f"(?:{words.HEADING_FILLERS}|{words.DECISIONS})"),
+        Section.REVIEW,
+        rf"{words.REVIEW}|(?=.*\b{words.EARLIER}\b).*\b{words.ACTIONS}\b.*",
     ),
-    (Section.OTHER, words.OTHER_HEADING),
+    (Section.ACTIONS, _heading(words.ACTIONS, words.HEADING_FILLERS)),
+    (Section.MIXED, _heading(words.ACTIONS, words.HEADING_FILLERS, words.DECISIONS)),
 )
+# "Review the action plan with Anna" is a task, so all other words must be ordinary.
+_REVIEW_WORDS = (
+    rf"{words.REVIEW}|(?:(?:{words.ACTIONS}|{words.EARLIER}|{words.HEADING_FILLERS}"
+    rf"|{words.MEETING}|{words.TITLE}|[a-z]{{1,3}})(?:'?s)?(?: |$))+"
+)
+
+
+@lru_cache(maxsize=1024)
+def _section_of(heading: str) -> Section | None:
+    bare = " ".join(_WORD.findall(_ASIDE.sub("", fold(heading))))
+    bare = bare[number.end() :] if (number := _NUMBERING.match(bare)) else bare
+    if bare.count(" ") >= _MOST_HEADING_WORDS:
+        return None
+    for section, source in _HEADINGS:
+        if pattern(source).fullmatch(bare) and (
+            section is not Section.REVIEW or pattern(_REVIEW_WORDS).fullmatch(bare)
+        ):
+            return section
+    return None
 
 
 def section_of(heading: str) -> Section | None:
     """Return the section that these words announce; None if they are not known."""
-    if len(heading) > _LONGEST_HEADING:
-        return None
-    bare = _NOT_WORDS.sub(" ", _ASIDE.sub("", fold(heading))).strip()
-    bare = " ".join(_NUMBERING.sub("", bare).split())
-    if bare.count(" ") >= _MOST_HEADING_WORDS:
-        return None
-    for section, source in _HEADINGS:
-        if pattern(source).fullmatch(bare):
-            return section
-    filler = f"(?:{words.HEADING_FILLERS}|{words.EARLIER}|on|la|der|aus|van|sitzung|reunion|vergadering|meetings|minutes|s)"
-    is_review = pattern(rf"{_heading(words.ACTIONS, filler)}|{words.REVIEW}.*")
-    return Section.REVIEW if is_review.fullmatch(bare) else None
+    is_heading = len(heading) <= _LONGEST_HEADING and not _NO_HEADING.search(heading)
+    return _section_of(heading) if is_heading else None
 
 
 @dataclass(slots=True)
 class _Open:
-    """A section that has begun, with its heading and its first line."""
+    """A section that has begun. ``in_list``: its heading is one entry of an agenda."""
 
     section: Section
     heading: Line
+    in_list: bool
     first: Line | None = None
+    has_subheadings: bool = False
+
+    def take(self, line: Line) -> None:
+        """Note how the list is laid out, from its first lines."""
+        first = self.first
+        is_heading = (
+            first and not first.is_bullet and (first.is_title or first.is_short)
+        )
+        if is_heading and line.is_bullet and self.section not in ATTENDANCE:
+            self.has_subheadings = True
+        if first is None or first.is_title:
+            self.first = line
 
     def ends_at(self, line: Line) -> bool:
-        heading, first = self.heading, self.first
-        if heading.level:
-            return 0 < line.level <= heading.level
+        heading = self.heading
         if line.level:
+            return line.level <= heading.level or not heading.level
+        if line.follows_rule and self.first:
             return True
-        if heading.is_bullet and line.is_bullet and line.indent <= heading.indent:
-            is_own_list = heading.is_numbered and not line.is_numbered
-            return not is_own_list
-        if first is None:
+        if heading.level and self.section not in ATTENDANCE:
             return False
+        is_outside = (
+            line.is_numbered >= heading.is_numbered
+            if line.is_bullet
+            else self.in_list and not line.cells
+        )
+        if heading.is_bullet and line.indent <= heading.indent and is_outside:
+            return True
+        return self._ends_list(line)
+
+    def _ends_list(self, line: Line) -> bool:
+        first = self.first
+        if first is None or first.level:
+            return False
+        if self.has_subheadings:
+            return (
+                not (line.is_bullet or line.is_short)
+                or line.is_numbered > first.is_numbered
+            )
         if first.is_bullet and line.is_bullet:
             is_next_topic = line.is_numbered and not first.is_numbered
             return line.indent < first.indent + is_next_topic
         if first.is_bullet or first.cells:
             return not line.cells and line.indent <= first.indent
-        if first.is_title:  # a list under each owner's name
-            return not (line.is_bullet or line.text.endswith(":"))
-        is_spaced = first.is_apart and self.section not in {
-            Section.PRESENT,
-            Section.ABSENT,
-        }
-        return line.is_title or line.is_numbered or (line.is_apart and not is_spaced)
+        if line.is_bullet and (first.is_title or not line.is_numbered):
+            return False
+        is_spaced = first.is_apart and self.section not in ATTENDANCE
+        is_break = line.is_apart and (line.is_short or not is_spaced)
+        return line.is_title or line.is_numbered or is_break
 
 
-def with_sections(lines: Sequence[Line]) -> Iterator[tuple[Section, Line | None]]:
-    """Yield each line with its section; a known heading is yielded as None."""
+def with_sections(
+    lines: Sequence[Line], is_person: Callable[[str], bool] = lambda _: False
+) -> Iterator[Placed]:
+    """Yield each line with its section; a known heading is yielded as None.
+
+    In a list of actions, a person's name is a subheading however it is formatted.
+    """
     stack: list[_Open] = []
-    for line in lines:
+    for previous, line in zip([Line(text=""), *lines], lines, strict=False):
+        section = _announced(line)
+        in_actions = stack and stack[-1].section is Section.ACTIONS
+        if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
+            stack[-1].first = None
+            yield Section.ACTIONS, line
+            continue
         while stack and stack[-1].ends_at(line):
             stack.pop()
-        cells = [cell for cell in line.cells if cell]
-        section = (
-            None if cells[1:] or line.checked is not None else section_of(line.text)
-        )
-        if section is Section.OTHER and line.is_bullet and not line.is_numbered:
-            section = None
         if section is not None:
-            if not line.level:
-                stack = [each for each in stack if each.heading.level]
-            stack.append(_Open(section, line))
+            stack = [each for each in stack if line.level or each.heading.level]
+            in_list = previous.is_bullet and previous.is_numbered == line.is_numbered
+            stack.append(_Open(section, line, in_list and not line.text.endswith(":")))
             yield section, None
-            continue
-        if stack and stack[-1].first is None:
-            stack[-1].first = line
-        label, colon, rest = line.text.partition(":")
-        if line.cells:
-            label, colon, rest = line.cells[0], ":", ", ".join(cells[1:])
-        inline = section_of(label) if colon else None
-        if inline in {Section.PRESENT, Section.ABSENT} and not cells[2:]:
-            stack = [each for each in stack if each.heading.level]
-            yield inline, Line(text=rest.strip(), label=label)
+        elif labelled := list(_labelled(line)):
+            yield from labelled
         else:
+            if stack:
+                stack[-1].take(line)
             yield (stack[-1].section if stack else Section.OTHER), line
+
+
+def _announced(line: Line) -> Section | None:
+    """Return the section that a line is the heading of."""
+    if sum(map(bool, line.cells)) > 1 or line.checked is False:
+        return None
+    section = section_of(line.text)
+    if line.is_bullet and not (line.is_numbered or line.is_title):
+        # Among list items these words are more often an item than a heading.
+        is_item = section in {Section.OTHER, Section.REVIEW} and line.indent
+        return None if is_item else section
+    return section
+
+
+def _labelled(line: Line) -> Iterator[Placed]:
+    """Yield the names after "Present:" and the like, also from the cells of a row."""
+    cells = [cell for cell in line.cells if cell]
+    if len(cells) == len(("label", "names")) and section_of(cells[0]):
+        is_header = pattern(f"{words.NAME}|{words.ORGANISATION}").match(fold(cells[1]))
+        cells = [] if is_header else [f"{cells[0].rstrip(':')}: {cells[1]}"]
+    whole = _APOLOGY.sub(r"\1: ", line.text)
+    # "Present: Anna, Piet. Excused: Jon" has two lists.
+    cut = pattern(rf"[,.;] (?={words.ABSENT} ?:)").search(fold(whole))
+    parts = [whole[: cut.start()], whole[cut.end() :]] if cut else [whole]
+    for text in cells or parts:
+        label, *rest = re.split(r" ?[:;] ?| [-\u2013] ", text, maxsplit=1)
+        section = section_of(label) if rest else None
+        if section and section in ATTENDANCE:
+            yield section, Line(text=rest[0], label=label)

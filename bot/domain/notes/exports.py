@@ -1,0 +1,72 @@
+"""Reads the names in what Teams and Zoom export: attendance reports and transcripts."""
+
+import csv
+import re
+from collections.abc import Iterable, Iterator
+
+from bot.domain.notes import vocabulary as words
+from bot.domain.notes.attendance import LONGEST_ENTRY, Attendees, attendee, unique
+from bot.domain.notes.vocabulary import fold, pattern
+
+_TIME = r"\d\d?:\d\d(?::\d\d)?"
+_SPEAKER = r"[^\W\d][^:<>\[\]\n]{1,60}?"
+_TURNS = (
+    rf"<v ({_SPEAKER})>",  # Teams .vtt
+    rf"--> [\d:.,]{{5,12}}\n({_SPEAKER}): ",  # Zoom .vtt
+    rf"(?m)^\[({_SPEAKER})\] {_TIME} ?$",  # Zoom captions
+    rf"(?m)^\[?{_TIME}\]?[ \t]{{1,4}}({_SPEAKER}): ",  # Zoom .txt
+    rf"(?m)^(?:#+ )?({_SPEAKER})[ \t]{{1,9}}{_TIME} ?$",  # Teams .docx
+)
+# Zoom's summary above the names has a column "Participants", which is their number.
+_NAME = rf"(?!participants){words.NAME}\b"
+_FEWEST_TURNS = 3
+_LINES_PER_TURN = 8
+_HEADER_LINES = 30
+_LONGEST_ROW = 2000
+_INVERTED = re.compile(r"((?:[a-z]+ )*[^\s,(|]+), ([^\s,(|]+(?: [^\s,(|]+)?)( \(.*)?")
+
+
+def speakers(text: str) -> Attendees | None:
+    """Return who speaks in a transcript; None if the text is no transcript."""
+    turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
+    lines = sum(1 for line in text.split("\n") if line.strip())
+    is_dense = len(turns) >= max(_FEWEST_TURNS, lines / _LINES_PER_TURN)
+    # People speak more than once; in an agenda with times every "speaker" is new.
+    is_talk = is_dense and len(set(turns)) <= len(turns) * 0.7
+    return _accounts(turns) if is_talk or text.lstrip().startswith("WEBVTT") else None
+
+
+def participants(text: str) -> Attendees | None:
+    """Return the names in an attendance report; None if the text is no such report."""
+    lines = text.split("\n")
+    for place, line in enumerate(lines[:_HEADER_LINES]):
+        delimiter = max("\t,;|", key=line.count)
+        header = [fold(cell) for cell in _cells(line, delimiter)]
+        names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
+        if names and any(pattern(rf"{words.JOINED}\b").match(cell) for cell in header):
+            return _accounts(_column(lines[place + 1 :], delimiter, names[0]))
+    return None
+
+
+def _cells(line: str, delimiter: str) -> list[str]:
+    row = next(csv.reader([line[:_LONGEST_ROW]], delimiter=delimiter), [])
+    return [cell.strip() for cell in row]
+
+
+def _column(lines: list[str], delimiter: str, column: int) -> Iterator[str]:
+    """Yield one column down to the end of its table."""
+    for line in filter(str.strip, lines):
+        cells = _cells(line, delimiter)
+        if cells and re.match(r"\d\. ", cells[0]):  # Teams' next section
+            return
+        yield from cells[column : column + 1]
+
+
+def _accounts(names: Iterable[str]) -> Attendees:
+    """Read names as a call tool shows them: "Berg, Anna (THC)" is Anna Berg."""
+    entries = []
+    for name in dict.fromkeys(names):
+        match = _INVERTED.fullmatch(name[:LONGEST_ENTRY])
+        is_inverted = match and not match[2].isupper()
+        entries.append(match.expand(r"\2 \1\3") if match and is_inverted else name)
+    return unique(filter(None, map(attendee, entries)))
