@@ -15,12 +15,12 @@ from bot.domain.content import ContentKind, Source
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
-from bot.domain.text import decode_slack
 from bot.domain.whitepaper.markers import require_size
 from bot.services import home, members, practices
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
 from handlers.callers import profile_of
+from handlers.people import plain_text, slack_names
 from handlers.shortcuts import in_waiting_view
 from templates import entrance as views
 from templates.documents.exporting import is_paper
@@ -194,6 +194,7 @@ def _fetch(ask: Ask) -> SharedFile:
     if MESSAGE not in body:
         return slack_files.fetch(ask.args.client, body["file_id"], require=require_size)
     mention = f"<@{ask.args.context.bot_user_id}>"
-    text = decode_slack(str(body[MESSAGE].get("text") or "").replace(mention, ""))
+    raw = str(body[MESSAGE].get("text") or "").replace(mention, "")
+    text = plain_text(raw, slack_names(ask) if "<@" in raw else {})
     data = text.strip(" \n").encode(errors="replace")
     return SharedFile(name="", user=str(body[MESSAGE].get("user")), data=data)

@@ -206,7 +206,11 @@ def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, 
     """Return the numbers of the meetings whose minutes are due, the latest first."""
     held = {"status": Not(MeetingStatus.CANCELLED), "starts_at": After(now - ASKED_FOR)}
     ends = _MEETINGS.all(
-        session, sig_id=sig_id, minutes_status=_WITHOUT_MINUTES, **held
+        session,
+        sig_id=sig_id,
+        minutes_status=_WITHOUT_MINUTES,
+        minutes_waived=False,
+        **held,
     )
     return tuple(
         sorted((e for e, end in ends if end + MINUTES_DUE <= now), reverse=True)

@@ -87,9 +87,9 @@ def typed_in(view, name):
     return state["value"]
 
 
-def seen(person, channel, words):
+def seen(person, channel, *words):
     """Return the messages with these words that the person sees, oldest first."""
-    return [m for m in person.messages(channel) if words in m.text]
+    return [m for m in person.messages(channel) if all(e in m.text for e in words)]
 
 
 def unfold(slack, person):

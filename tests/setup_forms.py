@@ -2,12 +2,7 @@
 
 from bot import scopes
 
-STEPS = (
-    {"name": "Prevention SIG", "objectives": "Share what keeps people well."},
-    {"licence": "CC-BY-4.0", "language": "en"},
-    {"zone": "Europe/Lisbon", "holiday_countries": ["EE", "PT"]},
-    {},
-)
+GROUP = {"name": "Prevention SIG", "objectives": "Share what keeps people well."}
 
 
 def an_admin(slack, user_id="UADMIN", *, channels=("CSIG", "CELSE"), **fields):
@@ -30,20 +25,27 @@ def open_setup(slack, person, channel):
     slack.wait_until(lambda: person.view is not None)
 
 
-def fill(person, *steps):
-    """Fill steps one after the other and press the button of each."""
-    outcome = None
-    for step in steps:
-        person.fill(step)
-        outcome = person.submit()
-    return outcome
+def fill(person, values):
+    """Fill in the form that is open, and send it."""
+    person.fill(values)
+    return person.submit()
 
 
-def set_up(slack, person, channel, *, steps=STEPS, **typed):
-    """Set a group up in a channel; ``typed`` replaces answers of the first step."""
+def change(slack, person, part):
+    """Open a part of the settings, from their overview."""
+    person.press(person.view, "Change", value=str(part))
+    slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
+
+
+def set_up(slack, person, channel, *, chairs_channel=None, **typed):
+    """Set a group up in a channel; ``typed`` replaces the usual answers."""
     open_setup(slack, person, channel)
-    first, *rest = steps
-    assert fill(person, first | typed, *rest).errors == {}
+    assert fill(person, GROUP | typed).errors == {}
+    if chairs_channel:
+        open_setup(slack, person, channel)
+        change(slack, person, 4)
+        assert fill(person, {"chairs_channel_id": chairs_channel}).errors == {}
+        person.close_view()
 
 
 def texts(person, channel):

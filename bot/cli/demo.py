@@ -157,6 +157,7 @@ def _bot(
         slack_app_token=slack.app_token,
         slack_api_url=slack.api_url,
         database_url=_database_url(folder),
+        convenor_backups="off",
         **group,
     )
     convenor = composition.build(settings, clock=watch.now)

@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
+from bot.domain.agendas import has_vote
 from bot.domain.calls import Standing
 from bot.domain.inbox import Inbox
 from bot.domain.meetings import Meeting, Rsvp
@@ -137,8 +138,11 @@ class Next:
     own_represented_by: str = ""
 
     def is_in_danger(self, now: datetime) -> bool:
-        """Whether its quorum is lost, or missing a few days before."""
-        if not self.forecast.seats or self.meeting.starts_at <= now:
+        """Whether the quorum for its vote is lost, or missing a few days before."""
+        if (
+            not (self.forecast.seats and has_vote(self.meeting))
+            or self.meeting.starts_at <= now
+        ):
             return False
         is_near = self.meeting.starts_at - now <= QUORUM_WATCHED
         is_missing = is_near and not self.forecast.is_met

@@ -199,8 +199,6 @@ def _more(ask: Ask) -> None:
     about, answers = writing.taken(ask)
     if answers.idea and answers.idea.may_print:
         about = replace(about, declared=full_consent(ask.who.person.display_name))
-    # The title has the same id in both forms, and Slack would keep the empty one.
-    about = replace(about, turn=about.turn + 1)
     offered = writing.offering(ask, writing.known(ask, None, about))
     is_stored = about.practice_id or about.nonce in {e.nonce for e in offered.drafts}
     if is_stored or tidy(answers.onto(offered.beginning)) != tidy(offered.beginning):

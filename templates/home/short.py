@@ -13,7 +13,6 @@ from bot.domain.actions import ActionStatus
 from bot.domain.home import Holes, Home, Share, Task, ToDo
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice, PracticeStatus
-from bot.domain.quorum import Forecast
 from bot.domain.recommendations.rounds import Proposed
 from bot.domain.references import Kind, label
 from bot.domain.rsvps import is_open
@@ -114,8 +113,8 @@ def holes(home: Home, found: Holes) -> Iterator[Block]:
     sig_id = home.sig.id
     if home.next is not None and home.next.is_in_danger(home.as_of):
         ref = home.next.meeting.ref
-        who = buttons.button("Who comes", buttons.RSVPS, sig_id, about=ref)
-        yield _row(f":rotating_light: {_quorum(ref, home.next.forecast)}", who)
+        who = buttons.button("Attendees", buttons.RSVPS, sig_id, about=ref)
+        yield _row(f":rotating_light: *{ref}* {rsvps.quorum(home.next.forecast)}", who)
     if found.without_owner:
         many = count(len(found.without_owner), "action")
         named = _refs(found.without_owner, Kind.ACTION)
@@ -131,16 +130,6 @@ def holes(home: Home, found: Holes) -> Iterator[Block]:
         yield _row(f":mailbox: Messages of the last 30 days: {lost}.", log)
     for each in home.calls[:_CALLS]:
         yield call_cards.progress(each)
-
-
-def _quorum(ref: str, forecast: Forecast) -> str:
-    if not forecast.is_possible:
-        return (
-            f"Too many have said no to {ref}: its quorum of {forecast.needed} cannot "
-            "be reached any more."
-        )
-    clusters = count(forecast.missing, "more cluster")
-    return f"{ref} is near and needs {clusters} for its quorum."
 
 
 def _refs(numbers: Sequence[int], kind: Kind) -> str:

@@ -3,7 +3,12 @@
 from collections.abc import Mapping, Sequence
 from itertools import chain
 
-from slack_sdk.models.blocks import Block, ButtonElement, RichTextInputElement
+from slack_sdk.models.blocks import (
+    Block,
+    ButtonElement,
+    PlainTextInputElement,
+    RichTextInputElement,
+)
 from slack_sdk.models.views import View
 
 from bot.domain.clusters import Cluster
@@ -23,7 +28,7 @@ from templates.practices.form import (
     modal,
     offer_drafts,
 )
-from templates.text import cut, mrkdwn
+from templates.text import cut, mrkdwn, prefilled
 
 MORE = "practice_more_questions"
 # What Slack takes in a plain input
@@ -162,14 +167,14 @@ def _inputs(idea: Idea) -> list[Block]:
         initial_value=to_slack(document) if document else None,
         placeholder="A few sentences, or paste a description you already have",
     )
+    # With the action id of the long form, Slack would carry an empty title into it.
+    title = PlainTextInputElement(
+        action_id="title",
+        placeholder="For example: Remote heart checks in villages",
+        **prefilled(idea.title, LIMITS["title"]),
+    )
     return [
-        forms.text(
-            "title",
-            "Title",
-            idea.title,
-            limit=LIMITS["title"],
-            placeholder="For example: Remote heart checks in villages",
-        ),
+        forms.field("title", "Title", title),
         forms.field("what", "What do you do?", editor, required=True),
         forms.text(
             "where",

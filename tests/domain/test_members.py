@@ -156,16 +156,13 @@ def test_places_that_cannot_be_are_explained_beside_the_field(field, role, optio
     "name",
     ["TERVISEKLASTER", "terviseklaster.", "Térviseklaster", "tk", "Тervisеklaster"],
 )
-def test_a_cluster_that_is_listed_cannot_be_proposed(name):
-    typed = Typed({"name": name, "country": "EE"})
-    rules.read_proposed(typed, [ESTONIA])
-
-    assert "is in the list already" in typed.problems["name"]
+def test_a_cluster_that_is_listed_is_recognised(name):
+    assert rules.same_cluster(name, [ESTONIA]) == ESTONIA
 
 
 def test_a_proposal_is_tidied():
     typed = Typed({"name": " Health  valley ", "country": "NL", "website": "x.example"})
-    proposed = rules.read_proposed(typed, [ESTONIA])
+    proposed = rules.read_proposed(typed)
 
     assert typed.problems == {}
     assert proposed == rules.ProposedCluster(
@@ -175,7 +172,7 @@ def test_a_proposal_is_tidied():
 
 def test_what_a_proposal_lacks_is_said_beside_the_field():
     typed = Typed({"name": "", "country": "XX", "website": "javascript:alert(1)"})
-    rules.read_proposed(typed, [])
+    rules.read_proposed(typed)
 
     assert set(typed.problems) == {"name", "country", "website"}
 

@@ -146,7 +146,7 @@ def test_only_what_one_reads_is_counted():
 
 
 def test_a_description_may_be_longer_than_is_advised():
-    assert ADVISED["description"] < LIMITS["description"] == 12_000
+    assert ADVISED["description"] < LIMITS["description"] == 40_000
 
 
 def test_a_change_of_formatting_is_a_change_of_the_text():
@@ -197,7 +197,7 @@ def test_markdown_files_keep_their_formatting():
         ("a.txt", b"\x81\x8d\xff", "cannot read the letters"),
         ("a.txt", b"", "no text in this file"),
         ("a.md", b" \n\t\n", "no text in this file"),
-        ("a.txt", b"x" * 12_001, "12,001 characters; 12,000 fit"),
+        ("a.txt", b"x" * 40_001, "40,001 characters; 40,000 fit"),
         ("a.txt", b"x" * (MAX_BYTES + 1), "kB fit"),
     ],
 )

@@ -210,14 +210,9 @@ def test_what_is_still_needed_is_named_and_no_problem():
 
     assert found.is_fine
     assert found.practices[0].missing == (
-        "Summary",
-        "Which problem does it solve?",
         "What is done?",
-        "Organisation in charge",
         "Country",
-        "Themes",
         "How do you know that it works?",
-        "What can others take over?",
     )
 
 

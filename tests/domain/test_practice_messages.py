@@ -6,7 +6,12 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import LIMITS, tidy
-from bot.domain.practices.beginning import mentioned, nonce_of, practice_of
+from bot.domain.practices.beginning import (
+    document_of_message,
+    mentioned,
+    nonce_of_text,
+    practice_from,
+)
 from bot.domain.practices.texts import readable_text
 
 LINK = "https://group.slack.com/archives/C1/p1795309779944441"
@@ -33,8 +38,8 @@ def message(*elements, **fields):
     return {"type": "message", "ts": "1.2", "blocks": [rich(*elements)]} | fields
 
 
-def content_of(found, **options):
-    return practice_of(found, **options).content
+def content_of(said, *, names=lambda _: None, permalink=""):
+    return practice_from(document_of_message(said, names), permalink)
 
 
 def test_the_first_line_is_the_title_and_the_rest_what_is_done():
@@ -58,20 +63,19 @@ def test_one_line_is_only_a_title():
     assert (content.title, content.description, content.links) == ("Just this", "", ())
 
 
-def test_a_long_first_line_is_cut_and_stands_whole_below():
+def test_a_long_first_line_is_no_title():
     line = "word " * 40
 
     content = content_of(message(words(text(line))))
 
-    assert len(content.title) <= LIMITS["title"]
-    assert content.title.endswith("word…")
+    assert content.title == ""
     assert content.description == line.strip()
 
 
 def test_a_list_on_top_stays_whole():
     content = content_of(message(bullets("one", "two")))
 
-    assert content.title == "one"
+    assert content.title == ""
     assert content.description == "- one\n- two"
 
 
@@ -120,7 +124,7 @@ def test_without_the_editor_the_text_is_read():
 )
 def test_what_has_no_text_of_a_person_is_refused(said):
     with pytest.raises(InvalidInputError, match="no text in this message"):
-        practice_of(said)
+        content_of(said)
 
 
 def test_a_permalink_that_is_no_address_is_left_out():
@@ -131,41 +135,28 @@ def test_a_permalink_that_is_no_address_is_left_out():
 @given(st.text(), st.text(max_size=300))
 def test_any_message_fits_into_a_draft(first, rest):
     try:
-        found = practice_of(message(words(text(f"{first}\n{rest}")), text=first))
+        found = content_of(message(words(text(f"{first}\n{rest}")), text=first))
     except InvalidInputError:
         return
-    content = tidy(found.content)
+    content = tidy(found)
 
     assert len(content.title) <= LIMITS["title"]
     assert "\n" not in content.title
-    assert not found.is_cut
 
 
-def test_a_message_that_is_too_long_is_cut_between_its_parts():
-    parts = ["Title", *(f"{number} " + "word " * 300 for number in range(9))]
-    said = message(words(text("\n\n".join(parts))))
+def test_the_longest_message_is_kept_whole():
+    parts = [f"{number} " + "word " * 300 for number in range(26)]
+    said = message(words(text("\n\n".join(["A long story", *parts]))))
 
-    found = practice_of(said)
+    shown = readable_text(content_of(said), "description")
 
-    shown = readable_text(found.content, "description")
-    assert found.is_cut
-    assert len(shown) <= LIMITS["description"]
-    assert shown.endswith("…")
-    assert "6 word" in shown
-    assert "7 word" not in shown
+    assert shown.split() == " ".join(parts).split()
+    assert 39_000 < len(shown) <= LIMITS["description"]
 
 
-def test_one_part_that_is_too_long_is_cut_within():
-    found = practice_of(message(words(text("x" * 20_000))))
+def test_the_same_text_of_the_same_person_is_the_same_draft():
+    same = nonce_of_text("A text", person_id=1)
 
-    assert found.is_cut
-    assert len(found.content.description) <= LIMITS["description"]
-    assert found.content.description.endswith("x…")
-
-
-def test_the_same_message_of_the_same_person_is_the_same_draft():
-    same = {"team_id": "T1", "channel_id": "C1", "ts": "1.2", "user_id": "U1"}
-
-    assert nonce_of(**same) == nonce_of(**same)
-    for name in sorted(same):
-        assert nonce_of(**(same | {name: "other"})) != nonce_of(**same)
+    assert nonce_of_text("A text", person_id=1) == same
+    assert nonce_of_text("A text", person_id=2) != same
+    assert nonce_of_text("Another text", person_id=1) != same

@@ -11,9 +11,8 @@ from bot.domain.practices import (
     ASKED_LATER,
     REQUIRED,
     PracticeContent,
-    check_submission,
 )
-from bot.domain.practices.beginning import is_time, key_of, next_morning, open_questions
+from bot.domain.practices.follow_up import is_time, key_of, next_morning, open_questions
 
 from factories import a_content, a_practice
 
@@ -29,10 +28,20 @@ def test_what_the_next_edition_needs_first_is_asked_first_and_never_what_is_know
     empty = a_practice(content=PracticeContent(), unknown=("evidence", "transfer"))
     full = a_practice(content=a_content(resources="Two people"))
 
-    asked = open_questions(empty, check_submission(empty.content))
+    asked = open_questions(empty, has_themes=True)
 
     assert asked[:3] == ("resources", "problem", "summary")
-    assert open_questions(full, check_submission(full.content)) == ()
+    assert open_questions(full, has_themes=True) == ()
+
+
+def test_what_the_text_already_says_is_not_asked():
+    text = "We call people.\n\nChallenge\nPeople are alone.\n\nBudget: EUR 40,000"
+    practice = a_practice(content=PracticeContent(description=text, nuts_name="Tartu"))
+
+    asked = open_questions(practice, has_themes=False)
+
+    assert not {"problem", "resources", "themes", "country"} & {*asked}
+    assert "transfer" in asked
 
 
 @given(st.timedeltas(timedelta(), timedelta(days=800)), st.sampled_from(ZONES))

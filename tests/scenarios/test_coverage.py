@@ -17,7 +17,7 @@ def accepted(slack, member, chair):
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted. Its author"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
 
 
 def ask(slack, person):

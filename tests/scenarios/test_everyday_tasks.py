@@ -84,7 +84,7 @@ def find_a_practice(hand):
 
 
 def see_what_i_owe(hand):
-    hand.type("/sig", "*This waits for you*")
+    hand.type("/sig", "*Needs your attention*")
 
 
 def say_that_it_is_done(hand):

@@ -60,7 +60,7 @@ def send_it_as_new(slack, author):
     assert f"“{KNOWN['title']}” (Cluster PT)" in str(author.view["blocks"])
     author.fill({"choice": "new"})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "P-2 is with the reviewers"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "sent for review", "P-2"))
 
 
 def resubmit(slack, author, evidence):
@@ -99,7 +99,7 @@ def withdraw(slack, author):
 def test_four_people_and_a_practice_from_draft_to_withdrawal(slack, convenor, people):
     chair, author, denmark, portugal = people
     share(slack, portugal, channel=CHANNEL, step_1=STEP_1 | KNOWN)
-    slack.wait_until(lambda: seen(portugal, CHANNEL, "P-1 is with the"))
+    slack.wait_until(lambda: seen(portugal, CHANNEL, "has been sent", "P-1"))
 
     save_half_and_come_back(slack, author)
     send_it_as_new(slack, author)

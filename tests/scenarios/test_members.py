@@ -76,7 +76,7 @@ def test_a_newcomer_reads_the_notice_chooses_a_cluster_and_is_in_the_form(
     slack.wait_until(lambda: newcomer.view is not None)
 
     assert newcomer.view["callback_id"] == "action_new"
-    (said,) = seen(newcomer, CHANNEL, "You speak for *Estonia*")
+    (said,) = seen(newcomer, CHANNEL, "You represent *Estonia*")
     assert said.ephemeral
     assert seen(slack.person("UMEMBER"), CHANNEL, "Welcome") == []
     assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
@@ -116,7 +116,7 @@ def test_a_welcome_sent_twice_comes_in_once_and_goes_on_once(slack, convenor, es
     newcomer.command("/practice", "list", channel=CHANNEL)
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "No practices yet"))
 
-    assert len(seen(newcomer, CHANNEL, "You speak for")) == 1
+    assert len(seen(newcomer, CHANNEL, "You represent")) == 1
     assert len(seen(newcomer, CHANNEL, "no practices yet")) == 1
 
 
@@ -157,13 +157,13 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     slack.wait_until(chair.direct_messages)
     (asked,) = chair.direct_messages()
     assert "Health &lt;Lithuania&gt;*, Lithuania, <https://example.org>" in asked.text
-    chair.press(asked, "Add this cluster")
+    chair.press(asked, "Confirm its vote")
     slack.wait_until(newcomer.direct_messages)
 
-    assert "You speak for it" in newcomer.direct_messages()[0].text
+    assert "You represent it" in newcomer.direct_messages()[0].text
     assert place_of(slack, convenor, "UNEW").cluster_id is not None
     slack.wait_until(lambda: "added it" in chair.direct_messages()[0].text)
-    assert "Add this cluster" not in str(chair.direct_messages()[0].blocks)
+    assert "Confirm its vote" not in str(chair.direct_messages()[0].blocks)
     assert slack.complaints == []
 
 
@@ -186,7 +186,7 @@ def test_a_declined_proposal_leads_to_another_choice(slack, convenor, estonia):
     newcomer.fill({"cluster": "Estonia"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: "You speak for" in str(newcomer.direct_messages()))
+    slack.wait_until(lambda: "You represent" in str(newcomer.direct_messages()))
     assert place_of(slack, convenor, "UNEW").cluster_id == estonia.id
     newcomer.command("/sig", "members cluster", channel=CHANNEL)
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "*Estonia* already"))
@@ -207,7 +207,7 @@ def test_among_many_clusters_one_types_a_few_letters(slack, convenor):
     ]
     newcomer.fill({"cluster": found[0]})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "You speak for *Põhjala*"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "You represent *Põhjala*"))
 
 
 def test_a_known_person_reads_the_notice_only(slack, convenor, estonia):

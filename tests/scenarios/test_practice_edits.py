@@ -17,7 +17,7 @@ def database_url(request):
 def test_an_author_edits_until_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
 
     open_form(slack, member, channel=CHANNEL, text="edit p-01")
     assert member.view["title"]["text"] == "Edit P-1"
@@ -27,10 +27,10 @@ def test_an_author_edits_until_acceptance(slack, convenor):
     assert [option["value"] for option in ticked] == ["rights", "publish", "patients"]
     member.fill({"evidence": "500 checks by now."})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved with your changes"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
 
     chair.command("/practice", "accept 1 good", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted as good practice. Its"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted as good practice"))
     member.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "A better title"))
     slack.wait_until(lambda: slack.said("500 checks by now."))
@@ -39,7 +39,7 @@ def test_an_author_edits_until_acceptance(slack, convenor):
 def test_nobody_sees_a_new_text_before_it_is_saved(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     open_form(slack, member, channel=CHANNEL, text="edit P-1")
     member.fill({"title": "Not yet for others"})
     assert member.submit().errors == {}
@@ -77,7 +77,7 @@ def test_an_edit_shows_on_the_announcement_and_hides_what_is_for_members(
 def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
     member = slack.person("UMEMBER")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     open_form(slack, member, channel=CHANNEL, text="edit P-1")
     member.fill({"title": "Once"})
 
@@ -108,13 +108,13 @@ def test_what_was_read_is_what_is_accepted(slack, convenor):
         lambda: "“Something else”" in seen(chair, CHANNEL, "was submitted")[0].text
     )
     chair.press(seen(chair, CHANNEL, "was submitted")[0], "Accept")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted. Its author"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
 
 
 def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     for person in (member, chair):
         open_form(slack, person, channel=CHANNEL, text="edit P-1")
         assert person.submit().errors == {}
@@ -140,7 +140,7 @@ def test_of_two_editors_one_is_told_and_nothing_is_overwritten(slack, convenor):
     assert typed_in(chair.view, "evidence") == "What the chair says."
 
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is saved with your changes"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "Your changes to"))
     assert newest(convenor, 1).content.evidence == "What the chair says."
     open_form(slack, chair, channel=CHANNEL, text="compare P-1")
     words = str(chair.view["blocks"])

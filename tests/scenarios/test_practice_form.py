@@ -59,7 +59,7 @@ def press(slack, member, button, callback_id):
 def send(slack, member, text=STEP_2):
     member.fill(text)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
 
 
 # --- details ------------------------------------------------------------------------
@@ -77,7 +77,7 @@ def test_details_are_optional_and_nothing_is_lost_on_the_way(slack, convenor, me
     assert typed_in(member.view, "difficulties") == "Snow."
     assert typed_in(member.view, "printed_name") == "A name"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
 
     content = newest(convenor).content
     assert (content.title_original, content.language) == ("Südametest külas", "et")
@@ -148,7 +148,7 @@ def test_formatting_is_kept_shown_and_edited(slack, convenor, member):
     assert editor["element"]["initial_value"] == rich
     assert member.submit().errors == {}
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved with your changes"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
     assert newest(convenor).revision == 1
     assert slack.complaints == []
 
@@ -168,7 +168,7 @@ def test_a_long_description_fits_and_a_longer_one_is_kept_in_the_form(
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1 | {"description": "x" * (limit + 1)})
 
-    assert "12001 characters; 12000 fit" in member.submit().errors["description"]
+    assert "40001 characters; 40000 fit" in member.submit().errors["description"]
     assert typed_in(member.view, "description") == "x" * (limit + 1)
     member.fill({"description": "x y " * (limit // 4)})
     assert member.submit().errors == {}
@@ -196,7 +196,7 @@ def test_a_tower_of_accents_is_refused_or_shown(slack, convenor, member, field):
         step_1=STEP_1 | (form if field != "evidence" else {}),
         step_2=STEP_2 | (form if field == "evidence" else {}),
     )
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
     member.command("/practice", "show P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(member, CHANNEL, "Remote") or field == "title")
     member.command("/practice", "list", channel=CHANNEL)
@@ -242,7 +242,7 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
         ("forged.md", b"%PDF-1.7 and so on", "This is a PDF, whatever its name says"),
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
         ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "not a text file"),
-        ("long.txt", b"word " * 3000, "14,999 characters; 12,000 fit"),
+        ("long.txt", b"word " * 9000, "44,999 characters; 40,000 fit"),
         ("huge.md", b"x" * 96_001, "96 kB fit"),
         ("gigantic.md", b"x" * 3_000_000, "96 kB fit"),
         ("empty.txt", b" ", "no text in this file"),

@@ -1,5 +1,6 @@
-"""A practice in three answers, as people meet it."""
+"""The short form and its follow-up questions, as people meet it."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -31,8 +32,8 @@ def newest(convenor, number=1):
 def send(slack, person, **typed):
     person.fill(SAID | typed)
     assert person.submit().errors == {}
-    slack.wait_until(lambda: seen(person, CHANNEL, "is saved as an idea"))
-    return seen(person, CHANNEL, "is saved as an idea")[-1]
+    slack.wait_until(lambda: seen(person, CHANNEL, "has been saved as an idea"))
+    return seen(person, CHANNEL, "has been saved as an idea")[-1]
 
 
 def test_three_answers_are_a_practice_that_the_group_sees(slack, convenor, member):
@@ -66,7 +67,7 @@ def test_what_was_typed_goes_on_in_the_whole_form(slack, convenor, member):
     member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
     assert newest(convenor).status is PracticeStatus.SUBMITTED
     assert newest(convenor).content.country == "LV"
 
@@ -82,7 +83,7 @@ def test_an_idea_goes_on_in_the_whole_form_when_its_author_likes(
     member.fill({name: STEP_2[name] for name in ("transfer", "consent")})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
     assert newest(convenor).status is PracticeStatus.SUBMITTED
     other = slack.person("UOTHER")
     slack.wait_until(lambda: seen(other, CHANNEL, "was submitted"))
@@ -98,7 +99,7 @@ def test_contact_details_are_asked_about_once(slack, convenor, member):
     assert "looks like contact details" in str(member.view)
     assert typed_in(member.view, "result") == "Ask anna@example.org"
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved as an idea"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
     assert newest(convenor).content.evidence == "Ask anna@example.org"
 
 
@@ -110,7 +111,7 @@ def test_contact_details_in_the_place_are_asked_about_too(slack, convenor, membe
 
     assert "looks like contact details" in str(member.view)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved as an idea"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
 
 
 def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
@@ -120,7 +121,7 @@ def test_somebody_new_comes_in_with_the_same_form(slack, convenor, member):
 
     answer = send(slack, newcomer, cluster="Cluster EE")
 
-    assert "You speak for *Cluster EE*" in answer.text
+    assert "You represent *Cluster EE*" in answer.text
     idea = newest(convenor)
     assert (idea.cluster_name, idea.content.country) == ("Cluster EE", "EE")
     open_small_form(slack, newcomer, channel=CHANNEL)
@@ -134,10 +135,44 @@ def test_somebody_new_whose_cluster_is_not_listed_says_which_it_is(
     newcomer = slack.person("UNEW")
     open_small_form(slack, newcomer, channel=CHANNEL)
 
-    newcomer.press(send(slack, newcomer, cluster="unlisted"), "Add my cluster")
+    send(slack, newcomer, cluster="unlisted")
 
-    slack.wait_until(lambda: newcomer.view is not None)
-    assert newcomer.view["callback_id"] == "members_welcome"
+    assert newcomer.view["callback_id"] == "members_not_listed"
+    newcomer.fill({"name": "Health Lithuania", "country": "LT"})
+    assert newcomer.submit().errors == {}
+    assert newest(convenor).cluster_name == "Health Lithuania"
+
+
+def test_one_press_lets_an_idea_be_printed(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    answer = send(slack, member, title="Calls after discharge")
+    assert newest(convenor).consent is None
+
+    member.press(answer, "Allow printing")
+
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
+    assert newest(convenor).consent.publish
+    chair = slack.person("UCHAIR")
+    (request,) = slack.wait_until(chair.direct_messages)
+    assert "needs your approval" in request.text
+    assert "review" not in str(request.blocks).lower()
+
+
+def test_an_idea_without_a_title_gets_one_before_it_is_printed(slack, convenor, member):
+    open_small_form(slack, member, channel=CHANNEL)
+    what = "We call every patient on their first day at home after an operation."
+    member.press(send(slack, member, what=what), "Complete it")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"publish": ["publish"]})
+
+    assert list(member.submit().errors) == ["title"]
+    member.fill({"title": "Calls after discharge"})
+    assert member.submit().errors == {}
+
+    practice = newest(convenor)
+    assert practice.status is PracticeStatus.SUBMITTED
+    assert practice.content.title == "Calls after discharge"
+    assert practice.content.description == what
 
 
 def test_the_same_form_delivered_twice_is_one_idea(slack, convenor, member):
@@ -174,7 +209,15 @@ def asked(slack, convenor, person):
             recipient=person.user.id,
             due_at=now,
         )
-        outbox.enqueue(session, question)
+        permission = replace(
+            question,
+            key="practice:1:permission",
+            kind=MessageKind.PRACTICE_PERMISSION,
+            object_id=1,
+            due_at=now - timedelta(days=7),
+        )
+        outbox.enqueue(session, question, permission)
+        outbox.cancel(session, permission.key, reason="as if it was sent")
         # As if it had been shared a week ago.
         shared = {"submitted_at": now - timedelta(days=7)}
         session.connection().execute(sa.update(PracticeRow).values(**shared))
@@ -206,11 +249,6 @@ def test_later_one_question_comes_and_leads_to_the_next(slack, convenor, member)
 
     idea = newest(convenor)
     assert (idea.content.resources, idea.unknown) == ("Two people", ("transfer",))
-    editor = slack.person("UCHAIR")
-    editor.command("/practice", "show P-1", channel=CHANNEL)
-    slack.wait_until(
-        lambda: "its author does not know" in str(editor.messages(CHANNEL))
-    )
     assert slack.complaints == []
 
 
@@ -227,11 +265,11 @@ def test_an_editor_completes_an_idea_and_its_author_says_yes(slack, convenor, me
 
     slack.wait_until(member.direct_messages)
     question = member.direct_messages()[0]
-    assert "was completed by an editor. Is it right?" in question.text
-    assert STEP_2["transfer"] in question.text
-    member.press(question, "Yes, that's right")
+    assert "An editor has changed your idea" in question.text
+    assert "Show what changed" in str(question.blocks)
+    member.press(question, "Allow printing")
 
-    slack.wait_until(lambda: "is with the group" in member.direct_messages()[0].text)
+    slack.wait_until(lambda: "has been sent" in member.direct_messages()[0].text)
     assert newest(convenor).status is PracticeStatus.SUBMITTED
     assert newest(convenor).consent.publish
     assert slack.complaints == []

@@ -30,7 +30,7 @@ def other(slack, convenor):
 def first(slack, member):
     """P-1, of the member."""
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
 
 
 def to_the_end(slack, person, step_1=None, step_2=STEP_2):
@@ -75,11 +75,11 @@ def test_contact_details_are_asked_about_once_and_nothing_is_lost(
     assert typed_in(member.view, "evidence") == STEP_2["evidence"]
     ticked = member.view["state"]["values"]["consent"]["value"]["selected_options"]
     assert len(ticked) == 3
-    assert seen(member, CHANNEL, "is with the group") == []
+    assert seen(member, CHANNEL, "has been sent to the chair") == []
     assert drafts(convenor, "UMEMBER") == [STEP_1["title"]]
 
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
     assert newest(convenor, 1).content.problem == problem
     assert slack.complaints == []
 
@@ -105,7 +105,7 @@ def test_the_way_back_leads_to_the_field_and_the_answer_counts(slack, convenor, 
     assert member.submit().errors == {}
 
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
     assert newest(convenor, 1).content.problem == "Ask in the group."
 
 
@@ -120,7 +120,7 @@ def test_an_edit_is_asked_about_only_what_is_new(slack, convenor, member, first)
     assert "Save* again" in str(member.view["blocks"][0])
     assert newest(convenor, 1).revision == 1
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved with your changes"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
 
     edit("Please write to doctor@example.org.")
     slack.wait_until(lambda: len(seen(member, CHANNEL, "with your changes")) == 2)
@@ -147,7 +147,7 @@ def test_a_look_alike_is_shown_before_it_is_sent_as_new(slack, convenor, first, 
     other.fill({"choice": "new"})
     slack.faults.duplicate_next()
     assert other.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, "P-2 is with the group"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
 
     assert newest(convenor, 2).content.title == LIKE["title"]
     assert newest(convenor, 2).consent.publish
@@ -179,7 +179,7 @@ def test_back_to_the_text_keeps_it_and_the_ticks(slack, convenor, first, other):
     assert other.submit().errors == {}
 
     assert other.submit().errors == {}
-    slack.wait_until(lambda: seen(other, CHANNEL, "P-2 is with the group"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))
 
 
 def test_an_author_makes_it_a_new_version_of_their_own(slack, convenor, member, first):
@@ -190,7 +190,7 @@ def test_an_author_makes_it_a_new_version_of_their_own(slack, convenor, member, 
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved with your changes"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
     practice = newest(convenor, 1)
     assert (practice.content.title, practice.revision) == (LIKE["title"], 2)
     assert drafts(convenor, "UMEMBER") == []
@@ -226,7 +226,7 @@ def test_a_practice_that_moved_on_meanwhile_is_told_beside_the_choice(
     assert "withdrawn, so it cannot be changed" in errors["choice"]
     member.fill({"choice": "new"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-2 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-2"))
 
 
 def test_both_are_asked_one_after_the_other(slack, convenor, first, other):
@@ -238,4 +238,4 @@ def test_both_are_asked_one_after_the_other(slack, convenor, first, other):
     other.fill({"choice": "new"})
     assert other.submit().errors == {}
 
-    slack.wait_until(lambda: seen(other, CHANNEL, "P-2 is with the group"))
+    slack.wait_until(lambda: seen(other, CHANNEL, "sent to the chair", "P-2"))

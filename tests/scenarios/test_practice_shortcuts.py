@@ -9,10 +9,11 @@ from storage import members, sigs, themes
 from storage import practices as rows
 
 from groups import TEAM, onboard, seat
-from scenarios_forms import STEP_1, STEP_2, ask_more, come_in, seen
+from scenarios_forms import ask_more, come_in, seen
 
 CHANNEL, ELSEWHERE = "CSIG", "CELSE"
 TEXT = "A nurse with a tablet\nShe records an ECG. Thanks @other"
+REST = {"where": "Estonia", "result": "412 checks", "publish": ["publish"]}
 
 
 def save(slack, person, message):
@@ -41,7 +42,7 @@ def test_a_message_becomes_a_draft_and_a_practice(slack, convenor):
 
     view = save(slack, member, message)
 
-    assert view["callback_id"] == "practice_step_1"
+    assert view["callback_id"] == "practice_idea"
     assert values(member)["title"]["value"] == "A nurse with a tablet"
     (draft,) = drafts(convenor, "UMEMBER")
     assert draft.content.description == "She records an ECG. Thanks @other"
@@ -49,9 +50,7 @@ def test_a_message_becomes_a_draft_and_a_practice(slack, convenor):
         f"/archives/CSIG/p{message.ts.replace('.', '')}"
     )
     assert drafts(convenor, "UOTHER") == ()
-    member.fill({name: text for name, text in STEP_1.items() if name != "title"})
-    assert member.submit().errors == {}
-    member.fill(STEP_2)
+    member.fill(REST)
     assert member.submit().errors == {}
     slack.wait_until(lambda: seen(other, CHANNEL, "“A nurse with a tablet” (Estonia)"))
     assert slack.complaints == []
@@ -64,6 +63,7 @@ def test_the_same_message_twice_is_the_same_draft_with_what_was_typed_since(
     message = other.say(CHANNEL, TEXT)
     save(slack, member, message)
     member.fill({"title": "A better title"})
+    ask_more(slack, member)
     member.press(member.view, "Save and finish later")
     slack.wait_until(lambda: "is saved" in str(member.view))
     member.close_view()
@@ -171,7 +171,7 @@ def test_somebody_new_comes_in_first_and_then_the_message_is_saved(slack, conven
     view = save(slack, newcomer, message)
     assert view["callback_id"] == "members_welcome"
     come_in(slack, newcomer)
-    slack.wait_until(lambda: newcomer.view["callback_id"] == "practice_step_1")
+    slack.wait_until(lambda: newcomer.view["callback_id"] == "practice_idea")
 
     (draft,) = drafts(convenor, "UNEW")
     assert draft.content.title == "A nurse with a tablet"
@@ -191,15 +191,17 @@ def test_a_submitted_practice_opens_again_from_its_message(slack, convenor):
     member = slack.person("UMEMBER")
     message = member.say(CHANNEL, TEXT)
     save(slack, member, message)
-    member.fill({name: text for name, text in STEP_1.items() if name != "title"})
-    member.submit()
-    member.fill(STEP_2)
+    member.fill(REST)
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent"))
 
     save(slack, member, message)
 
-    assert member.view["title"]["text"] == "Edit P-1"
+    assert "You've already shared this as *P-1*" in str(
+        member.view["blocks"][0]["text"]["text"]
+    )
+    member.press(member.view, "Edit")
+    slack.wait_until(lambda: member.view["title"]["text"] == "Edit P-1")
 
 
 def test_proposing_opens_the_form_of_the_only_group(slack, convenor):
@@ -211,7 +213,7 @@ def test_proposing_opens_the_form_of_the_only_group(slack, convenor):
     assert member.view["callback_id"] == "practice_idea"
     member.fill({"what": "We call every patient"})
     assert member.submit().errors == {}
-    slack.wait_until(lambda: seen(member, CHANNEL, "is saved as an idea"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been saved as an idea"))
 
 
 def test_who_is_in_no_group_is_shown_the_way(slack, convenor):
@@ -267,12 +269,12 @@ def test_a_message_from_elsewhere_asks_which_group_and_keeps_the_text(
     view = save(slack, member, message)
 
     assert view["callback_id"] == "practice_which_group"
-    member.fill({"group": "Second group", "title": "Changed on the way"})
+    member.fill({"group": "Second group"})
     assert member.submit().errors == {}
     slack.wait_until(
-        lambda: member.view and member.view["callback_id"] == "practice_step_1"
+        lambda: member.view and member.view["callback_id"] == "practice_idea"
     )
-    assert values(member)["title"]["value"] == "Changed on the way"
+    assert values(member)["title"]["value"] == "A nurse with a tablet"
     (draft,) = drafts(convenor, "UMEMBER", ELSEWHERE)
     assert draft.content.description == "She records an ECG. Thanks @other"
     assert draft.content.links[0].startswith("http")
@@ -283,6 +285,6 @@ def test_a_message_of_a_groups_channel_is_for_that_group(slack, convenor, two_gr
     member = slack.person("UMEMBER")
 
     assert save(slack, member, member.say(ELSEWHERE, TEXT))["callback_id"] == (
-        "practice_step_1"
+        "practice_idea"
     )
     assert drafts(convenor, "UMEMBER") == ()

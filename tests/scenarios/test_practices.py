@@ -20,13 +20,13 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
 
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "P-1 is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "sent to the chair", "P-1"))
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
 
-    (confirmation,) = seen(member, CHANNEL, "P-1 is with the group")
+    (confirmation,) = seen(member, CHANNEL, "sent to the chair", "P-1")
     assert confirmation.ephemeral
     assert "Your own name is not printed" in confirmation.text
-    assert seen(chair, CHANNEL, "is with the group") == []
+    assert seen(chair, CHANNEL, "has been sent to the chair") == []
     (announcement,) = seen(chair, CHANNEL, "P-1")
     assert STEP_1["title"] in announcement.text
 
@@ -90,7 +90,9 @@ def test_the_same_submission_delivered_twice_is_one_practice(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
 
     slack.redeliver_last()
-    slack.wait_until(lambda: len(seen(member, CHANNEL, "is with the group")) == 2)
+    slack.wait_until(
+        lambda: len(seen(member, CHANNEL, "has been sent to the chair")) == 2
+    )
 
     assert seen(member, CHANNEL, "P-2") == []
     assert len(seen(member, CHANNEL, "was submitted")) == 1
@@ -105,7 +107,9 @@ def test_two_deliveries_at_the_same_moment_are_one_practice(slack, convenor):
 
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
-    slack.wait_until(lambda: len(seen(member, CHANNEL, "P-1 is with the group")) == 2)
+    slack.wait_until(
+        lambda: len(seen(member, CHANNEL, "sent to the chair", "P-1")) == 2
+    )
     slack.wait_until(lambda: seen(member, CHANNEL, "was submitted"))
 
     assert seen(member, CHANNEL, "P-2") == []

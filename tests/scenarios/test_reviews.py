@@ -67,7 +67,7 @@ def withdraw(slack, person):
 def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     chair, author, denmark, portugal = board
     draft_resume_and_submit(slack, author)
-    slack.wait_until(lambda: seen(author, CHANNEL, "P-1 is with the reviewers"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "sent for review", "P-1"))
     slack.wait_until(lambda: seen(chair, CHANNEL, "Reviewers: Denmark, Portugal."))
     (announcement,) = seen(chair, CHANNEL, "was submitted")
     assert "Accept" not in str(announcement.blocks)

@@ -69,7 +69,7 @@ def position(convenor):
 
 def test_the_cluster_speaks_from_home(slack, convenor, member):
     member.open_home()
-    slack.wait_until(lambda: "This waits for you" in str(member.home))
+    slack.wait_until(lambda: "Needs your attention" in str(member.home))
     assert member.press(member.home, "Answer").ok
     slack.wait_until(lambda: member.view is not None)
     assert "Regions should let them." in str(member.view)
@@ -79,7 +79,7 @@ def test_the_cluster_speaks_from_home(slack, convenor, member):
     member.fill({"reason": "Who pays for it?"})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: "Nothing waits for you" in str(member.home))
+    slack.wait_until(lambda: "Nothing needs your attention" in str(member.home))
     assert position(convenor).reason == "Who pays for it?"
     assert slack.complaints == []
 

@@ -61,7 +61,7 @@ def test_practices_are_found_read_and_paged(slack, sample):
 def test_what_was_shared_a_moment_ago_is_found_by_every_member(slack, convenor):
     member, other = slack.person("UMEMBER"), slack.person("UOTHER")
     share(slack, member, channel=CHANNEL)
-    slack.wait_until(lambda: seen(member, CHANNEL, "is with the group"))
+    slack.wait_until(lambda: seen(member, CHANNEL, "has been sent to the chair"))
 
     answer = ask(slack, other, "search heart villages")
 

@@ -8,8 +8,9 @@ from storage import sigs as rows
 
 from scenarios_forms import seen
 from setup_forms import (
-    STEPS,
+    GROUP,
     an_admin,
+    change,
     fill,
     open_setup,
     set_up,
@@ -32,62 +33,43 @@ def admin(slack, convenor):
     return an_admin(slack)
 
 
-def test_an_admin_sets_a_group_up_in_four_steps(slack, admin):
+def open_part(slack, admin, part):
+    """Set a group up, and open a part of its settings."""
+    set_up(slack, admin, ELSE)
+    the_settings(slack, admin, ELSE)
+    change(slack, admin, part)
+
+
+def test_an_admin_sets_a_group_up_with_its_name_alone(slack, admin):
     member = slack.person("UMEMBER")
     open_setup(slack, admin, ELSE)
-    assert "*1 of 4.*" in str(admin.view["blocks"][0])
 
-    fill(admin, *STEPS[:2])
-    zone = admin.view["state"]["values"]["zone"]["sig_zone"]["selected_option"]
-    assert zone["value"] == "Europe/Tallinn"  # what Slack knows of the admin
-    fill(admin, STEPS[2])
-    assert "*4 of 4.*" in str(admin.view["blocks"][0])
-    assert "Prevention SIG" in str(admin.view["blocks"])
-    assert "Estonia, Portugal" in str(admin.view["blocks"])
-    assert admin.submit().errors == {}
+    assert fill(admin, {"name": "Prevention SIG"}).errors == {}
 
-    slack.wait_until(lambda: seen(admin, ELSE, "you are its chair"))
+    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
     slack.wait_until(lambda: seen(member, ELSE, "now home of Prevention SIG"))
-    assert seen(admin, ELSE, "you are its chair")[0].ephemeral
+    assert seen(admin, ELSE, "you're its chair")[0].ephemeral
     assert admin.view is None
     assert slack.complaints == []
 
 
 def test_the_group_works_at_once_and_its_chair_sees_the_settings(slack, admin):
     set_up(slack, admin, ELSE)
-    slack.wait_until(lambda: seen(admin, ELSE, "you are its chair"))
+    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
 
     settings = the_settings(slack, admin, ELSE)
 
     assert "Share what keeps people well." in settings
-    assert "Europe/Lisbon" in settings
+    assert "Europe/Tallinn" in settings  # what Slack knows of the admin
     assert "20:00 to 07:00" in settings
 
 
-def test_back_keeps_everything_also_what_does_not_fit_yet(slack, admin):
-    open_setup(slack, admin, ELSE)
-    fill(admin, STEPS[0])
-    admin.fill({"max_clusters": "3", "language": "et"})
-
-    admin.press(admin.view, "Back")
-    slack.wait_until(lambda: "1 of 4" in str(admin.view))
-    assert typed(admin, "objectives") == STEPS[0]["objectives"]
-    admin.submit()
-
-    assert typed(admin, "max_clusters") == "3"
-    language = admin.view["state"]["values"]["language"]["value"]["selected_option"]
-    assert language["value"] == "et"
-    outcome = admin.submit()
-    assert "below the smallest number" in outcome.errors["max_clusters"]
-
-
 def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin):
-    open_setup(slack, admin, ELSE)
-    fill(admin, STEPS[0], {"min_clusters": "3", "max_clusters": "40"}, STEPS[2])
+    open_part(slack, admin, 2)
+
+    assert fill(admin, {"min_clusters": "3", "max_clusters": "40"}).errors == {}
 
     assert "Most groups have 5 to 10 clusters" in str(admin.view["blocks"])
-    assert admin.submit().errors == {}
-    slack.wait_until(lambda: seen(admin, ELSE, "you are its chair"))
 
 
 @pytest.mark.parametrize(
@@ -120,21 +102,17 @@ def test_an_unusual_number_of_clusters_is_a_remark_and_no_obstacle(slack, admin)
 )
 def test_a_forged_answer_is_explained_and_changes_nothing(slack, admin, forgery):
     step, field, forged, said = forgery
-    open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[: step - 1])
-    admin.fill(STEPS[step - 1])
+    open_part(slack, admin, step)
     forge(slack, admin, field, forged)
 
     outcome = admin.submit()
 
     assert said in outcome.errors[field]
-    assert f"{step} of 4" in str(admin.view)
-    assert texts(slack.person("UMEMBER"), ELSE) == []
+    assert admin.view["callback_id"] == f"sig_settings_{step}"
 
 
 def test_zones_are_searched_as_one_types(slack, admin):
-    open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[:2])
+    open_part(slack, admin, 3)
 
     found = [o["value"] for o in admin.options(("zone", "sig_zone"), "lis")]
 
@@ -144,15 +122,15 @@ def test_zones_are_searched_as_one_types(slack, admin):
 
 def test_the_same_form_delivered_twice_is_one_group(slack, admin):
     open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[:3])
+    admin.fill(GROUP)
 
     slack.faults.duplicate_next()
     assert admin.submit().errors == {}
 
-    slack.wait_until(lambda: len(seen(admin, ELSE, "you are its chair")) == 2)
+    slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 2)
     slack.wait_until(lambda: seen(admin, ELSE, "now home of"))
     slack.redeliver_last()
-    slack.wait_until(lambda: len(seen(admin, ELSE, "you are its chair")) == 3)
+    slack.wait_until(lambda: len(seen(admin, ELSE, "you're its chair")) == 3)
     assert len(seen(admin, ELSE, "now home of")) == 1
 
 
@@ -160,7 +138,7 @@ def test_of_two_admins_the_second_is_told_and_loses_nothing(slack, admin):
     second = an_admin(slack, "USECOND", is_admin=False, is_owner=True)
     for each, name in ((admin, "First SIG"), (second, "Second SIG")):
         open_setup(slack, each, ELSE)
-        fill(each, STEPS[0] | {"name": name}, *STEPS[1:3])
+        each.fill(GROUP | {"name": name})
 
     assert admin.submit().errors == {}
     assert second.submit().errors == {}
@@ -172,17 +150,6 @@ def test_of_two_admins_the_second_is_told_and_loses_nothing(slack, admin):
     assert "UADMIN" not in shown
     assert "Change" not in shown  # only those who lead change the settings
     slack.wait_until(lambda: seen(admin, ELSE, "now home of First SIG"))
-
-
-def test_whoever_is_in_the_middle_hears_at_the_next_step(slack, admin):
-    second = an_admin(slack, "USECOND")
-    open_setup(slack, second, ELSE)
-    set_up(slack, admin, ELSE)
-
-    assert fill(second, STEPS[0] | {"name": "Late SIG"}).errors == {}
-
-    assert "Somebody has just set this channel up" in str(second.view)
-    assert "Late SIG" in str(second.view)
 
 
 def test_whoever_is_no_admin_is_told_whom_to_ask(slack, admin):
@@ -220,7 +187,7 @@ def test_an_admin_of_another_workspace_is_none_here(slack, admin):
     opened = stranger.command("/sig", "setup", channel=ELSE)
     slack.wait_until(lambda: stranger.view is not None)
     slack.workspace.users["UVISITOR"].team_id = "TOTHER"
-    fill(stranger, *STEPS[:3])
+    stranger.fill(GROUP)
 
     outcome = stranger.submit()
 
@@ -230,25 +197,25 @@ def test_an_admin_of_another_workspace_is_none_here(slack, admin):
 
 def test_who_is_no_admin_any_more_founds_nothing(slack, admin):
     open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[:3])
+    admin.fill(GROUP)
     slack.workspace.users["UADMIN"].is_admin = False
 
     outcome = admin.submit()
 
     assert "Only an admin or owner" in " ".join(outcome.errors.values())
-    assert "4 of 4" in str(admin.view)
+    assert typed(admin, "name") == GROUP["name"]
 
 
 def test_while_slack_does_not_answer_nothing_typed_is_lost(slack, admin):
     open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[:3])
+    admin.fill(GROUP)
     slack.faults.refuse("internal_error", method="users.info")
 
     outcome = admin.submit()
 
     assert "could not check your account" in " ".join(outcome.errors.values())
     assert admin.submit().errors == {}
-    slack.wait_until(lambda: seen(admin, ELSE, "you are its chair"))
+    slack.wait_until(lambda: seen(admin, ELSE, "you're its chair"))
 
 
 def test_in_a_direct_message_it_says_where_to_type_it(slack, admin):
@@ -287,8 +254,7 @@ def test_a_chairs_channel_must_be_private_and_with_the_bot_in_it(slack, admin):
     space.add_channel(id="GOUT", members=["UADMIN"], private=True, bot_is_member=False)
     shared = space.add_channel(id="GSHARED", members=["UADMIN"], private=True)
     shared.is_ext_shared = True
-    open_setup(slack, admin, ELSE)
-    fill(admin, *STEPS[:3])
+    open_part(slack, admin, 4)
 
     said = {}
     for channel in ("GOUT", CHANNEL, "GSHARED", ELSE):
@@ -304,7 +270,7 @@ def test_a_chairs_channel_must_be_private_and_with_the_bot_in_it(slack, admin):
     assert admin.submit().errors == {}
 
 
-def test_a_name_of_another_group_is_refused_at_the_first_step(slack, admin):
+def test_a_name_of_another_group_is_refused(slack, admin):
     set_up(slack, admin, ELSE)
     open_setup(slack, admin, CHANNEL)
 
@@ -377,11 +343,6 @@ def come_in(slack, person):
     if person.view["callback_id"].startswith("members"):
         person.fill({"cluster": "I do not speak for a cluster"})
         assert person.submit().errors == {}
-
-
-def change(slack, person, step):
-    person.press(person.view, "Change", value=str(step))
-    slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
 
 
 def also_chair(convenor, person, channel):

@@ -53,7 +53,9 @@ def test_a_double_click_on_accept_is_answered_the_same_twice(slack, convenor):
 
     chair.press(announcement, "Accept")
     chair.press(announcement, "Accept")
-    slack.wait_until(lambda: len(seen(chair, CHANNEL, "is accepted. Its author")) == 2)
+    slack.wait_until(
+        lambda: len(seen(chair, CHANNEL, "has been accepted. I've told")) == 2
+    )
     slack.wait_until(slack.person("UMEMBER").direct_messages)
 
     assert len(slack.person("UMEMBER").direct_messages()) == 1

@@ -19,7 +19,7 @@ def test_the_paper_says_what_was_typed(slack, convenor):
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted. Its author"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
 
     paper = draft(slack, chair)
 
@@ -43,7 +43,7 @@ def test_drafting_again_without_a_change_is_the_same_edition(slack, convenor):
     share(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "is accepted. Its author"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
     third = draft(slack, chair)
 
     assert third != second

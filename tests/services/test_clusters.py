@@ -181,7 +181,7 @@ def test_everything_wrong_is_said_at_once_and_nothing_is_saved(database, chair):
             country="EL",
             zone="Mars/Olympus",
             website="ftp://example.org",
-            nuts="1",
+            nuts="XX1234",
             kind="circus",
             scope="galactic",
         )

@@ -167,14 +167,6 @@ def test_the_chairs_channel_is_no_groups_home(database, channel):
     assert "the home of a group" in caught.value.fields["chairs_channel_id"]
 
 
-def test_a_step_says_early_that_a_name_is_taken(database):
-    found(database)
-
-    with pytest.raises(InvalidInputError, match="Please choose another name"):
-        sigs.check(database, team_id=TEAM, typed=TYPED, fields=("name", "objectives"))
-    sigs.check(database, team_id="T2", typed=TYPED, fields=("name", "objectives"))
-
-
 def test_those_who_lead_change_the_settings_and_others_do_not(database):
     sig = found(database).sig
     give_role(database, sig, "USECRETARIAT", Role.SECRETARIAT)

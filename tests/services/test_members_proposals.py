@@ -1,4 +1,4 @@
-"""Clusters that newcomers propose: asked once, decided once, on both databases."""
+"""Clusters that newcomers add: in at once, and their vote confirmed once."""
 
 import pytest
 from people import Group, reload
@@ -10,9 +10,12 @@ from bot.domain.errors import (
     NotFoundError,
     StaleVersionError,
 )
+from bot.domain.members import ProposedCluster
 from bot.domain.permissions import Role
-from bot.services import members
+from bot.domain.practices import Idea
+from bot.services import members, practices
 from storage import clusters as cluster_rows
+from storage import proposals
 from storage.outbox import by_key
 
 LITHUANIA = {"name": "Health Lithuania", "country": "LT", "website": ""}
@@ -60,7 +63,57 @@ def test_a_proposal_is_told_to_those_who_lead_and_the_newcomer_is_in(
     told = [row.recipient for row in group.messages("cluster_proposed")]
     assert told == ["UCHAIR", "USEC"]
     assert news(group, "cluster_proposed").proposal.cluster.name == "Health Lithuania"
-    assert group.log() == ["joined", "proposed", "saw_notice"]
+    assert group.log() == ["added", "joined", "saw_notice"]
+    assert joined.caller.actor.cluster_id == joined.cluster.id
+    assert without_vote(group) == {joined.cluster.id}
+
+
+def without_vote(group):
+    with group.database.read() as session:
+        return proposals.without_vote(session, group.sig.id)
+
+
+def cluster_names(group):
+    with group.database.read() as session:
+        return [each.name for each in cluster_rows.active(session, group.sig.id)]
+
+
+def test_a_cluster_that_is_listed_is_joined_and_not_added_again(group, secretariat):
+    joined = group.join("UNEW", proposed=LITHUANIA | {"name": "ESTONIA!"})
+
+    assert (joined.cluster.id, joined.has_proposed) == (group.estonia.id, False)
+    assert group.messages() == []
+
+
+def test_the_chairs_own_cluster_needs_no_confirmation(group, chair):
+    joined = group.join("UCHAIR", proposed=LITHUANIA)
+
+    assert joined.caller.actor.cluster_id == joined.cluster.id
+    assert (without_vote(group), group.messages()) == (set(), [])
+
+
+def test_a_proposal_stored_by_an_earlier_release_adds_its_cluster(group, secretariat):
+    newcomer = group.join("UNEW").caller
+    proposed = ProposedCluster(name="Health Lithuania", country="LT")
+    with group.database.begin() as session:
+        proposals.store(session, group.sig.id, newcomer.person.id, proposed=proposed)
+
+    accepted = decide(group, members.accept_cluster, secretariat)
+
+    assert reload(group, newcomer).actor.cluster_id == accepted.cluster.id
+
+
+def test_a_declined_cluster_goes_and_its_people_and_practices_stay(group, secretariat):
+    first = group.join("UONE", proposed=LITHUANIA).caller
+    second = group.join("UTWO", "2", proposed=LITHUANIA).caller
+    idea = group.do(practices.share, first, nonce="n", idea=Idea(what="We call."))
+
+    decide(group, members.decline_cluster, secretariat)
+
+    assert cluster_names(group) == ["Estonia", "Latvia"]
+    for each in (reload(group, first), reload(group, second)):
+        assert (each.actor.cluster_id, each.actor.role) == (None, Role.MEMBER)
+    assert group.do(practices.read, first, practice_id=idea.id).cluster_id is None
 
 
 def test_the_same_proposal_again_is_asked_once(group, secretariat):
@@ -74,7 +127,6 @@ def test_the_same_proposal_again_is_asked_once(group, secretariat):
     ("proposed", "field"),
     [
         (LITHUANIA | {"name": " "}, "name"),
-        (LITHUANIA | {"name": "ESTONIA!"}, "name"),
         (LITHUANIA | {"country": "UK"}, "country"),
         (LITHUANIA | {"website": "ftp://x.example"}, "website"),
     ],
@@ -96,6 +148,7 @@ def test_once_accepted_the_newcomer_speaks_for_it_and_hears_of_it(group, secreta
 
     assert first == second
     assert first.has_voice
+    assert without_vote(group) == set()
     assert (first.cluster.name, first.cluster.country) == ("Health Lithuania", "LT")
     assert reload(group, newcomer).actor.cluster_id == first.cluster.id
     (told,) = group.messages("cluster_proposal_decided")
@@ -123,8 +176,7 @@ def test_one_of_two_with_the_same_proposal_becomes_alternate(group, secretariat)
     first = group.join("UONE", proposed=LITHUANIA).caller
     second = group.join("UTWO", "2", proposed=LITHUANIA | {"name": "health lithuania"})
 
-    decide(group, members.accept_cluster, secretariat, 1)
-    news = decide(group, members.accept_cluster, secretariat, 2)
+    news = decide(group, members.accept_cluster, secretariat)
 
     assert reload(group, first).actor.role is Role.MEMBER
     assert reload(group, second.caller).actor.role is Role.ALTERNATE
@@ -132,14 +184,14 @@ def test_one_of_two_with_the_same_proposal_becomes_alternate(group, secretariat)
 
 
 def test_after_a_no_another_cluster_can_be_proposed(group, secretariat):
-    newcomer = group.join("UNEW", proposed=LITHUANIA).caller
+    group.join("UNEW", proposed=LITHUANIA)
 
     news_of_no = decide(group, members.decline_cluster, secretariat)
     decide(group, members.decline_cluster, secretariat)
     group.join("UNEW", "2", proposed=LITHUANIA | {"name": "Vilnius valley"})
 
     assert news_of_no.cluster is None
-    assert reload(group, newcomer).actor.cluster_id is None
+    assert cluster_names(group) == ["Estonia", "Latvia", "Vilnius valley"]
     assert len(group.messages("cluster_proposal_decided")) == 1
     assert len(group.messages("cluster_proposed")) == 4
     with pytest.raises(StaleVersionError, match="newer message"):
@@ -156,7 +208,7 @@ def test_a_yes_after_a_no_and_a_no_after_a_yes_change_nothing(group, secretariat
 
     with pytest.raises(InvalidTransitionError, match="was declined already"):
         decide(group, members.accept_cluster, secretariat, 1)
-    with pytest.raises(InvalidTransitionError, match="was added already"):
+    with pytest.raises(InvalidTransitionError, match="was confirmed already"):
         decide(group, members.decline_cluster, secretariat, 2)
 
 

@@ -87,9 +87,9 @@ def test_contact_details_are_asked_about_once(board):
 
 def test_what_is_wrong_is_said_before_anything_is_asked(board):
     with pytest.raises(InvalidInputError) as caught:
-        doubts(board, problem="", valid_as_of="2027", title="a@b.org")
+        doubts(board, evidence="", valid_as_of="2027", title="a@b.org")
 
-    assert list(caught.value.fields) == ["problem", "valid_as_of"]
+    assert list(caught.value.fields) == ["evidence", "valid_as_of"]
 
 
 def test_a_new_text_is_asked_about_only_what_is_new_in_it(board):

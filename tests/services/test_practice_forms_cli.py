@@ -139,7 +139,7 @@ def test_what_is_still_needed_is_listed(run, database, tmp_path):
 
     result = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
-    assert "  Pôle santé (still needed: Summary, " in result.stdout
+    assert "  Pôle santé (still needed: What is done?, " in result.stdout
     assert "please check: This file is not UTF-8" in result.stdout
     assert imported(database) == (1, ["UESTONIA"])
 

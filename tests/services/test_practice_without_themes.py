@@ -3,7 +3,6 @@
 import pytest
 from review_board import DECLARED, Board
 
-from bot.domain.errors import InvalidInputError
 from bot.playground import checks
 from bot.services import practices
 from templates.practices import form, forms_outside
@@ -49,8 +48,5 @@ def test_a_practice_without_a_theme_goes_all_the_way(board):
     board.decide(practices.accept, "chair", practice)
 
 
-def test_where_there_are_themes_one_is_asked_for(database):
-    with pytest.raises(InvalidInputError) as caught:
-        Board(database).submit(themes=())
-
-    assert set(caught.value.fields) == {"themes"}
+def test_where_there_are_themes_they_are_optional(database):
+    assert Board(database).submit(themes=()).number == 1

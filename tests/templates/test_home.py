@@ -11,6 +11,7 @@ from meeting_group import a_meeting
 from bot.domain.actions import ActionStatus
 from bot.domain.home import (
     SIZES,
+    FirstSteps,
     Holes,
     Home,
     Next,
@@ -21,6 +22,7 @@ from bot.domain.home import (
     Task,
     ToDo,
 )
+from bot.domain.inbox import Inbox
 from bot.domain.meetings import Rsvp
 from bot.domain.polls import Poll
 from bot.domain.practices import Label, PracticeStatus
@@ -207,8 +209,9 @@ def test_a_page_full_of_everything_fits():
             without_minutes=tuple(range(1, 500)),
             failed=3,
             missed=4,
-            proposals=(EVIL, "x" * 900) * 20,
         ),
+        inbox=Inbox(sig_id=3, submitted=(practice,) * 500),
+        first_steps=FirstSteps(has_meeting=False, has_invited=False, has_cluster=False),
         may_submit=True,
         may_record=True,
     )

@@ -28,7 +28,11 @@ from paper_readers import READERS, folded
 from bot.domain.clusters import Theme
 from bot.domain.errors import InvalidInputError
 from bot.domain.practices import LIMITS, PracticeStatus, tidy
-from bot.domain.practices.beginning import practice_of, read_text_file
+from bot.domain.practices.beginning import (
+    document_of_message,
+    practice_from,
+    read_text_file,
+)
 from bot.domain.practices.checks import changed_fields, check_details
 from bot.domain.practices.listing import Filters
 from bot.domain.practices.outside import read
@@ -90,16 +94,16 @@ def from_file(name, _write, text):
 
 def from_message(_name, _write, text):
     try:
-        found = practice_of(in_editor(text), permalink="https://team.slack.com/p1")
+        document = document_of_message(in_editor(text))
     except InvalidInputError:
         assert not normalise(text)
         return None, set()
-    content = found.content
+    content = practice_from(document, "https://team.slack.com/p1")
     if not content.description:
         content = replace(content, description="Nothing more was said.")
     return replace(
         a_content(),
-        title=content.title,
+        title=content.title or "Added by its author",
         description=content.description,
         formatted=content.formatted,
     ), set()

@@ -265,7 +265,7 @@ def test_messages_about_a_proposal_are_harmless(state):
         checks.check_blocks([b.to_dict() for b in post.blocks])
         assert is_harmless(post)
     asked = str([block.to_dict() for block in members.proposed(news).blocks])
-    assert ("Add this cluster" in asked) is (state is ProposalState.OPEN)
+    assert ("Confirm its vote" in asked) is (state is ProposalState.OPEN)
 
 
 def test_messages_about_externals_are_harmless():

@@ -11,15 +11,17 @@ from filled_forms import ANSWERS, QUESTIONS, as_markdown
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from bot.domain.content import Source
 from bot.domain.practices import Funding, PracticeStatus
 from bot.domain.practices.listing import Filters, Known, parse
 from bot.domain.practices.outside import read
+from bot.domain.practices.texts import plain_document
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.sigs import Sig
 from bot.domain.tables import cell
 from bot.domain.text import decode_slack
 from bot.playground import checks
-from templates import labels
+from templates import entrance, labels
 from templates.files import Upload
 from templates.messages import paragraph, showing, warning
 from templates.practices import cards, files, imports, listing
@@ -288,17 +290,18 @@ def test_what_is_said_about_imports_fits():
         post_is_fine(imports.taken(many, were_there=were_there))
         post_is_fine(imports.taken(many[:1], were_there=were_there))
     post_is_fine(imports.for_sponsor(many[0]))
-    post_is_fine(imports.which_channel([Sig(name="<!here>")] * 30, "/practice import"))
-    post_is_fine(imports.not_read("<!channel>"))
+    groups, source = [Sig(name="<!here>" * 20)] * 30, Source(file_id="F1")
+    post_is_fine(entrance.which_group(groups, source))
+    post_is_fine(entrance.join_first(groups[:1], source))
     for upload in Upload:
         post_is_fine(imports.SENDING.delivered(upload))
 
 
 def test_asking_for_a_group_keeps_the_message():
-    content = a_content(title="Title", description="One\n\nTwo", links=("https://a.b",))
+    document = plain_document("One\n\nTwo")
     groups = [Sig(id=n, name="&" * 200) for n in range(1, 150)]
 
-    view = imports.which_group(groups, nonce="n" * 40, content=content)
+    view = imports.which_group(groups, document=document, permalink="https://a.b")
 
     view_is_fine(view)
     view_is_fine(imports.which_group(groups))
@@ -307,7 +310,6 @@ def test_asking_for_a_group_keeps_the_message():
     blocks = {block.block_id: block.to_dict() for block in view.blocks}
     state = {
         "group": {"value": {"selected_option": {"value": "3"}}},
-        "title": {"value": {"value": blocks["title"]["element"]["initial_value"]}},
         "description": {
             "value": {
                 "type": "rich_text_input",
@@ -316,7 +318,4 @@ def test_asking_for_a_group_keeps_the_message():
         },
     }
     asked = imports.read_asked(view.to_dict() | {"state": {"values": state}})
-    assert (asked.sig_id, asked.nonce) == (3, "n" * 40)
-    assert asked.content.title == "Title"
-    assert asked.content.description == "One\n\nTwo"
-    assert asked.content.links == ("https://a.b",)
+    assert asked == imports.Asked(sig_id=3, document=document, permalink="https://a.b")

@@ -206,13 +206,13 @@ def test_the_channel_does_not_read_what_is_for_members():
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({}, "Printed as: National health insurance fund"),
-        ({"attribution": Attribution.ANONYMOUS}, "without a submitter"),
+        ({}, "credited to National health insurance fund"),
+        ({"attribution": Attribution.ANONYMOUS}, "without a contributor"),
         (
             {"attribution": Attribution.NAME_AND_ORGANISATION},
             "with your name and National",
         ),
-        ({"visibility": Visibility.SIG_ONLY}, "It is not printed"),
+        ({"visibility": Visibility.SIG_ONLY}, "It won't be printed"),
     ],
 )
 def test_the_author_is_told_what_is_printed(changes, words):

@@ -1,17 +1,18 @@
 """What people see of set-up, whatever was typed: within Slack's limits, and escaped."""
 
+import json
 from datetime import date
 
 import pytest
-from hypothesis import given
-from hypothesis import strategies as st
 
 from bot.domain.countries import COUNTRIES
 from bot.domain.errors import InvalidInputError
+from bot.domain.home import FirstSteps
 from bot.domain.setup import STEPS, applied, typed_of
 from bot.domain.sigs import Sig
 from bot.playground import checks
 from templates import sigs
+from templates.home import first_steps
 from templates.sigs import form
 from templates.sigs.form import Form
 
@@ -41,13 +42,13 @@ def shown(view):
     return body
 
 
-@pytest.mark.parametrize("step", range(1, len(STEPS) + 1))
-def test_every_step_passes_slacks_checks_and_counts_itself(step):
-    body = shown(form.wizard(Form(channel="C1", step=step, typed=SHORT)))
+def test_setup_asks_for_a_name_and_a_purpose_and_shows_the_privacy_notice():
+    body = shown(form.setup(Form(channel="C1", typed=SHORT)))
 
-    assert f"*{step} of 4.*" in str(body["blocks"][0])
-    assert body["callback_id"] == f"sig_setup_{step}"
-    assert ("Back" in str(body["blocks"])) is (step > 1)
+    inputs = [each for each in body["blocks"] if each["type"] == "input"]
+    asked = {each["block_id"]: each["optional"] for each in inputs}
+    assert asked == {"name": False, "objectives": True}
+    assert "Your data in this group" in str(body)
 
 
 @pytest.mark.parametrize("step", range(1, len(STEPS) + 1))
@@ -114,7 +115,7 @@ def test_an_offer_names_each_group_and_a_new_one_only_to_those_who_may():
         sigs.left,
         sigs.shared,
         sigs.chairs_channel_lost,
-        sigs.founded,
+        lambda sig: first_steps.founded(sig, FirstSteps(has_meeting=False)),
         sigs.moved,
         sigs.took_over,
         sigs.offer_chair,
@@ -128,25 +129,11 @@ def test_every_notice_passes_slacks_checks_and_escapes_the_name(view):
     assert len(content["text"]) < 3000
 
 
-def test_a_text_too_long_to_be_carried_is_explained_and_not_cut():
-    with pytest.raises(InvalidInputError, match="more than the form can carry"):
-        form.wizard(
-            Form(channel="C1", step=2, typed=SHORT | {"objectives": "😀" * 1500})
-        )
+def test_the_last_step_of_a_setup_begun_in_an_earlier_release_is_read_whole():
+    meta = json.dumps({"c": "C1", "t": SHORT})
+    view = {"callback_id": "sig_setup_4", "private_metadata": meta}
 
-
-_TEXT = st.text(max_size=150)
-
-
-@given(name=_TEXT, objectives=st.text(max_size=300), step=st.integers(1, 4))
-def test_what_was_typed_goes_from_step_to_step_unchanged(name, objectives, step):
-    typed = SHORT | {"name": name, "objectives": objectives}
-    body = form.wizard(Form(channel="C1", step=step, typed=typed)).to_dict()
-
-    read = form.read_form(body)
-
-    assert read.typed == typed
-    assert read == Form(channel="C1", step=step, typed=typed)
+    assert form.read_form(view) == Form(channel="C1", typed=SHORT)
 
 
 def test_the_state_of_every_kind_of_field_is_read():
@@ -158,7 +145,7 @@ def test_the_state_of_every_kind_of_field_is_read():
         "quiet_from": {"value": {"selected_time": "21:00"}},
         "quiet_until": {"value": {"selected_time": None}},
     }
-    body = form.wizard(Form(channel="C1", step=3, typed=SHORT)).to_dict()
+    body = form.setup(Form(channel="C1", typed=SHORT)).to_dict()
 
     read = form.read_form(body | {"state": {"values": state}})
 

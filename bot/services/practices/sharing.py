@@ -41,6 +41,9 @@ def draft_from_text(work: Asked, *, text: str, content: PracticeContent) -> Kept
             f"{limit:,}. Please send me just the part that describes the practice."
         )
         raise InvalidInputError({"what": sentence})
+    if not content.description and len(text.splitlines()) == 1:
+        # One line is all there is: it says what is done, and may also do as the title.
+        content = replace(content, description=content.title)
     person_id = work.caller.person.id
     content = with_defaults(content, writing.begun(work, work.caller.actor.cluster_id))
     return keep_draft(
