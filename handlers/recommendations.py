@@ -11,7 +11,9 @@ from bot.domain.recommendations.rounds import (
     Stance,
     Standing,
 )
+from bot.domain.recommendations.steps import from_sentence
 from bot.domain.references import Kind, is_reference, parse
+from bot.domain.text import decode_slack
 from bot.services import recommendations
 from bot.services.recommendations import rounds
 from handlers.asking import Ask, Asking
@@ -38,6 +40,7 @@ _STANCES = {cards.SAY[each]: each for each in (Stance.SUPPORT, Stance.LIVE_WITH)
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
     on.word(COMMAND, "recommend", then=_by_text)
+    on.word(COMMAND, "amend", then=_amend)
     on.word(COMMAND, "recommendations", then=lambda ask, _: _list(ask))
     on.pages(cards.FEATURE, recommendations.listed, cards.listing)
     on.action(cards.SHOW, then=lambda ask: _show(ask, ask.value))
@@ -57,8 +60,9 @@ def _by_text(ask: Ask, text: str) -> None:
     if is_reference(text, Kind.RECOMMENDATION):
         _show(ask, text)
         return
-    themes, _ = ask.read(recommendations.form)
-    ask.open(forms.words_form(ask.new(), themes, None, sig_id=ask.who.sig.id))
+    offered, _ = ask.read(recommendations.form)
+    start, sig_id = from_sentence(decode_slack(text)), ask.who.sig.id
+    ask.open(forms.words_form(ask.new(), offered, None, sig_id=sig_id, start=start))
 
 
 def _list(ask: Ask) -> None:
@@ -71,14 +75,23 @@ def _show(ask: Ask, name: str) -> None:
 
 def _edit(ask: Ask) -> None:
     number, sig_id, _ = cards.read_button(ask.value)
-    themes, found = ask.of(sig_id).read(recommendations.form, number=number)
+    _open_words(ask.of(sig_id), number)
+
+
+def _amend(ask: Ask, text: str) -> None:
+    _open_words(ask, parse(text, Kind.RECOMMENDATION))
+
+
+def _open_words(ask: Ask, number: int) -> None:
+    offered, found = ask.read(recommendations.form, number=number)
     if found is not None:
-        ask.open(forms.words_form(_about(ask, found), themes, found, sig_id=sig_id))
+        about, sig_id = _about(ask, found), ask.who.sig.id
+        ask.open(forms.words_form(about, offered, found, sig_id=sig_id))
 
 
 def _whole_words(ask: Ask) -> View:
-    themes, found = ask.read(recommendations.form, number=ask.about.record_id or None)
-    view = forms.words_form(ask.about, themes, found, sig_id=ask.who.sig.id)
+    offered, found = ask.read(recommendations.form, number=ask.about.record_id or None)
+    view = forms.words_form(ask.about, offered, found, sig_id=ask.who.sig.id)
     return growing.remembering(view, ask.view)
 
 
@@ -92,6 +105,7 @@ def _take_words(ask: Ask) -> Post | AnyView:
         number=about.record_id,
         version=about.version,
         typed=typed,
+        amends=forms.read_amends(ask.view),
         seen=forms.read_seen(ask.view),
     )
     if found.is_done:

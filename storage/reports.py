@@ -31,6 +31,8 @@ _PRESENT = Query(
 def records(session: Session, sig: Sig) -> Records:
     """Return everything a year of the group is counted from."""
     came = {"state": "present", "cluster_id": Not(None)}
+    wanted = DecisionRow.number, DecisionRow.meeting_id, DecisionRow.decided_on
+    decisions = columns(session, *wanted, sig_id=sig.id)
     return Records(
         group=sig.name,
         zone=sig.zone,
@@ -46,9 +48,8 @@ def records(session: Session, sig: Sig) -> Records:
         ),
         actions=_closed(session, sig.id),
         recommendations=recommendations.all_recommendations(session, sig.id),
-        decided_in=dict(
-            columns(session, DecisionRow.number, DecisionRow.meeting_id, sig_id=sig.id)
-        ),
+        decided_in={number: meeting_id for number, meeting_id, _ in decisions},
+        decided_on={number: day for number, _, day in decisions},
         heirs=status.heirs(session, sig.id),
     )
 

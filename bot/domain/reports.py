@@ -7,7 +7,7 @@ keeps its row, under the name it had.
 import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from zoneinfo import ZoneInfo
 
@@ -108,7 +108,8 @@ class Records:
     """What a report is counted from.
 
     ``present`` holds the clusters' ids by meeting id, ``decided_in`` the meeting's id
-    by the number of a decision, ``heirs`` the ids of successors by cluster id.
+    and ``decided_on`` the day by the number of a decision, ``heirs`` the ids of
+    successors by cluster id.
     """
 
     group: str
@@ -119,7 +120,8 @@ class Records:
     practices: tuple[SharedPractice, ...] = ()
     actions: tuple[ClosedAction, ...] = ()
     recommendations: tuple[Recommendation, ...] = ()
-    decided_in: Mapping[int, int]
+    decided_in: Mapping[int, int | None]
+    decided_on: Mapping[int, date | None] = field(default_factory=dict)
     heirs: Mapping[int, Collection[int]]
 
 
@@ -159,7 +161,8 @@ def count_year(records: Records, year: int, *, today: date) -> YearReport:
         for each in records.recommendations
         if each.status is RecommendationStatus.ADOPTED
     ]
-    of_year = [e for e in adopted if records.decided_in.get(e.decision or 0) in held]
+    years = _decision_years(records, zone)
+    of_year = [each for each in adopted if years.get(each.decision or 0) == year]
     known = {each.id for each in records.clusters}
     counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
     for name, clusters in _things(records, year, held, of_year):
@@ -175,8 +178,19 @@ def count_year(records: Records, year: int, *, today: date) -> YearReport:
         clusters=_rows(records, figures),
         others=figures[None],
         total=Figures(**total),
-        undated=sum(each.decision not in records.decided_in for each in adopted),
+        undated=sum(each.decision not in years for each in adopted),
     )
+
+
+def _decision_years(records: Records, zone: ZoneInfo) -> dict[int, int]:
+    """Return the year of each decision: that of its meeting, else of its own day."""
+    met = {each.id: each.starts_at.astimezone(zone).year for each in records.meetings}
+    own = {number: day.year for number, day in records.decided_on.items() if day}
+    return own | {
+        number: met[meeting]
+        for number, meeting in records.decided_in.items()
+        if meeting in met
+    }
 
 
 def _things(

@@ -22,6 +22,7 @@ RENDER: Mapping[MessageKind, Render] = {
     MessageKind.ROUND_REMINDER: renderer(rounds.for_message, advice.reminder),
     MessageKind.ROUND_ENDED: renderer(rounds.for_message, advice.ended),
     MessageKind.ROUND_DISPUTED: renderer(rounds.for_message, advice.disputed),
+    MessageKind.RECOMMENDATION_PROPOSED: renderer(rounds.for_message, advice.news),
     MessageKind.RECOMMENDATION_RULED: renderer(rounds.for_message, advice.ruled),
     MessageKind.EDITION_WITHDRAWN: renderer(publishing.for_message, editions.withdrawn),
 }

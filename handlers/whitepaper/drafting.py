@@ -1,6 +1,7 @@
 """Editions: drafted, published, compared and exported; how far the paper is."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
+from dataclasses import replace
 from datetime import date
 
 from slack_sdk.errors import SlackApiError
@@ -9,21 +10,24 @@ from slack_sdk.models.views import View
 from bot import slack_canvases
 from bot.delivery import refusals
 from bot.domain.errors import UnavailableError
-from bot.domain.whitepaper import Edition, Snapshot
+from bot.domain.permissions import Permission
+from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.editions import Format, Publication, asked_for, read_request
-from bot.services import outlook, whitepaper
+from bot.jobs.job import Job
+from bot.services import inbox, outlook, whitepaper
 from bot.services import pictures as brought
-from bot.services.whitepaper import crediting, publishing
+from bot.services.whitepaper import crediting, outlining, publishing
 from bot.slack_canvases import Made
 from bot.slack_files import Parcel
 from handlers.asking import Ask, Asking
+from handlers.whitepaper.delivery import deliver
 from templates import documents, messages, notices
+from templates import inbox as inbox_views
 from templates.documents import Draft, pictures
 from templates.documents.canvas import canvas_text
-from templates.documents.exporting import citation, export, to_edit
-from templates.files import File, Upload
+from templates.documents.exporting import citation, export, to_read_and_edit
 from templates.messages import Post, paragraph
-from templates.whitepaper import coverage, editions
+from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafting as views
 
 COMMAND = "/whitepaper"
@@ -32,6 +36,9 @@ COMMAND = "/whitepaper"
 def register(on: Asking) -> None:
     """Bind what assembles the paper, gives it out, and shows how far it is."""
     on.word(COMMAND, "draft", then=_draft)
+    on.word(COMMAND, "check", then=lambda ask, _: _check(ask))
+    on.word(COMMAND, "title", then=_open_title)
+    on.form(checks.TITLE, take=_take_title)
     on.word(COMMAND, "publish", then=_ask)
     on.action(editions.PUBLISH, then=_publish)
     on.word(COMMAND, "withdraw", then=_open_withdrawal)
@@ -60,24 +67,45 @@ def _draft(ask: Ask, text: str) -> None:
         files = publications.files(draft, kind, shown, forms=forms, numbers=numbers)
         # It names the edition that it is made from, so there is one.
         ask.save(whitepaper.keep, edition=draft.edition, pictures=draft.pictures)
-        parcel.show(views.excerpt(kind, draft, parcel.upload(_named(files))))
+        upload = deliver(parcel, files, comment=kind.word)
+        parcel.show(views.excerpt(kind, draft, upload))
 
     def keep(draft: Draft, parcel: Parcel) -> None:
         edition = ask.save(
             whitepaper.keep, edition=draft.edition, pictures=draft.pictures
         )
-        parcel.show(views.uploading(edition))
-        files = draft.files() | to_edit(draft.edition, draft.pictures)
-        upload = _upload(parcel, edition, files)
-        parcel.show(views.drafted(draft, upload, edition.summary))
+        files, trouble = to_read_and_edit(edition, draft.pictures)
+        comment = views.file_comment(edition)
+        upload = deliver(parcel, files | draft.files(), comment=comment)
+        is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
+        changes = "" if is_first else edition.summary
+        parcel.show(views.drafted(draft, upload, changes, trouble))
+        if waiting := inbox_views.waiting_for_draft(ask.read(inbox.read)):
+            ask.tell(waiting)
+        _check(ask, most=checks.PREVIEW)
 
     then = keep if kind is Publication.REPORT else excerpt
     _assemble(ask, snapshot, as_of, views.assembling(snapshot), then=then)
 
 
+def _check(ask: Ask, *, most: int = checks.WHOLE) -> None:
+    ask.tell(checks.report(ask.read(publishing.status), most=most))
+
+
+def _open_title(ask: Ask, _: str) -> None:
+    ask.require(Permission.OUTLINE_WHITEPAPER)
+    ask.open(checks.title_form(ask.new(), ask.read(whitepaper.covered)))
+
+
+def _take_title(ask: Ask) -> Post:
+    return checks.retitled(ask.save(outlining.retitle, typed=ask.typed), ask.who.sig.id)
+
+
 def _ask(ask: Ask, _: str) -> None:
     found = ask.read(publishing.to_publish)[2]
-    ask.tell(editions.to_publish(found, ask.who.sig.id))
+    # New clusters change nothing in the paper.
+    waiting = inbox_views.blocks(replace(ask.read(inbox.read), clusters=()))
+    ask.tell(editions.to_publish(found, ask.who.sig.id, waiting))
 
 
 def _publish(ask: Ask) -> None:
@@ -90,8 +118,10 @@ def _publish(ask: Ask) -> None:
             edition=draft.edition, practices=printed, pictures=draft.pictures
         )
         edition = ask.save(publishing.publish, publication=publication)
-        parcel.show(editions.published(edition))
-        _upload(parcel, edition, draft.files() | citation(edition, draft.document))
+        files, trouble = to_read_and_edit(edition, draft.pictures)
+        files |= draft.files() | citation(edition, draft.document)
+        upload = deliver(parcel, files, comment=views.file_comment(edition))
+        parcel.show(views.published(draft, upload, trouble))
 
     begun = editions.assembling(snapshot.paper.version)
     _assemble(ask, snapshot, as_of, begun, then=keep)
@@ -106,21 +136,20 @@ def _assemble(
     then: Callable[[Draft, Parcel], None],
 ) -> None:
     """Assemble the paper in the small pool; one message shows how far it is."""
-    parcel = Parcel(ask.args.client, str(ask.who.sig.channel_id))
 
-    def draft() -> None:
-        ts, custom = parcel.place.ts if parcel.place else "", ask.deps.custom
-        with whitepaper.watched(*ask.deps.given, ask.who.sig, ts):
-            made = documents.draft(
-                snapshot, as_of=as_of, custom=custom, draw=pictures.draw
-            )
-            then(made, parcel)
+    def draft(parcel: Parcel) -> None:
+        custom = ask.deps.custom
+        made = documents.draft(snapshot, as_of=as_of, custom=custom, draw=pictures.draw)
+        then(made, parcel)
 
-    def run() -> None:
+    def run(job: Job) -> None:
+        parcel = job.parcel(str(ask.who.sig.channel_id))
         _start(ask, parcel, begun)
-        ask.attempt(draft, lambda why: parcel.show(views.not_drafted(why)))
+        ask.attempt(
+            lambda: draft(parcel), lambda why: parcel.show(views.not_drafted(why))
+        )
 
-    ask.later(run)
+    ask.run_job(run)
 
 
 def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
@@ -140,14 +169,6 @@ def _start(ask: Ask, parcel: Parcel, post: Post) -> None:
         raise UnavailableError(notices.no_paper(refusal.code)) from None
     if ask.channel != parcel.to:
         ask.tell(views.comes_elsewhere(parcel.to))
-
-
-def _upload(parcel: Parcel, edition: Edition, files: Mapping[str, bytes]) -> Upload:
-    return parcel.upload(_named(files), comment=views.file_comment(edition))
-
-
-def _named(files: Mapping[str, bytes]) -> list[File]:
-    return [File(name=name, title=name, content=each) for name, each in files.items()]
 
 
 def _open_withdrawal(ask: Ask, text: str) -> None:
@@ -173,15 +194,15 @@ def _compare(ask: Ask, text: str) -> None:
     """Compare two editions: in words here, and whole as a page for one person."""
     changes, newer = ask.read(whitepaper.compare, text=text)
 
-    def run() -> None:
+    def run(job: Job) -> None:
         ask.tell(editions.comparison(changes, has_file=bool(changes.changes)))
-        parcel = Parcel(ask.args.client, str(ask.who.person.user_id))
+        parcel = job.parcel(str(ask.who.person.user_id))
         said = editions.sending(changes)
         if changes.changes and parcel.open(paragraph(said.making)):
             file = editions.comparison_file(changes, f"Edition {newer.version}")
             parcel.show(said.delivered(parcel.upload([file])))
 
-    ask.later(run)
+    ask.run_job(run)
 
 
 def _cover(ask: Ask, _: str) -> None:
@@ -196,17 +217,16 @@ def _export(ask: Ask, text: str) -> None:
     """Send a stored edition as a file or canvas to one person."""
     wanted, version = read_request(text)
     edition, drawn = ask.read(whitepaper.edition, version=version)
-    parcel = Parcel(ask.args.client, str(ask.who.person.user_id))
 
-    def send(form: Format) -> None:
+    def send(parcel: Parcel, form: Format) -> None:
         written = export(edition, form, pictures=drawn)
         parcel.show(views.sending(edition, form))
         upload = parcel.upload([views.file_of(edition, form, written)])
         parcel.show(views.delivered(edition, form, upload=upload, written=written))
 
-    def make() -> None:
+    def make(parcel: Parcel) -> None:
         if wanted is not Format.CANVAS:
-            send(wanted)
+            send(parcel, wanted)
             return
         made = slack_canvases.make(
             ask.args.client,
@@ -217,20 +237,24 @@ def _export(ask: Ask, text: str) -> None:
         )
         if made is Made.NOWHERE:
             parcel.show(views.no_canvas(edition))
-            send(Format.HTML)
+            send(parcel, Format.HTML)
         else:
             is_shared = made is Made.IN_CHANNEL
             parcel.show(views.canvas_made(edition, is_shared=is_shared))
 
-    def run() -> None:
+    def run(job: Job) -> None:
+        parcel = job.parcel(str(ask.who.person.user_id))
         if not parcel.open(views.making(edition, wanted)):
             ask.tell(views.no_direct_message())
             return
         if not (ask.channel or "").startswith("D"):
             ask.tell(views.comes_directly(edition, wanted))
-        ask.attempt(make, lambda why: parcel.show(views.not_made(edition, wanted, why)))
+        ask.attempt(
+            lambda: make(parcel),
+            lambda why: parcel.show(views.not_made(edition, wanted, why)),
+        )
 
-    ask.later(run)
+    ask.run_job(run)
 
 
 def _credit(ask: Ask, text: str) -> None:

@@ -7,15 +7,18 @@ from functools import partial
 
 from slack_sdk.models.views import View
 
-from bot.domain.whitepaper import SectionState
+from bot.domain.whitepaper import Section, SectionState
 from bot.domain.whitepaper.outline import Template
 from bot.domain.whitepaper.sections import Kept
+from bot.domain.whitepaper.values import SUMMARY
+from bot.services import whitepaper
 from bot.services.actions import showing
 from bot.services.callers import today
 from bot.services.whitepaper import commenting, outlining, windows, writing
 from handlers.asking import Ask, Asking
 from templates import pages
 from templates.actions.cards import with_actions
+from templates.documents import composing
 from templates.messages import Post
 from templates.whitepaper import commenting as comments
 from templates.whitepaper import outlining as outline
@@ -159,10 +162,20 @@ def _edit(ask: Ask, name: str | int) -> None:
     kept, unsaved = found.kept, found.unsaved
     if texts.fits(found):
         about = ask.new(kept.id, kept.section.revision)
-        ask.open(texts.form(about, kept, unsaved=unsaved, is_stale=False))
+        composed = _composed(ask, kept.section)
+        ask.open(
+            texts.form(about, kept, unsaved=unsaved, is_stale=False, composed=composed)
+        )
     else:
         ask.tell(texts.too_long(kept))
         _send(ask, kept)
+
+
+def _composed(ask: Ask, section: Section) -> str:
+    """Return the text that the paper prints until somebody writes this section."""
+    if section.has_words or not (section.is_opening or section.key == SUMMARY):
+        return ""
+    return composing.texts(ask.read(whitepaper.covered)).get(section.key, "")
 
 
 def _take_text(ask: Ask) -> Post | View:

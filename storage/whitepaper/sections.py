@@ -188,6 +188,11 @@ def change(session: Session, kept: Kept, **values: Any) -> None:
     advance(session, SectionRow, kept, stale=_CHANGED, **values)
 
 
+def remove(session: Session, kept: Kept) -> None:
+    """Take a section out of the outline, as of its last change."""
+    change(session, kept, removed_at=session.get_one(SectionRow, kept.id).updated_at)
+
+
 def reorder(session: Session, section_ids: Sequence[int]) -> None:
     """Put the sections into this order; the caller holds the group's lock."""
     for position, section_id in enumerate(section_ids, start=1):

@@ -26,7 +26,7 @@ from bot.domain.whitepaper import (
     stamp,
 )
 from bot.domain.whitepaper.changes import between
-from bot.domain.whitepaper.editions import Format
+from bot.domain.whitepaper.editions import OWN_PICTURES, Format
 from templates.documents import words
 from templates.documents.exporting import file_name
 from templates.documents.own_templates import NONE, Custom
@@ -117,17 +117,19 @@ def draft(
         return draft(again, as_of=as_of, custom=custom, draw=draw)
     printed = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
     text = write(printed)
-    pictures = (*draw(document), *(e for e in snapshot.pictures if e.name in text))
+    drawn = draw(document) if any(name in text for name in OWN_PICTURES) else ()
+    pictures = tuple(each for each in (*drawn, *snapshot.pictures) if each.name in text)
+    summary = between(newest.markdown, text).summary if newest else _first(document)
     edition = Edition(
         version=printed.version,
         as_of=printed.as_of,
         sha256=digest(text),
         fingerprint=fingerprint,
-        summary=between(newest.markdown, text).summary if newest else _first(document),
+        summary=_published(document) if paper.is_published else summary,
         markdown=text,
     )
     page = render_html(
-        text, title=paper.title, language=paper.language, pictures=pictures
+        text, title=document.title, language=paper.language, pictures=pictures
     )
     return Draft(edition=edition, document=document, html=page, pictures=pictures)
 
@@ -144,9 +146,17 @@ def _writer(document: Document, custom: Custom) -> Callable[[Stamp], str]:
 
 
 def _first(document: Document) -> str:
+    return f"The first draft: {_contents(document)}."
+
+
+def _published(document: Document) -> str:
+    return f"Published with {_contents(document)}."
+
+
+def _contents(document: Document) -> str:
     practices = words.count(document.counts.practices, "practice")
     advice = words.count(document.counts.recommendations, "recommendation")
-    return f"The first draft: {practices}, {advice}."
+    return f"{practices}, {advice}"
 
 
 # So many names of things with the same hole are told.

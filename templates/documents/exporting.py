@@ -1,8 +1,11 @@
 """Exporting: a stored edition in every format; its Markdown is the truth."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from io import BytesIO
+from zipfile import ZipFile, ZipInfo
 
+from bot.domain.errors import UnavailableError
 from bot.domain.pictures import Picture
 from bot.domain.whitepaper import Document, Edition
 from bot.domain.whitepaper.editions import Format
@@ -11,6 +14,7 @@ from templates.documents.pages import Written, read_facts, render_html
 from templates.text import yaml_string as quoted
 
 _NAME = "white-paper-"
+_LOOSE_PICTURES = 3
 _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 
@@ -53,6 +57,39 @@ def to_edit(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:
         return {}
     written = export(edition, Format.DOCX, pictures=pictures)
     return {file_name(edition.version, Format.DOCX): written.content}
+
+
+def to_read_and_edit(
+    edition: Edition, pictures: Sequence[Picture]
+) -> tuple[dict[str, bytes], str]:
+    """Return the PDF and the Word file, and the reason if one could not be made."""
+    files, trouble = {}, ""
+    for form in (Format.PDF, Format.DOCX):
+        try:
+            written = export(edition, form, pictures=pictures)
+            files[file_name(edition.version, form)] = written.content
+        except UnavailableError as error:
+            trouble = f"{trouble} {error}".strip()
+    return files, trouble
+
+
+def bundled(files: Mapping[str, bytes]) -> tuple[dict[str, bytes], dict[str, bytes]]:
+    """Split files into those of the message and those of its thread.
+
+    Without a PDF the HTML is what people read. Many pictures become one archive.
+    """
+    has_pdf = any(name.endswith(".pdf") for name in files)
+    order = (".pdf" if has_pdf else ".html", ".docx", ".md", ".pptx")
+    main = {name: files[name] for end in order for name in files if name.endswith(end)}
+    others = {name: each for name, each in files.items() if name not in main}
+    pictures = [name for name in others if name.endswith((".png", ".jpg"))]
+    if len(pictures) > _LOOSE_PICTURES:
+        archive = BytesIO()
+        with ZipFile(archive, "w") as packed:
+            for name in pictures:  # ZipInfo has a fixed date, so the bytes stay equal
+                packed.writestr(ZipInfo(name), others.pop(name))
+        others["pictures.zip"] = archive.getvalue()
+    return main, others
 
 
 def citation(edition: Edition, paper: Document) -> dict[str, bytes]:

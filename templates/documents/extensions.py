@@ -8,7 +8,7 @@ their own.
 import html
 import re
 from collections.abc import Collection, Iterator, Sequence
-from typing import Any
+from typing import Any, NamedTuple
 from xml.etree import ElementTree as ET
 
 import nh3
@@ -22,6 +22,7 @@ from bot.domain.text import clean_with_tabs
 from bot.domain.whitepaper.markers import Region, split
 from templates.documents import handwritten
 from templates.documents.handwritten import Heading, Rendered
+from templates.documents.layout import split_prompt
 from templates.documents.pages import EDGE
 from templates.text import markdown_block, slug
 
@@ -29,7 +30,7 @@ _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)
 CASES_AT_ONCE = 250
-_CASE = re.compile(r"(?<=\n\n)(?=#### P-)")
+_CASE = re.compile(r"(?<=\n\n)(?=#{3,4} [^\n]*\{#p-\d+\}\n)")
 # A group's own templates may define links, or have headings that are numbered apart.
 _FAR_REACHING = re.compile(r"^ *\[[^]\n]+\]:|^#.*[^}\n]$", re.MULTILINE)
 
@@ -73,19 +74,34 @@ _ATTRIBUTES = {
 } | {tag: {"id"} for tag in ("li", "p", "strong", "sup", *_HEADINGS)}
 
 
-def render(text: str, pictures: Collection[str]) -> tuple[str, str]:
-    """Return a paper and its table of contents; what people wrote has its edges."""
-    parts = []
+class Page(NamedTuple):
+    """A paper as HTML: for readers, for editors, and the headings that readers see."""
+
+    html: str
+    editable: str
+    headings: Sequence[Heading]
+
+
+def render(text: str, pictures: Collection[str], *, hides_prompts: bool) -> Page:
+    """Render a paper; the editable form has the prompts and the edges of regions."""
+    parts, editable = list[Rendered](), list[str]()
     for part in split(text):
         if isinstance(part, Region):
             body = clean_with_tabs(part.body)
             own = render_by_hand(body, part.key, pictures=pictures)
+            parts.append(own._replace(html=sanitised(own.html)))
             edges = EDGE.format("", part.key), EDGE.format(".end", part.key)
-            parts.append(own._replace(html=own.html.join(edges)))
-        else:
-            parts.append(render_generated(_STRAY_MARKER.sub("", part)))
-    entries = [each for part in parts for each in part.headings if each.level > 1]
-    return sanitised("\n".join(part.html for part in parts)), _contents(entries)
+            editable.append(parts[-1].html.join(edges))
+            continue
+        made = _STRAY_MARKER.sub("", part)
+        made, prompt = split_prompt(made) if hides_prompts else (made, "")
+        found = render_generated(made)
+        parts.append(found._replace(html=sanitised(found.html)))
+        editable.append(parts[-1].html)
+        if prompt:
+            editable.append(sanitised(render_generated(prompt).html))
+    headings = [each for part in parts for each in part.headings if each.level > 1]
+    return Page("\n".join(part.html for part in parts), "\n".join(editable), headings)
 
 
 def sanitised(content: str) -> str:
@@ -100,7 +116,7 @@ def sanitised(content: str) -> str:
     )
 
 
-def _contents(entries: Sequence[Heading]) -> str:
+def contents(entries: Sequence[Heading]) -> str:
     """Return the table of contents as nested lists, one entry per heading."""
     parts, levels, before = [], [], 0
     for level, anchor, text in entries:
@@ -118,6 +134,8 @@ def _contents(entries: Sequence[Heading]) -> str:
 
 def render_generated(text: str) -> Rendered:
     """Render what the templates wrote: headings become boxes and a title page."""
+    if not text.strip():
+        return Rendered("", [])
     parts = []
     for piece in _pieces(text):
         md = _parser()

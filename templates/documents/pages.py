@@ -17,6 +17,7 @@ from typing import NamedTuple
 
 from bot.domain.pictures import Picture
 from bot.domain.text import normalise_line
+from bot.domain.whitepaper.editions import Publication
 from bot.domain.whitepaper.markers import FRONT_MATTER
 from templates.documents.photos import address_of
 from templates.documents.typesetter import Replacement
@@ -169,16 +170,24 @@ _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
 _SOURCE = re.compile(r'(?<=<img src=")[^"]+')
 # Where a hand-written region begins and ends: only files that come back need it.
 EDGE = '<p id="own{}:{}"></p>'
-_EDGES = re.compile(EDGE.format(r"(?:\.end)?", r"[\w.-]+"), re.ASCII)
 _HEADER_END = "</header>"
+_CONTENTS = """<nav class="contents" aria-labelledby="contents">
+<h2 id="contents">Contents</h2>
+{}
+</nav>"""
+# A paper of fewer characters, about eight pages, needs no table of contents.
+_SHORT_PAPER = 20_000
+# So many lines fit one page of contents. Earlier editions went up to a few pages.
+_CONTENTS_LINES, _FORMER_LINES, _LEVELS = 36, 160, 3
 
 
 class Content(NamedTuple):
     """What stands on the page: sanitised HTML, and its table of contents.
 
     Pictures are named, not embedded; the HTML names no others than were given.
-    ``edged`` is ``main`` with an empty paragraph on both sides of what people wrote,
-    ``own:KEY`` and ``own.end:KEY``.
+    ``edged`` is ``main`` with the prompts for editors, and an empty paragraph on both
+    sides of what people wrote, ``own:KEY`` and ``own.end:KEY``. ``depth`` is how many
+    levels a printed table of contents shows; 0 means that it has none.
     """
 
     facts: Facts
@@ -186,6 +195,7 @@ class Content(NamedTuple):
     main: str
     edged: str
     contents: str
+    depth: int
 
 
 def render_html(
@@ -205,7 +215,7 @@ def render_html(
         style=_file("paper.css").strip(),
         layout=f' class="{escape(layout)}"' if layout else "",
         header=embedded(content.header),
-        contents=content.contents,
+        contents=_CONTENTS.format(content.contents) if content.contents else "",
         main=embedded(content.main),
     )
 
@@ -224,12 +234,33 @@ def _content(markdown: str, pictures: tuple[Picture, ...]) -> Content:
     from templates.documents import extensions  # noqa: PLC0415 - not at the start
 
     facts, text = read_facts(markdown)
-    content, contents = extensions.render(text, {each.name for each in pictures})
-    content = _IMAGE.sub(lambda match: _known(match[0], pictures), content)
-    before, end, after = content.partition(_HEADER_END)
-    header, main = (before + end, after) if end else ("", content)
-    edged = main.strip()
-    return Content(facts, header, _EDGES.sub("", edged).strip(), edged, contents)
+    is_report = facts.layout == Publication.REPORT
+    names = {each.name for each in pictures}
+    page = extensions.render(text, names, hides_prompts=is_report)
+    header, main = _apart(page.html, pictures)
+    _, edged = _apart(page.editable, pictures)
+    depth = _depth(facts.layout, [each.level for each in page.headings], len(text))
+    contents = extensions.contents(page.headings) if depth else ""
+    return Content(facts, header, main, edged, contents, depth)
+
+
+def _apart(html: str, pictures: Sequence[Picture]) -> tuple[str, str]:
+    """Return the title page and the rest, with no pictures but those given."""
+    html = _IMAGE.sub(lambda match: _known(match[0], pictures), html)
+    before, end, after = html.partition(_HEADER_END)
+    return (before + end, after.strip()) if end else ("", html.strip())
+
+
+def _depth(layout: str, levels: Sequence[int], characters: int) -> int:
+    """Return how many levels of headings the table of contents shows."""
+    lines = [sum(e <= depth + 1 for e in levels) for depth in range(_LEVELS + 1)]
+    if layout == Publication.POSITION or not levels:
+        return 0
+    if layout != Publication.REPORT:
+        return _LEVELS if lines[_LEVELS] <= _FORMER_LINES else _LEVELS - 1
+    if characters < _SHORT_PAPER:
+        return 0
+    return max(1, sum(each <= _CONTENTS_LINES for each in lines[1:]))
 
 
 @cache

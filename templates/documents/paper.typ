@@ -2,6 +2,8 @@
 // none of it is ever read as Typst; this program alone decides how it looks.
 #let paper = json("paper.json")
 #let is-short = paper.layout == "position"
+// Editions of earlier releases have no layout, and keep their look.
+#let is-report = paper.layout == "report"
 
 #let ink = rgb("#1b1f27")
 #let quiet = rgb("#4d5767")
@@ -18,7 +20,7 @@
   date: if paper.date == none { none } else { datetime(..paper.date) },
 )
 #set text(
-  font: fonts, size: 10.5pt, fill: ink,
+  font: fonts, size: if is-report { 11pt } else { 10.5pt }, fill: ink,
   lang: paper.language.at(0), region: paper.language.at(1),
 )
 #set par(leading: 0.66em, spacing: 1.05em, linebreaks: "simple")
@@ -104,13 +106,19 @@
         let (look, body) = rest
         block(
           width: 100%, above: 1.5em, below: 1.7em,
-          breakable: not is-short or repr(body).len() > 3000,
+          breakable: paper.layout == "" or body.len() > 6 or repr(body).len() > 3000,
           inset: (x: 11pt, top: 11pt, bottom: 12pt),
           fill: if look == "advice" { tint } else { none },
           stroke: (top: 2pt + accent, rest: 0.5pt + line-colour),
           {
             show heading: set block(above: 0pt)
-            walk(body)
+            show heading: set text(size: 12pt) if paper.layout != ""
+            if is-report and look == "case" and body.len() > 1 {
+              // The line below the title says who and where.
+              walk(body.slice(0, 1))
+              block(sticky: true, text(size: 9.5pt, fill: quiet, walk(body.slice(1, 2))))
+              walk(body.slice(2))
+            } else { walk(body) }
           },
         )
       }
@@ -149,7 +157,8 @@
   v(4mm)
   for (place, words) in paper.cover.lines.enumerate() {
     let size = if place == 0 { 15pt } else { 11.5pt }
-    block(below: if place == 0 { gap } else { 4mm }, text(size: size, walk(words)))
+    let below = if place == 0 { gap } else if is-report { 9mm } else { 4mm }
+    block(below: below, text(size: size, walk(words)))
   }
 }
 #if not is-short {
@@ -166,7 +175,7 @@
     let page = here().page()
     if page == 1 { return }
     // A booklet has a section a page: to ask for all on each would take gigabytes.
-    let sections = if paper.layout != "" { () }
+    let sections = if paper.layout != "" and not is-report { () }
       else { query(heading.where(level: 1, outlined: true)) }
     // The first one that begins here, else the one that goes on here.
     let here-first = sections.find(it => it.location().page() == page)

@@ -16,11 +16,9 @@ from typing import Any
 
 from bot.domain.errors import NotInstalledError, UnavailableError
 from bot.domain.pictures import Picture
-from bot.domain.whitepaper.editions import Publication
 from templates.documents.pages import (
     UNTITLED,
     Content,
-    Element,
     Written,
     read_tree,
     render_content,
@@ -37,8 +35,6 @@ _ESCAPED = re.compile(r"\\u\{(?P<code>[0-9a-f]+)\}|\\(?P<sign>.)")
 _TRIES = 8
 _SHORT_TITLE = 64
 _NO_DATE = date(1970, 1, 1)
-# A practice a line, unless that made the list of contents longer than a few pages.
-_MANY_ENTRIES, _DEEP, _SHALLOW = 160, 3, 2
 _REFUSED = (
     "The paper cannot be printed as PDF. It is kept as it is; please take it as HTML "
     "or Word document, and tell whoever runs Convenor."
@@ -111,7 +107,7 @@ def _paper(
         "foot": printed(facts.foot),
         "cover": {"title": title or [plain_title], "lines": lines},
         "layout": facts.layout,
-        "depth": 0 if facts.layout == Publication.POSITION else _depth(main),
+        "depth": content.depth,
         "pictures": {each.name: _as_text(each) for each in pictures},
         "body": setter.body(),
     }
@@ -136,9 +132,3 @@ def _language(tag: str) -> tuple[str, str | None]:
     language, *rest = tag.split("-")
     region = next((each for each in rest if re.fullmatch("[A-Za-z]{2}", each)), None)
     return language.lower(), region.upper() if region else None
-
-
-def _depth(main: Element) -> int:
-    """Return how many levels the list of contents shows; none without headings."""
-    entries = sum(1 for _ in main.find("h2", "h3", "h4"))
-    return _DEEP if 0 < entries <= _MANY_ENTRIES else min(entries, _SHALLOW)

@@ -4,6 +4,8 @@ The Markdown names a picture wherever there is something to show, with or withou
 the typesetter, so that the same data give the same text everywhere.
 """
 
+from dataclasses import replace
+
 from bot.domain.errors import UnavailableError
 from bot.domain.pictures import Picture
 from bot.domain.whitepaper import Document
@@ -13,7 +15,7 @@ from templates.charts import Panel, Series
 from templates.documents import words
 from templates.text import cut
 
-# The tables have every row; a picture stays readable.
+# More would not be readable.
 _ROWS = _COLUMNS = 40
 _DOTS = 200
 _PANELS = 3
@@ -32,9 +34,13 @@ def descriptions(document: Document) -> dict[str, str]:
 
 
 def draw(document: Document) -> tuple[Picture, ...]:
-    """Return the pictures; none where the typesetter is not installed."""
+    """Return the pictures; none where the typesetter is not installed.
+
+    Readers are not shown the themes that have no practice.
+    """
+    rows = tuple(row for row in document.overview.rows if row.total)
     try:
-        return drawn(document)
+        return drawn(replace(document, overview=replace(document.overview, rows=rows)))
     except UnavailableError:
         return ()
 
@@ -56,13 +62,11 @@ def _coverage_words(document: Document) -> str:
     rows = document.overview.rows
     highest = max(row.total for row in rows)
     most = [row.theme.label for row in rows if row.total == highest]
-    none = [row.theme.label for row in rows if not row.total]
-    text = (
-        f"Heat map of {words.count(len(rows), 'theme')} and "
+    return (
+        f"Heat map of {words.count(sum(bool(e.total) for e in rows), 'theme')} and "
         f"{words.count(len(document.overview.countries), 'country', 'countries')} "
-        f"that counts the printed practices: most are on {_series(most)} ({highest})"
+        f"that counts the printed practices: most are on {_series(most)} ({highest})."
     )
-    return f"{text}, none on {_series(none)}." if none else f"{text}."
 
 
 def _contribution_words(document: Document) -> str:
@@ -88,9 +92,9 @@ def _coverage(document: Document) -> bytes:
     rows, columns = overview.rows[:_ROWS], overview.countries[:_COLUMNS]
     is_whole = (rows, columns) == (overview.rows, overview.countries)
     return charts.heat_map(
-        "Printed practices by theme and country",
+        "Practices by theme and country",
         "A practice counts under each of its themes."
-        + ("" if is_whole else " The table shows more."),
+        + ("" if is_whole else f" The first {_ROWS} are shown."),
         rows=[
             (row.theme.label, row.cells[:_COLUMNS], str(row.total or "gap"))
             for row in rows
@@ -108,9 +112,9 @@ def _contributions(document: Document) -> bytes:
         return Panel(title=title, series=[Series(label=name, values=values)], of=of)
 
     return charts.bars(
-        "What each cluster brought",
+        "Contributions by cluster",
         "Recommendations: those that rest on a practice of the cluster."
-        + ("" if shown == brought else " The table shows more clusters."),
+        + ("" if shown == brought else f" The first {_ROWS} clusters are shown."),
         names=[each.short for each in shown],
         panels=[
             panel("Practices printed", "practices"),

@@ -28,8 +28,10 @@ from bot.domain.whitepaper.editions import (
     listed,
     messages,
 )
+from bot.domain.whitepaper.highlights import lead, result_of
 from bot.domain.whitepaper.markers import protect
-from templates.documents import Draft, pdf, word, words
+from bot.domain.whitepaper.outline import default_title
+from templates.documents import Draft, composing, pdf, word, words
 from templates.documents.exporting import export, file_name
 from templates.documents.extensions import render_by_hand, render_generated, sanitised
 from templates.documents.pages import ACCENT, read_tree
@@ -38,12 +40,13 @@ from templates.documents.writing import environment, front_matter
 from templates.text import Markdown, link, markdown_inline, slug
 
 # How many characters a page of the booklet has room for, without and with a picture.
+_FEW = 12
 _PAGE, _BELOW_PICTURE = 2000, 1100
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")
 _NOTHING = (
     "There is nothing to print yet. Accept a practice first: /practice review shows "
-    "what waits."
+    "what is waiting."
 )
 
 
@@ -94,10 +97,15 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
     """Return the position paper or the booklet; no heading stands above nothing."""
     paper, stamp = draft.document, Stamp(version=draft.version, as_of=draft.as_of)
     shown = {e.name: f"![{markdown_inline(e.alt)}]({e.name})" for e in pictures}
+    title = paper.title
+    if paper.has_default_title:
+        title = default_title(paper.group_name, kind.word)
     values = {
         "paper": paper,
         "stamp": stamp,
         "kind": kind,
+        "title": title,
+        "gist": lambda box: _gist(box, paper),
         "advice": advice(paper),
         "listed": listed(paper),
         "countries": {
@@ -113,10 +121,23 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
         environment().get_template(f"publications/{name}.md").render(values).strip()
         for name in ("cover", kind, "about")
     )
-    written = messages(paper) if kind is Publication.POSITION else ()
-    said = ["## Our messages", *map(protect, written)] if written else []
-    parts = [front_matter(paper, stamp, layout=kind), cover, *said, body, about]
-    return "\n\n".join(filter(None, parts)) + "\n"
+    said = _opening(paper) if kind is Publication.POSITION else []
+    head = front_matter(paper, stamp, layout=kind, title=title)
+    return "\n\n".join(filter(None, [head, cover, *said, body, about])) + "\n"
+
+
+def _opening(paper: Document) -> list[str]:
+    """Return how a position paper begins: with the group's own summary, if written."""
+    if written := messages(paper):
+        return ["## Key messages", *map(protect, written)]
+    return [composing.introduction(paper)]
+
+
+def _gist(box: CaseBox, paper: Document) -> str:
+    """Return a practice in a line or two; a short list has room for the results."""
+    is_short = len(paper.register) <= _FEW
+    parts = [lead(box), result_of(box, paper.language) if is_short else ""]
+    return " ".join(words.full_stop(part) for part in parts if part)
 
 
 def told(box: CaseBox, room: int) -> Mapping[str, str]:

@@ -1,7 +1,7 @@
 """Words of the paper for slugs, dates and numbers. Plain English, no escaping."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 
 from bot.domain.clusters import Cluster
@@ -14,6 +14,7 @@ from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.document import (
     CreditEntry,
     DecisionEntry,
+    Document,
     MeetingEntry,
     OfferEntry,
     Withheld,
@@ -25,6 +26,12 @@ MONTHS = (
     *("August", "September", "October", "November", "December"),
 )
 NONE = "\u2013"  # an en dash: nothing to say in this cell
+_NUMBERS = (
+    *("no", "one", "two", "three", "four", "five", "six"),
+    *("seven", "eight", "nine", "ten", "eleven", "twelve"),
+)
+_SENTENCE_ENDS = (".", "!", "?", "…")
+_WITH_ARTICLE = ("Netherlands", "United ", "Czech Republic", "Faroe", "Philippines")
 
 STATUSES: Mapping[str, str] = {
     "collecting": "Draft, collecting contributions",
@@ -64,7 +71,7 @@ TWINNING: Mapping[TwinningRole, str] = {
 }
 DECISION_KINDS: Mapping[str, str] = {
     "vote": "By vote",
-    "chair_ruling": "Ruling of the chair",
+    "chair_ruling": "Decision of the chair",
     "written_procedure": "By written procedure",
 }
 EXTERNAL_KINDS: Mapping[str, str] = {
@@ -157,6 +164,29 @@ def count(number: int, one: str, many: str | None = None) -> str:
     return f"{number} {one if number == 1 else many or one + 's'}"
 
 
+def number(value: int) -> str:
+    """Return a number as running text has it: in words up to twelve."""
+    return _NUMBERS[value] if value < len(_NUMBERS) else str(value)
+
+
+def spelled(value: int, one: str, many: str | None = None) -> str:
+    """Return a number with its noun for running text: five practices."""
+    return f"{number(value)} {one if value == 1 else many or one + 's'}"
+
+
+def full_stop(text: str) -> str:
+    """Return a text that ends like a sentence."""
+    return text if text.rstrip('"\u201d)').endswith(_SENTENCE_ENDS) else f"{text}."
+
+
+def countries(codes: Iterable[str], *, most: int) -> str:
+    """Return countries as a sentence names them; only their number if many."""
+    names = sorted({country(code) for code in codes})
+    if len(names) > most:
+        return spelled(len(names), "country", "countries")
+    return series([f"the {e}" if e.startswith(_WITH_ARTICLE) else e for e in names])
+
+
 def series(words: list[str]) -> str:
     """Return words as they are listed in a sentence: a, b and c."""
     return f"{', '.join(words[:-1])} and {words[-1]}" if words[1:] else "".join(words)
@@ -210,22 +240,27 @@ def period(content: PracticeContent) -> str:
 
 
 def place(content: PracticeContent) -> str:
-    """Return the country with the region, if it is a part of the country."""
-    return _with_region(country(content.country), content.nuts, content.nuts_name)
+    """Return where a practice is: "Tartu, Estonia", or whichever part is known."""
+    return _place(content.country, content.nuts, content.nuts_name)
 
 
-def _with_region(name: str, nuts: str | None, region: str | None) -> str:
+def cluster_place(cluster: Cluster) -> str:
+    """Return where a cluster is."""
+    return _place(cluster.country, cluster.nuts, cluster.nuts_name or cluster.city)
+
+
+def _place(code: str | None, nuts: str | None, region: str | None) -> str:
     # NUTS codes of two letters, or with nothing but noughts, cover the whole country.
-    is_part = bool((nuts or "")[2:].strip("0"))
-    return f"{name} ({region})" if name and region and is_part else name
+    is_whole = (nuts and not nuts[2:].strip("0")) or region == country(code)
+    return ", ".join(filter(None, ["" if is_whole else region, country(code)]))
 
 
 def facts(content: PracticeContent, accepted_as: Label | None = None) -> list[str]:
     """Return the short facts of the line under a practice's title."""
     found = [
-        sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         content.organisation,
         place(content),
+        sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         labels.TYPES[content.type] if content.type else "",
         f"{labels.SCOPES[content.scope]} scope" if content.scope else "",
         sentence_case(period(content)),
@@ -246,7 +281,7 @@ def cluster_facts(cluster: Cluster) -> list[str]:
         companies = count(cluster.members_companies, "company", "companies")
         members = f"{members}, of which {companies}" if members else companies
     found = [
-        _with_region(country(cluster.country), cluster.nuts, cluster.nuts_name),
+        cluster_place(cluster),
         sentence_case(f"{plain_words(cluster.scope)} scope") if cluster.scope else "",
         members,
     ]
@@ -267,6 +302,14 @@ def addressees(slugs: tuple[str, ...]) -> str:
     )
 
 
+def subtitle(paper: Document) -> str:
+    """Return the subtitle; until the chair sets a title it says what is inside."""
+    if paper.subtitle or not paper.has_default_title:
+        return paper.subtitle
+    contents = {"practices": paper.register, "recommendations": paper.addressees}
+    return sentence_case(series([name for name, found in contents.items() if found]))
+
+
 def blanks(numbers: tuple[int, ...]) -> list[str]:
     """Return numbers for a wide table, where a blank reads better than a nought."""
     return [str(number) if number else "" for number in numbers]
@@ -284,7 +327,8 @@ def meeting_date(meeting: Meeting) -> str:
 
 def clusters_present(entry: MeetingEntry) -> str:
     """Return how many clusters were at a meeting that was held."""
-    return str(entry.clusters_present) if _was_held(entry) else NONE
+    is_known = _was_held(entry) and entry.clusters_present
+    return str(entry.clusters_present) if is_known else NONE
 
 
 def guests_present(entry: MeetingEntry) -> str:

@@ -7,7 +7,7 @@ their markers byte for byte.
 
 import re
 import traceback
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date
 from functools import cache
@@ -28,11 +28,19 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 from bot.domain.practices import PracticeContent
 from bot.domain.recommendations import Recommendation
 from bot.domain.references import Kind, label
-from bot.domain.whitepaper import TITLE_PAGE, Document, Section, SectionMode, Stamp
+from bot.domain.whitepaper import (
+    TITLE_PAGE,
+    Document,
+    Section,
+    SectionMode,
+    Stamp,
+    prose,
+)
 from bot.domain.whitepaper.document import Advice, CaseBox
-from bot.domain.whitepaper.markers import protect
+from bot.domain.whitepaper.editions import Publication
+from bot.domain.whitepaper.values import SUMMARY
 from templates import labels
-from templates.documents import pictures, words
+from templates.documents import composing, layout, pictures, words
 from templates.documents.own_templates import NONE, Custom
 from templates.rich import markdown_rich
 from templates.text import (
@@ -45,17 +53,15 @@ from templates.text import (
 from templates.text import yaml_string as quoted
 
 FOLDER = Path(__file__).parent / "sections"
-_NOTHING = "nothing"
 # Only these are given number and date, so that everything else is written once.
 _STAMPED = (TITLE_PAGE, "colophon", "methodology")
 _GENERATED = {
     *_STAMPED,
-    *("executive_summary", "state_of_play", "practices", "recommendations", "networks"),
-    *("annex_contributors", "annex_register", "annex_meetings", "annex_references"),
-    *("annex_offers", "annex_schemes"),
+    *(SUMMARY, "state_of_play", "practices", "recommendations", "networks", "about"),
+    *("coverage", "contributions", "annex_contributors", "annex_register"),
+    *("annex_meetings", "annex_references", "annex_offers", "annex_schemes"),
 }
-# Here the generated part comes first and the hand-written words follow it.
-_BODY_LAST = {"colophon", "annex_references"}
+_FEWEST_TO_CHART = 10
 _GAP = Markdown("**gap**")
 _BLANK_LINES = re.compile(r"\n\n\n+")  # with its beginning spelt out it is found fast
 _STAMP = re.compile(r"\bstamp\b")
@@ -64,7 +70,7 @@ _TROUBLE = (
     *(TemplateError, ArithmeticError, AttributeError, LookupError),
     *(RecursionError, TypeError, ValueError),
 )
-_NOT_IN_ANCHOR = re.compile(r"[^A-Za-z0-9_-]")
+_ADDRESS = re.compile(r"(?<!\S)(https?://\S*[\w/])(?!\S)")
 
 
 def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
@@ -92,31 +98,25 @@ def writer(document: Document, custom: Custom = NONE) -> Callable[[Stamp], str]:
         if key not in stamped
     }
 
+    composed = composing.texts(document)
+
     def write(printed: Stamp) -> str:
         parts = {
             key: _generated(names[key], custom, paper=document, stamp=printed)
             for key in stamped
         }
-        return _joined(document, printed, written | parts)
+        body = layout.sections(document, written | parts, composed)
+        head = front_matter(document, printed, layout=Publication.REPORT)
+        return "\n\n".join([head, *body]) + "\n"
 
     return write
-
-
-def _joined(document: Document, printed: Stamp, written: Mapping[str, str]) -> str:
-    parts = [front_matter(document, printed), written[TITLE_PAGE]]
-    for section in document.sections:
-        if section.key != TITLE_PAGE:
-            anchor = _anchor(section.key, "sec")
-            parts.append(f"## {markdown_inline(section.title)} {anchor}")
-        parts += _content(section, written)
-    return "\n\n".join(part for part in parts if part) + "\n"
 
 
 def front_matter(document: Document, printed: Stamp, **more: str) -> str:
     """Return the facts at the head of the Markdown."""
     facts = {
         "title": document.title,
-        "subtitle": document.subtitle,
+        "subtitle": words.subtitle(document),
         "group": document.group_name,
         "version": printed.version,
         "snapshot": printed.snapshot,
@@ -130,31 +130,10 @@ def front_matter(document: Document, printed: Stamp, **more: str) -> str:
     return "\n".join(["---", *lines, "---"])
 
 
-def _content(section: Section, written: Mapping[str, str]) -> list[str]:
-    is_made = section.mode is not SectionMode.HANDWRITTEN
-    is_made = is_made and section.key != TITLE_PAGE
-    generated = written[section.key] if is_made else ""
-    if not section.is_protected:
-        return [generated]
-    notice = _to_be_written(section) if section.is_unwritten else ""
-    region = protect(section)
-    if section.key in _BODY_LAST:
-        return [generated, notice, region]
-    return [notice, region, generated]
-
-
-def _to_be_written(section: Section) -> str:
-    text = "To be written"
-    if section.owner_name:
-        text += f" by {section.owner_name}"
-    if section.due_on:
-        text += f", due {words.long_date(section.due_on)}"
-    return f"*{markdown_inline(text)}.*"
-
-
 def _generated(name: str, custom: Custom, **values: Document | Stamp) -> str:
-    is_known = name in _GENERATED or name in custom.names
-    template = environment(custom).get_template(f"{name if is_known else _NOTHING}.md")
+    if name not in _GENERATED and name not in custom.names:
+        return ""
+    template = environment(custom).get_template(f"{name}.md")
     with explained(custom):
         return _BLANK_LINES.sub("\n\n", template.render(**values)).strip("\n")
 
@@ -182,7 +161,11 @@ def environment(custom: Custom = NONE) -> Environment:
         "text": _text,
         "link": markdown_link,
         "address": link,
-        "anchor": _anchor,
+        "anchor": layout.anchor,
+        "titles": _titles,
+        "addresses": _addresses,
+        "opening": layout.opening_slot,
+        "spelled": words.spelled,
         "links": _links,
         "picture": _picture,
         "cited": _cited,
@@ -194,6 +177,12 @@ def environment(custom: Custom = NONE) -> Environment:
         "lookup": lambda slug, table: words.look_up(table, slug),
     }
     made.globals |= {"words": words, "labels": labels, "row": _row, "gap": _GAP}
+    made.globals["heading"] = lambda level: Markdown("#" * level)
+    made.tests |= {
+        "named_in": _is_named_in,
+        "repeating": prose.repeats,
+        "worth_charting": lambda paper: paper.counts.practices >= _FEWEST_TO_CHART,
+    }
     return made
 
 
@@ -220,15 +209,37 @@ def _row(*cells: object) -> Markdown:
     return Markdown("".join(f"| {_escape(cell)} " for cell in cells) + "|")
 
 
-def _anchor(key: str, kind: str) -> Markdown:
-    """Return the id of a heading; the kinds keep records of all sorts apart."""
-    return Markdown(f"{{#{kind}-{_NOT_IN_ANCHOR.sub('-', key)}}}")
+def _titles(items: Iterable[CaseBox | Recommendation]) -> Markdown:
+    """Return records by title, each with a link that shows its number."""
+    found = (
+        f"{markdown_inline((e.content if isinstance(e, CaseBox) else e).title)} "
+        f"({_link(e.ref)})"
+        for e in items
+    )
+    return Markdown("; ".join(found))
+
+
+def _addresses(text: str) -> Markdown:
+    """Return a line of text in which web addresses are links."""
+    parts = _ADDRESS.split(text)
+    parts[::2], parts[1::2] = (
+        [markdown_inline(each) for each in parts[::2]],
+        [markdown_link(each) for each in parts[1::2]],
+    )
+    return Markdown(" ".join(filter(None, parts)))
 
 
 def _links(items: Iterable[int | CaseBox | Advice | Recommendation]) -> Markdown:
     """Return links to practices (by number or box) and recommendations."""
     refs = (label(Kind.PRACTICE, e) if isinstance(e, int) else e.ref for e in items)
     return Markdown(", ".join(map(_link, refs)))
+
+
+def _is_named_in(item: Recommendation, sections: Iterable[Section]) -> bool:
+    """Whether the summary names a recommendation, or is composed and so covers it."""
+    text = "".join(each.body or "" for each in sections if each.key == SUMMARY)
+    is_named = re.search(rf"\b{item.ref}\b", text) or item.title in text
+    return bool(is_named) or not text.strip()
 
 
 def _link(ref: str) -> str:

@@ -75,6 +75,16 @@ WHITEPAPER = (
         Permission.DRAFT_WHITEPAPER,
     ),
     Line(
+        "/whitepaper title",
+        "set the title, subtitle and contact of the paper",
+        Permission.OUTLINE_WHITEPAPER,
+    ),
+    Line(
+        "/whitepaper check",
+        "what to fix before the paper goes out",
+        Permission.READ_WHITEPAPER,
+    ),
+    Line(
         "/whitepaper outline",
         "the sections: whose they are, how far, what is due",
         Permission.READ_WHITEPAPER,
@@ -132,7 +142,7 @@ WHITEPAPER = (
     ),
     Line(
         "/whitepaper coverage",
-        "which themes and countries it covers, and what each cluster brought",
+        "which themes and countries it covers, and each cluster's contributions",
         Permission.READ_WHITEPAPER,
     ),
     Line(
@@ -154,6 +164,11 @@ WHITEPAPER = (
         "/whitepaper recommend",
         "propose a recommendation; with R-3: look at it, answer for your cluster",
         Permission.PROPOSE_RECOMMENDATION,
+    ),
+    Line(
+        "/whitepaper amend R-3",
+        "correct an adopted recommendation, or add its evidence",
+        Permission.DRAFT_WHITEPAPER,
     ),
     Line(
         "/whitepaper recommendations",

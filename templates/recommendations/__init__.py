@@ -132,11 +132,24 @@ def answered(found: Outcome) -> Post:
 def proposed(found: Standing) -> Post:
     """Confirm a new or changed recommendation, and say what comes next."""
     head = f"Saved as *{found.proposed.ref}*."
-    if found.may_rule:
-        after = "Ask the clusters when its words are ready."
+    if not found.proposed.is_open:
+        after = "The next draft will use it."
+    elif found.may_rule:
+        after = "It will be in the paper once it is adopted."
     else:
-        after = "The chair asks the clusters about it when its words are ready."
+        after = "The chair will take it from here, and may ask the clusters about it."
     return Post.of(f"{head} {after}", card(found).blocks, text=head)
+
+
+def news(found: Standing) -> Post:
+    """Tell a chair of a new recommendation, or the group of a reworded adopted one."""
+    item = found.proposed
+    if item.status is RecommendationStatus.ADOPTED:
+        head = f"An editor has reworded {heading(item)}"
+    else:
+        head = f"*New recommendation:* {heading(item)}"
+    label = "Decide" if item.is_open else "Show"
+    return Post.of(head, "\n".join(gist(item)), button(label, OPEN, _value(item)))
 
 
 def open_button(proposed: Proposed) -> ButtonElement:
@@ -167,9 +180,9 @@ def _facts(found: Standing) -> Iterator[str]:
     if value.horizon:
         yield f"*Horizon:* {mrkdwn(words.HORIZONS.get(value.horizon, value.horizon))}"
     if value.evidence:
-        yield "*Rests on:* " + ", ".join(f"P-{each}" for each in value.evidence)
+        yield "*Evidence:* " + ", ".join(f"P-{each}" for each in value.evidence)
     else:
-        yield ":warning: It rests on no practice yet."
+        yield ":warning: No practice is named as evidence yet."
     if value.decision:
         where = f" in M-{found.meeting}" if found.meeting else ""
         yield f"*Decision:* D-{value.decision}{where}"

@@ -1,16 +1,16 @@
 """The forms about a recommendation: its words, a round, an objection, a ruling."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.clusters import Theme
 from bot.domain.recommendations import (
     ADDRESSEES,
     BLANK,
     FIELDS,
+    Offered,
     Recommendation,
     RecommendationStatus,
 )
@@ -39,19 +39,28 @@ ROUND = "recommendation_round"
 OBJECTION = "recommendation_objection"
 # The forms of the chair: what they are called, and how they ask why.
 _TITLES = {
-    RecommendationStatus.ADOPTED: ("Adopt", "Why, although not all agree"),
+    RecommendationStatus.ADOPTED: (
+        "Adopt",
+        "Why (for example: agreed at our last meeting)",
+    ),
     RecommendationStatus.REJECTED: ("Reject", "Why"),
     RecommendationStatus.MERGED: ("Merge", "Why"),
     RecommendationStatus.SUPERSEDED: ("Replace", "Why"),
 }
 RULING = {status: f"recommendation_rule_{status}" for status in _TITLES}
 RULED = {name: status for status, name in RULING.items()}
+# A form remembers whether it was opened on a recommendation that was adopted.
+AMENDS = "adopted"
 PRINT = "is_printed"
 _PRINTED = {"yes": "Print it with the recommendation if it is adopted"}
 _ASKED = (
     "All clusters are asked about *{}* in the channel: support, can live with it, or "
     "object with a reason. Silence is consent: if nobody objects until the end of the "
     "day, it is adopted. Its words stay as they are meanwhile."
+)
+_ADOPTED = (
+    "The group has adopted this recommendation. If you change its title, its wording "
+    "or its addressees, I'll announce that in the channel."
 )
 _OUTDATED = (
     ":warning: {} Nothing was done, and what you typed is still here. Read it as it is "
@@ -89,23 +98,31 @@ def changed(found: Outcome, *, since: str = "you opened this form") -> str:
 
 
 def words_form(
-    about: About, themes: Sequence[Theme], proposed: Proposed | None, *, sig_id: int
+    about: About,
+    offered: Offered,
+    proposed: Proposed | None,
+    *,
+    sig_id: int,
+    start: Recommendation = BLANK,
 ) -> View:
-    """Ask for the words of a recommendation; it begins with what is there."""
-    given = proposed.recommendation if proposed else BLANK
-    evidence = ", ".join(f"P-{each}" for each in given.evidence)
-    hint = "Their numbers, for example P-3, P-12. /practice list shows them."
+    """Ask for a recommendation; a new one begins with ``start``."""
+    given = proposed.recommendation if proposed else start
+    practices = {ref: f"{ref} {title}" for ref, title in offered.practices.items()}
+    evidence = (f"P-{each}" for each in given.evidence)
     addressees = {slug: words.ADDRESSEES[slug] for slug in ADDRESSEES}
+    themes = {each.slug: each.label for each in offered.themes}
+    is_adopted = given.status is RecommendationStatus.ADOPTED
     blocks = (
-        fields.ask(FIELDS["title"], given.title),
+        forms.note(_ADOPTED) if is_adopted else None,
         fields.ask(FIELDS["statement"], given.statement),
+        fields.ask(FIELDS["title"], given.title, required=False),
         fields.ask(FIELDS["rationale"], given.rationale, required=False),
         forms.many("addressees", "Addressed to", addressees, given.addressees),
-        forms.text("evidence", "Practices it rests on", evidence, limit=300, hint=hint),
-        forms.many("themes", "Themes", {e.slug: e.label for e in themes}, given.themes),
+        forms.many("evidence", "Practices that support it", practices, evidence),
+        forms.many("themes", "Themes", themes, given.themes),
         fields.ask(FIELDS["horizon"], given.horizon, words=words.HORIZONS),
     )
-    meta = _meta(about, sig_id, proposed)
+    meta = _meta(about, sig_id, proposed) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(WORDS, meta, blocks, title="Recommendation")
     return Growing(view, Recommendation)
 
@@ -165,6 +182,11 @@ def _reason(label: str, form: Typed) -> Block:
     return forms.text(
         "reason", label, said, limit=REASON_LIMIT, lines=True, required=True
     )
+
+
+def read_amends(view: Mapping[str, Any]) -> bool:
+    """Read whether the editor knew that the recommendation is adopted."""
+    return AMENDS in forms.unpacked(view)
 
 
 def read_seen(view: Mapping[str, Any]) -> str:

@@ -8,7 +8,7 @@ from templates.documents import Draft
 from templates.documents.exporting import file_name
 from templates.documents.pages import Written
 from templates.documents.typesetter import Replacement
-from templates.documents.words import count
+from templates.documents.words import count, long_date
 from templates.files import File, Upload
 from templates.messages import Post, paragraph, some
 from templates.text import mrkdwn
@@ -21,52 +21,58 @@ def assembling(snapshot: Snapshot) -> Post:
     printable = sum(practice.is_printable for practice in snapshot.practices)
     return paragraph(
         f"Assembling the white paper… {count(printable, 'practice')}, "
-        f"{count(len(snapshot.recommendations), 'recommendation')} to look at."
+        f"{count(len(snapshot.adopted), 'recommendation')}."
     )
 
 
 def comes_elsewhere(channel: str) -> Post:
     """Say where the draft will be."""
-    return paragraph(f"The draft comes in <#{channel}>, where the group is.")
-
-
-def uploading(edition: Edition) -> Post:
-    """Say that the text is ready and the files are on their way."""
-    return paragraph(f"Edition {edition.version} is assembled; uploading the files…")
+    return paragraph(f"I'll post it in <#{channel}>, the group's channel.")
 
 
 def file_comment(edition: Edition) -> str:
-    """Return the line above the files."""
-    return f"Edition {edition.version} of the white paper, as of {edition.as_of}."
+    """Return the line above the files, which is what a notification shows."""
+    state = "published" if edition.is_published else "drafted"
+    day = long_date(edition.as_of)
+    return f"Edition {edition.version} of the white paper, {state} on {day}."
 
 
 _AFTER_UPLOAD = {
-    Upload.DONE: "",
-    Upload.REFUSED: "\nI may not upload files here. The edition is kept; whoever runs "
-    "Convenor gets it with `convenor whitepaper draft`.",
-    Upload.UNCERTAIN: "\nSlack did not confirm the upload. If the files are not here, "
-    "type `/whitepaper draft` again: it is the same edition.",
+    Upload.REFUSED: "I'm not allowed to upload files here. The edition has been saved; "
+    "your Convenor administrator can get it with `convenor whitepaper draft`.",
+    Upload.UNCERTAIN: "Slack did not confirm the upload. If the files are missing, "
+    "type `/whitepaper draft` again: you'll get the same edition.",
 }
 
 
-def drafted(draft: Draft, upload: Upload, summary: str) -> Post:
-    """Tell which edition it is, what is in it, what changed and what is missing."""
-    counts = draft.counts
-    text = (
-        f"*Edition {draft.edition.version}* of the white paper: "
-        f"{count(counts.practices, 'practice')} from "
-        f"{count(counts.countries, 'country', 'countries')}, "
-        f"{count(counts.recommendations, 'recommendation')}."
-        f"\n*What changed:* {mrkdwn(summary)} All of it: `/whitepaper diff`"
-        f"{_AFTER_UPLOAD[upload]}"
+def drafted(draft: Draft, upload: Upload, changes: str, trouble: str = "") -> Post:
+    """Announce a draft: what is in it, what changed, and what to do with its files."""
+    use = "Read the PDF. To make changes, edit the Word file and send it back to me."
+    lines = [
+        f"*Edition {draft.version}* of the white paper: {_contents(draft)}.",
+        f"*What changed:* {mrkdwn(changes)}" if changes else "",
+        _AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use,
+    ]
+    return paragraph("\n".join(filter(None, lines)))
+
+
+def published(draft: Draft, upload: Upload, trouble: str = "") -> Post:
+    """Tell the group that the paper is out."""
+    use = "The PDF is ready to share."
+    return paragraph(
+        f":page_facing_up: *Edition {draft.version} of the white paper is published:* "
+        f"{mrkdwn(draft.document.title)}\nIt has {_contents(draft)}. "
+        f"{_AFTER_UPLOAD.get(upload) or mrkdwn(trouble) or use}"
     )
-    return Post.of(text, still_missing(draft.missing))
 
 
-def still_missing(missing: Sequence[str]) -> str:
-    """List the first things that the paper lacks, if it lacks any."""
-    lines = ["*Still missing*", *bullets([mrkdwn(line) for line in missing])]
-    return "\n".join(lines) if missing else ""
+def _contents(draft: Draft) -> str:
+    counts = draft.counts
+    origin = f" from {count(counts.countries, 'country', 'countries')}"
+    return (
+        f"{count(counts.practices, 'practice')}{origin if counts.countries else ''}, "
+        f"{count(counts.recommendations, 'recommendation')}"
+    )
 
 
 def bullets(lines: Sequence[str]) -> list[str]:

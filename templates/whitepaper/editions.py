@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.permissions import Permission, who_may
@@ -10,14 +11,13 @@ from bot.domain.whitepaper.changes import Change, Changes
 from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.sections import Kept
 from templates import forms, pages
-from templates.documents import missing_lines
 from templates.documents.differences import marked, render_differences
 from templates.documents.words import count, inside, long_date
 from templates.files import File, Sending
 from templates.forms import About
-from templates.messages import Post, Sure, button, paragraph
+from templates.messages import Post, Sure, button, packed, paragraph
 from templates.text import cut, mrkdwn
-from templates.whitepaper.drafting import still_missing
+from templates.whitepaper import checks
 from templates.whitepaper.outlining import STATES
 
 FEATURE = "editions"
@@ -80,59 +80,43 @@ def sending(changes: Changes) -> Sending:
 
 
 def status(found: Readiness) -> Post:
-    """Say how far the paper is: editions, sections, holes, what to do next."""
-    lines = [_newest(found.newest), *_waiting(found)]
+    """Say how far the paper is: editions, sections, the check, what to do next."""
+    lines = [_newest(found.newest), *_comments(found)]
     rows = [_section(e, found) for e in found.sections if e.section.is_protected]
     return Post.of(
         "\n".join(lines),
-        [
-            "\n".join(rows[at : at + _SHOWN * 2])
-            for at in range(0, len(rows), _SHOWN * 2)
-        ],
-        still_missing(missing_lines(found.gaps)),
+        packed(rows),
+        checks.blocks(found, most=checks.PREVIEW),
         _next(found),
         text=lines[0],
     )
 
 
-def to_publish(found: Readiness, sig_id: int) -> Post:
-    """Show what is in the way of publishing, or let it be published."""
+def to_publish(found: Readiness, sig_id: int, waiting: Sequence[Block] = ()) -> Post:
+    """Show the check before publishing; ``waiting`` is what needs a decision."""
     head = f"*Publish edition {found.version}?*"
-    lines = [head, *_waiting(found)]
-    lines += [f"• {mrkdwn(line)}" for line in missing_lines(found.empty)]
+    lines = [*_comments(found)]
     if found.not_agreed:
         names = ", ".join(mrkdwn(each.section.title) for each in found.not_agreed)
-        lines.append(f"• Not agreed yet: {cut(names, _WORDS)}")
+        lines.append(f"Not marked as agreed yet: {cut(names, _WORDS)}")
+    listed = [*checks.blocks(found, most=_SHOWN * 2), *waiting]
     if found.is_blocked:
-        lines.append("This has to be settled first, then it can be published.")
-        return paragraph("\n".join(lines))
-    is_clean = len(lines) == 1
-    if is_clean:
-        lines.append("Every section is written and agreed.")
-    lines.append(
-        "It prints what may be printed today: accepted, public and agreed by its "
-        "author. Copies cannot be recalled."
-    )
+        after = "The paper can be published once the :warning: items are settled."
+        return Post.of(head, listed, "\n".join([*lines, after]))
+    is_clean = not listed and not lines
+    lines += ["The editor's check found nothing to fix."] if is_clean else []
+    lines.append("A published edition never changes, and copies cannot be recalled.")
     title = f"Publish edition {found.version}?"
-    sure = Sure(title, "The group's channel gets it at once.", "Publish", "Not yet")
-    said = "Publish" if is_clean else "Publish all the same"
+    sure = Sure(title, "I'll post it in the group's channel.", "Publish", "Not yet")
+    said = "Publish" if is_clean else "Publish anyway"
     value = forms.packed({"g": sig_id})
     publish = button(said, PUBLISH, value, style="primary", sure=sure)
-    return Post.of("\n".join(lines), publish, text=head)
+    return Post.of(head, listed, "\n".join(lines), publish)
 
 
 def assembling(version: str) -> Post:
     """Say that the work has begun."""
     return paragraph(f"Assembling edition {version} of the white paper…")
-
-
-def published(edition: Edition) -> Post:
-    """Tell the group that the paper is out."""
-    return paragraph(
-        f":page_facing_up: *Edition {edition.version} of the white paper is "
-        f"published*, as of {long_date(edition.as_of)}. {mrkdwn(edition.summary)}\n"
-        "How to cite it stands in *CITATION.cff* and at the beginning of the paper."
-    )
 
 
 def withdraw_form(edition: Edition, *, channel: str | None) -> View:
@@ -218,28 +202,17 @@ def _newest(edition: Edition | None) -> str:
     )
 
 
-def _waiting(found: Readiness) -> Iterator[str]:
-    # The command that settles it is told to those who may use it.
-    how = ": `/whitepaper {}`" if Permission.IMPORT_WHITEPAPER in found.allowed else ""
-    if found.conflicts:
-        many = count(found.conflicts, "section")
-        yield f":warning: {many} with two texts to choose from{how.format('conflicts')}"
-    if found.unplaced:
-        yield ":warning: Text of an import has no place yet" + how.format(
-            "edit unplaced"
-        )
+def _comments(found: Readiness) -> Iterator[str]:
     if found.comments:
         many = count(found.comments, "comment")
         yield f":speech_balloon: {many} without an answer: `/whitepaper comments`"
-    if not found.practices:
-        yield ":warning: No practice may be printed yet: `/practice list`"
 
 
 def _section(kept: Kept, found: Readiness) -> str:
     part = kept.section
     text = f"{STATES[part.state]} *{mrkdwn(part.title)}*"
     owner = part.owner_name or ("" if kept.needs_owner else part.owner or "")
-    text += f" · {mrkdwn(owner)}" if owner else " · needs an owner"
+    text += f" · {mrkdwn(owner)}" if owner else " · needs an owner" * kept.needs_owner
     if part.due_on:
         mark = ":red_circle: was due" if found.is_overdue(kept) else "due"
         text += f" · {mark} {long_date(part.due_on)}"

@@ -29,7 +29,7 @@ REMOVE = "outline_remove"
 PUT_BACK = "outline_put_back"
 REMOVED = "outline_removed"
 ADD = "outline_add"
-START = {Template.LONG: "outline_start_long", Template.SHORT: "outline_start_short"}
+START = {template: f"outline_start_{template}" for template in Template}
 STEP = {
     SectionState.DRAFT: "outline_to_draft",
     SectionState.IN_REVIEW: "outline_to_review",
@@ -59,8 +59,13 @@ _STEP = {
     SectionState.AGREED: "Agreed",
 }
 _STARTS = (
-    "Sections with text stay, with every word. Sections nobody has written in are "
-    "taken out; you can put them back."
+    "All your text is kept. Other sections that nobody has written in are removed; "
+    "you can put them back."
+)
+_TEMPLATES = (
+    "*Standard*: summary, recommendations, practices, about the group. *Long*: adds "
+    "the method, charts, the meeting log and other annexes. *Short*: key issues, "
+    "practices, propositions. Readers never see a section that is empty."
 )
 _LOST = (
     ":warning: Whoever had this section is not in the group any more. Please choose "
@@ -81,7 +86,7 @@ def listing(found: Outline, *, offset: int = 0) -> Post:
         head,
         [pages.row(line, SHOW, each.kept.id) for line, each in both],
         row(*page.buttons(FEATURE)),
-        _for_chairs(found) if found.may_change else None,
+        [_for_chairs(found), forms.note(_TEMPLATES)] if found.may_change else None,
         text=spoken(head, *lines),
     )
 
@@ -92,7 +97,8 @@ def _line(card: Card, place: int | None = None) -> str:
     due = f"due {long_date(part.due_on)}" if part.due_on else ""
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
-    facts = filter(None, [state_of(part), _MODE[part.mode], _owner(card), due])
+    mode = "opening text of a theme" if part.is_opening else _MODE[part.mode]
+    facts = filter(None, [state_of(part), mode, _owner(card), due])
     return f"*{number}{mrkdwn(part.title)}*{sign} `{part.key}`\n{' · '.join(facts)}"
 
 
@@ -124,7 +130,7 @@ def _owner(card: Card) -> str:
         return ":warning: needs an owner: who had it has left"
     if card.owner:
         return mrkdwn(card.owner)
-    return "needs an owner" if card.kept.section.is_protected else ""
+    return "needs an owner" if card.kept.needs_owner else ""
 
 
 def card(found: Card, outline: Outline, *, said: str = "", waiting: int = 0) -> Post:

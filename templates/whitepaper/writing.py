@@ -49,6 +49,10 @@ _HINT = (
     "Markdown. Headings inside a section begin with ###. For more than 3000 characters "
     "use the file."
 )
+_COMPOSED = (
+    "I composed this from the practices and recommendations. Once you save, it is your "
+    "text and I stop updating it. To get mine back, save an empty text."
+)
 _STALE = (
     ":warning: *Somebody else saved this section while you were writing.* Nothing is "
     "overwritten: their text is here, yours is in the field below. Put together what "
@@ -60,12 +64,20 @@ _OWN = (
 )
 
 
-def form(about: About, kept: Kept, *, unsaved: Unsaved | None, is_stale: bool) -> View:
+def form(
+    about: About,
+    kept: Kept,
+    *,
+    unsaved: Unsaved | None,
+    is_stale: bool,
+    composed: str = "",
+) -> View:
     """Return the form of a section's text; what was refused is in the field again.
 
     ``is_stale``: somebody else saved meanwhile, so their text is shown as well.
+    ``composed`` is what the paper prints while the section is empty.
     """
-    body = unsaved.body if unsaved else kept.body
+    body = unsaved.body if unsaved else kept.body or composed
     reason = unsaved.reason if unsaved else ""
     title = cut(mrkdwn(kept.section.title), TITLE_LIMIT)
     blocks: list[Content] = [f"*{title}*"]
@@ -75,6 +87,8 @@ def form(about: About, kept: Kept, *, unsaved: Unsaved | None, is_stale: bool) -
         blocks.append(_OWN)
         if unsaved.base_revision != kept.section.revision:
             blocks += _text(kept.body, "Somebody wrote since; the section says now:")
+    elif composed:
+        blocks.append(forms.note(_COMPOSED))
     hint = "It stands in the history of the section."
     blocks += [
         forms.text("body", "Text", body, limit=FORM_LIMIT, lines=True, hint=_HINT),

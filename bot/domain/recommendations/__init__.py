@@ -1,9 +1,11 @@
 """Recommendations of the group, each with its addressees and its evidence."""
 
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
-from typing import Annotated
+from typing import Annotated, NamedTuple
 
+from bot.domain.clusters import Theme
 from bot.domain.practices import Provenance
 from bot.domain.records import (
     KEY,
@@ -38,6 +40,7 @@ ADDRESSEES = (
 )
 # Within about two years, within five, later.
 HORIZONS = ("short", "medium", "long")
+_TITLE = "The heading in the paper. If you leave it empty, I use the sentence above."
 _EXAMPLE = "For example: Regions should let vouchers be spent across borders."
 
 
@@ -61,12 +64,15 @@ class Recommendation:
 
     number: Annotated[int, Numbered(Kind.RECOMMENDATION)]
     key: Annotated[str | None, KEY, Named("id")] = None
-    title: Annotated[str, Line(200), Label("In a few words")]
+    title: Annotated[str, Line(200), Label("Short title", _TITLE)]
     statement: Annotated[str, Words(3000), Label("What should be done", _EXAMPLE)]
-    rationale: Annotated[str, Words(3000), Label("Why")]
+    rationale: Annotated[str, Words(3000), Label("Why"), Asks(first=True)]
     addressees: Annotated[tuple[str, ...], Choices(ADDRESSEES), Asks(first=True)] = ()
     evidence: Annotated[
-        tuple[int, ...], RefersAll(Kind.PRACTICE), Named("evidence_practices"), Asks()
+        tuple[int, ...],
+        RefersAll(Kind.PRACTICE),
+        Named("evidence_practices"),
+        Asks(first=True),
     ] = ()
     themes: Annotated[tuple[str, ...], RefersAll("theme"), Asks()] = ()
     horizon: Annotated[str | None, SLUG, Label("Horizon")] = None
@@ -82,6 +88,13 @@ class Recommendation:
     def ref(self) -> str:
         """The name people say, for example ``R-3``."""
         return label(Kind.RECOMMENDATION, self.number)
+
+
+class Offered(NamedTuple):
+    """What the form offers: themes, and the titles of practices by their ``P-7``."""
+
+    themes: Sequence[Theme]
+    practices: Mapping[str, str]
 
 
 FIELDS = {each.attribute: each for each in declared(Recommendation)}

@@ -16,12 +16,20 @@ Silence is consent: a cluster that says nothing until the end of a round agrees,
 the written procedures of the groups this is made for. Each cluster has one voice.
 """
 
+import re
 from dataclasses import replace
 from datetime import datetime, timedelta
+from operator import attrgetter
 
 from bot.domain.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations import (
+    BLANK,
+    FIELDS,
+    Recommendation,
+    RecommendationStatus,
+)
 from bot.domain.recommendations.rounds import OPEN, Proposed, Round, Tally
+from bot.domain.text import normalise, normalise_line, shortened
 
 SHORTEST, LONGEST = timedelta(days=1), timedelta(days=60)
 _LATER = "Choose a day from tomorrow on, at most 60 days ahead."
@@ -33,7 +41,44 @@ _STEPS = {
     RecommendationStatus.MERGED: OPEN,
     RecommendationStatus.SUPERSEDED: {RecommendationStatus.ADOPTED},
 }
+_SUBJECT = 150
+_SHOULD = re.compile(r"\b(?:should|must|needs? to|ought to)\b")
+_WHO = {
+    slug: re.compile(rf"\b(?:{words})\b", re.IGNORECASE)
+    for slug, words in {
+        "eu": "commission|EU|european (?:union|parliament|institutions)",
+        "national": "member states|governments|ministries|national authorities",
+        "regional": "regions|regional authorities",
+        "local": "cities|municipalities|local authorities",
+        "payer": "insurers|payers",
+        "care_provider": "hospitals|care providers",
+        "cluster": "clusters",
+        "industry": "industry|companies|manufacturers",
+        "funder": "funders|investors",
+        "research": "universities|researchers",
+    }.items()
+}
 NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
+
+
+def from_sentence(sentence: str) -> Recommendation:
+    """Return a recommendation to start from; its first words may name who acts."""
+    subject = _SHOULD.split(sentence[:_SUBJECT], maxsplit=1)
+    named = (slug for slug, words in _WHO.items() if words.search(subject[0]))
+    addressees = tuple(named) if subject[1:] else ()
+    return replace(BLANK, statement=normalise(sentence), addressees=addressees)
+
+
+def title_from(statement: str) -> str:
+    """Return the title of a recommendation that was given none."""
+    first = normalise_line(statement).removesuffix(".")
+    return shortened(first, FIELDS["title"].kind.limit)
+
+
+def is_reworded(before: Recommendation, after: Recommendation) -> bool:
+    """Whether what is asked, or of whom, has changed."""
+    asked = attrgetter("title", "statement", "addressees")
+    return bool(asked(before) != asked(after))
 
 
 def require_editable(proposed: Proposed) -> None:

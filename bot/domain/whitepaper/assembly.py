@@ -13,7 +13,7 @@ from bot.domain.meetings import MeetingStatus
 from bot.domain.practices import Practice, Provenance, is_slack_message
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
-from bot.domain.whitepaper import group
+from bot.domain.whitepaper import group, outline
 from bot.domain.whitepaper.coverage import missing
 from bot.domain.whitepaper.document import (
     AddresseeGroup,
@@ -28,7 +28,7 @@ from bot.domain.whitepaper.document import (
     Reference,
     ThemeGroup,
 )
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
+from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.selection import (
     cluster_remark,
     contributors,
@@ -59,11 +59,12 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = group.cluster_profiles(snapshot, printed)
     sections = with_annex(_sections(snapshot), "offers", "needs and offers", offers)
+    is_default = outline.has_default_title(paper, snapshot.group_name)
     document = Document(
-        title=paper.title,
+        title=outline.default_title(snapshot.group_name) if is_default else paper.title,
         subtitle=paper.subtitle,
         group_name=snapshot.group_name,
-        objectives=snapshot.objectives,
+        objectives=snapshot.objectives if is_answer(snapshot.objectives) else "",
         language=paper.language,
         licence=paper.licence,
         status=paper.status,
@@ -85,6 +86,9 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         schemes=snapshot.schemes,
         contributions=group.contributions(snapshot, clusters),
         credits=group.credit_entries(snapshot, clusters),
+        contact=paper.contact or "",
+        chair=group.chairing_cluster(snapshot),
+        has_default_title=is_default,
     )
     return replace(document, missing=missing(document, snapshot.adopted))
 
@@ -109,10 +113,9 @@ def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
     """Return the outline; an owner is named as recorded, else by role or cluster."""
     names = _ROLES | {cluster.key: cluster.name for cluster in snapshot.clusters}
     names |= {external.key: external.role for external in snapshot.externals}
-    sections = snapshot.paper.sections or DEFAULT_SECTIONS
     return tuple(
         replace(each, owner_name=each.owner_name or names.get(each.owner or ""))
-        for each in sorted(sections, key=lambda each: (each.position, each.id))
+        for each in outline.current(snapshot.paper.sections)
         if not each.is_left_out
     )
 
@@ -264,8 +267,9 @@ def addressee_groups(
     made: dict[int, Advice] = {}
 
     def advice(item: Recommendation) -> Advice:
+        reason = item.rationale if is_answer(item.rationale) else ""
         made[item.number] = Advice(
-            recommendation=item,
+            recommendation=replace(item, rationale=reason),
             evidence=tuple(sorted(printed.intersection(item.evidence))),
             decision=item.decision if item.decision in meetings else None,
             references=numbering.cite(item.ref, (), item.provenance),

@@ -11,7 +11,8 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from html import unescape
 
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split
+from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split
+from bot.domain.whitepaper.values import THEME_PREFIX
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
 # Number and date of the edition stand there: they differ always and say nothing.
@@ -19,7 +20,10 @@ _STAMPED = {"title-page", "sec-colophon"}
 # Where a reference came or went, the numbers of all that follow are others.
 _CITED = re.compile(r"\[\d+\]\(#ref-\d+\)")
 # A new recommendation is told itself, not once more for each practice it rests on.
-_CARRIES = re.compile(r"^\*\*Recommendations that rest on it:\*\* .*\n*", re.MULTILINE)
+_CARRIES = re.compile(
+    r"^\*\*(?:Related recommendations?|Recommendations that rest on it):\*\* .*\n*",
+    re.MULTILINE,
+)
 _NAMED = 6
 
 
@@ -122,7 +126,7 @@ def between(old: str, new: str, *, names: tuple[str, str] = ("", "")) -> Changes
 
 
 def _compared(text: str) -> str:
-    return _CARRIES.sub("", _CITED.sub("[cited]", text))
+    return _CARRIES.sub("", _CITED.sub("[cited]", text)).strip()
 
 
 def parts(markdown: str) -> dict[str, Part]:
@@ -132,7 +136,10 @@ def parts(markdown: str) -> dict[str, Part]:
     for piece in split(FRONT_MATTER.sub("", markdown, count=1)):
         if isinstance(piece, Region):
             key = f"body-{piece.key}"
-            found[key] = Part(id=key, title=section.title, text=piece.body.strip())
+            # Composed text follows from the records, whose changes are listed.
+            text = "" if piece.sha == short_sha("") else piece.body.strip()
+            title = above.title if piece.key.startswith(THEME_PREFIX) else section.title
+            found[key] = Part(id=key, title=title, text=text)
             continue
         for part in _below_headings(piece, above):
             known = found.get(part.id)

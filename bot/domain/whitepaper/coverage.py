@@ -11,6 +11,7 @@ from bot.domain.dates import first_day
 from bot.domain.permissions import Permission
 from bot.domain.pictures import PASTED
 from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper.checks import Finding
 from bot.domain.whitepaper.document import CaseBox, Counts, Document, Gap, GapKind
 from bot.domain.whitepaper.editions import OWN_PICTURES
 from bot.domain.whitepaper.roundtrip import UNPLACED
@@ -40,6 +41,8 @@ class Readiness:
     comments: int
     allowed: frozenset[Permission]
     to_write: tuple[str, ...]
+    findings: tuple[Finding, ...] = ()
+    sig_id: int = 0
 
     @property
     def empty(self) -> tuple[Gap, ...]:

@@ -16,7 +16,7 @@ from bot.domain.records import Worded
 from bot.domain.references import Kind, label
 from bot.domain.schemes import Scheme
 from bot.domain.whitepaper.credit import CreditRole
-from bot.domain.whitepaper.values import Section
+from bot.domain.whitepaper.values import Section, SectionMode
 
 
 class Withheld(Worded):
@@ -316,7 +316,10 @@ class Gap:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Document:
-    """The whole paper as values: everything decided, nothing written yet."""
+    """The whole paper as values: everything decided, nothing written yet.
+
+    ``chair`` is the cluster that chairs the group: the contact until one is set.
+    """
 
     title: str
     subtitle: str
@@ -344,3 +347,11 @@ class Document:
     schemes: tuple[Scheme, ...] = ()
     contributions: tuple[Contribution, ...] = ()
     credits: tuple[CreditEntry, ...] = ()
+    contact: str = ""
+    chair: Cluster | None = None
+    has_default_title: bool = False
+
+    def has(self, key: str) -> bool:
+        """Whether the outline has this section with its generated part."""
+        made = (e for e in self.sections if e.mode is not SectionMode.HANDWRITTEN)
+        return any(each.key == key for each in made)

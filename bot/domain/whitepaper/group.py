@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from operator import attrgetter
 
+from bot.domain.clusters import Cluster
 from bot.domain.decisions import IN_FORCE
 from bot.domain.meetings import Decision
 from bot.domain.permissions import Role
@@ -54,6 +55,13 @@ def cluster_profiles(
             snapshot.current, key=attrgetter("country", "name", "key")
         )
     )
+
+
+def chairing_cluster(snapshot: Snapshot) -> Cluster | None:
+    """Return the cluster of the group's chair, if the chair belongs to one."""
+    chairs = (e.cluster for e in snapshot.contributors if e.role is Role.CHAIR)
+    keys = {snapshot.lineage.voice(key) for key in chairs if key}
+    return next((each for each in snapshot.current if each.key in keys), None)
 
 
 def former_clusters(

@@ -1,5 +1,6 @@
 """Outlines to start from, and how a paper takes one without losing a word."""
 
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum
@@ -7,6 +8,7 @@ from enum import StrEnum
 from bot.domain import names
 from bot.domain.clusters import Cluster
 from bot.domain.sigs import Sig
+from bot.domain.whitepaper.roundtrip import UNPLACED
 from bot.domain.whitepaper.sections import Kept
 from bot.domain.whitepaper.values import Paper, Section, SectionMode
 
@@ -21,13 +23,63 @@ _BY_HAND, _BOTH, _MADE = (
 class Template(StrEnum):
     """An outline to start from."""
 
+    STANDARD = "standard"
     LONG = "long"
     SHORT = "short"
 
 
-# The triad of issues, practices and propositions, with what papers of this kind put
-# around it: mandate, method, state of play, registers.
+_Entry = tuple[str, str, SectionMode, str | None]
+# What readers outside the group need, the most important first.
+_FRONT: tuple[_Entry, ...] = (
+    ("title_page", "Title page", _MADE, _SECRETARIAT),
+    ("foreword", "Foreword", _BY_HAND, _CHAIR),
+    ("executive_summary", "Summary", _BOTH, _SECRETARIAT),
+    ("introduction", "Introduction", _BY_HAND, _CHAIR),
+    ("recommendations", "Recommendations", _MADE, _CHAIR),
+    ("practices", "Practices", _MADE, _SECRETARIAT),
+    ("analysis", "Cross-cutting analysis", _BY_HAND, None),
+)
+_OUTLOOK = ("outlook", "Outlook", _BY_HAND, _CHAIR)
+_ABOUT = ("about", "About the group", _BOTH, _SECRETARIAT)
+_BACK: tuple[_Entry, ...] = (
+    ("annex_references", "References", _BOTH, _SECRETARIAT),
+    ("colophon", "About this paper", _BOTH, _SECRETARIAT),
+)
+_STANDARD = (*_FRONT, _OUTLOOK, _ABOUT, *_BACK)
+# A full report: the same, with an account of how the group worked.
 _LONG = (
+    *_FRONT,
+    _OUTLOOK,
+    _ABOUT,
+    ("methodology", "How this paper was made", _MADE, _SECRETARIAT),
+    ("coverage", "Themes and countries", _MADE, _SECRETARIAT),
+    ("contributions", "Contributions by cluster", _MADE, _SECRETARIAT),
+    ("networks", "Relation with other networks", _BOTH, _SECRETARIAT),
+    ("annex_contributors", "Annex A: contributors", _MADE, _SECRETARIAT),
+    ("annex_register", "Annex B: register of practices", _MADE, _SECRETARIAT),
+    ("annex_meetings", "Annex C: meeting log and decisions", _MADE, _SECRETARIAT),
+    (
+        "annex_instruments",
+        "Annex D: funding and market-entry instruments",
+        _BY_HAND,
+        _SECRETARIAT,
+    ),
+    ("annex_glossary", "Annex E: glossary", _BY_HAND, None),
+    *_BACK,
+)
+# Issues, practices and propositions, as position papers of a few pages have them.
+_SHORT = (
+    ("title_page", "Title page", _MADE, _SECRETARIAT),
+    ("colophon", "About this paper", _BOTH, _SECRETARIAT),
+    ("key_issues", "Key issues", _BY_HAND, _CHAIR),
+    ("practices", "Best practices", _MADE, _SECRETARIAT),
+    ("recommendations", "Propositions", _MADE, _CHAIR),
+    ("annex_contributors", "Annex A: contributors", _MADE, _SECRETARIAT),
+    ("annex_references", "Annex B: references", _BOTH, _SECRETARIAT),
+)
+# The default of earlier releases. No template equals it, so a paper that has exactly
+# these sections never chose its outline.
+_FORMER = (
     ("title_page", "Title page", _MADE, _SECRETARIAT),
     ("colophon", "About this paper", _BOTH, _SECRETARIAT),
     ("foreword", "Foreword", _BY_HAND, _CHAIR),
@@ -39,80 +91,96 @@ _LONG = (
     ("analysis", "Cross-cutting analysis", _BY_HAND, None),
     ("recommendations", "Recommendations", _MADE, _CHAIR),
     ("networks", "Relation with other networks", _BOTH, _SECRETARIAT),
-    ("outlook", "Outlook", _BY_HAND, _CHAIR),
-    ("annex_contributors", "Annex A: contributors", _MADE, _SECRETARIAT),
-    ("annex_register", "Annex B: register of practices", _MADE, _SECRETARIAT),
-    ("annex_meetings", "Annex C: meeting log and decisions", _MADE, _SECRETARIAT),
-    (
-        "annex_instruments",
-        "Annex D: funding and market-entry instruments",
-        _BY_HAND,
-        _SECRETARIAT,
-    ),
-    ("annex_glossary", "Annex E: glossary", _BY_HAND, None),
+    _OUTLOOK,
+    *(each for each in _LONG if each[1].startswith("Annex ")),
     ("annex_references", "Annex F: references", _BOTH, _SECRETARIAT),
 )
-# The triad itself, as position papers of a few pages have it.
-_SHORT = (
-    ("title_page", "Title page", _MADE, _SECRETARIAT),
-    ("colophon", "About this paper", _BOTH, _SECRETARIAT),
-    ("key_issues", "Key issues", _BY_HAND, _CHAIR),
-    ("practices", "Best practices", _MADE, _SECRETARIAT),
-    ("recommendations", "Propositions", _MADE, _CHAIR),
-    ("annex_contributors", "Annex A: contributors", _MADE, _SECRETARIAT),
-    ("annex_references", "Annex B: references", _BOTH, _SECRETARIAT),
-)
+# Sections about how the group works, which outside readers seldom want.
+INTERNAL = frozenset({"methodology", "state_of_play", "annex_meetings"})
 _KEY_LIMIT = 40
+PAPER_TITLE_LIMIT = 200
+_A_BODY = re.compile(
+    r"\b(?:group|SIG|network|alliance|forum|partnership|committee|task force)\b",
+    re.IGNORECASE,
+)
+_NUMBERED_TITLE = re.compile(r"White paper of group \d+")
 
 
-def _outline(
-    entries: Sequence[tuple[str, str, SectionMode, str | None]],
-) -> tuple[Section, ...]:
+def _outline(entries: Sequence[_Entry]) -> tuple[Section, ...]:
     return tuple(
         Section(key=key, title=title, position=position, mode=mode, owner=owner)
         for position, (key, title, mode, owner) in enumerate(entries, start=1)
     )
 
 
-DEFAULT_SECTIONS = _outline(_LONG)
+DEFAULT_SECTIONS = _outline(_STANDARD)
+FORMER_SECTIONS = _outline(_FORMER)
 TEMPLATES: Mapping[Template, tuple[Section, ...]] = {
-    Template.LONG: DEFAULT_SECTIONS,
+    Template.STANDARD: DEFAULT_SECTIONS,
+    Template.LONG: _outline(_LONG),
     Template.SHORT: _outline(_SHORT),
 }
+_OUTLINES = (*TEMPLATES.values(), FORMER_SECTIONS)
 # Sections that a chair may add by choosing them, those of all templates.
 KNOWN: Mapping[str, Section] = {
-    section.key: section
-    for template in reversed(tuple(TEMPLATES.values()))
-    for section in template
+    section.key: section for outline in reversed(_OUTLINES) for section in outline
 }
-_GIVEN_TITLES = {
-    (section.key, section.title)
-    for template in TEMPLATES.values()
-    for section in template
-}
+_GIVEN_TITLES = {(e.key, e.title) for outline in _OUTLINES for e in outline}
+
+
+def is_former_default(sections: Sequence[Section]) -> bool:
+    """Whether this is the default outline of earlier releases, never changed.
+
+    Writing a text does not change the outline; a deadline or a lock does.
+    """
+    if any(each.locked or each.due_on for each in sections):
+        return False
+    found = [(e.key, e.title, e.mode) for e in sections if e.key != UNPLACED]
+    return found == [entry[:3] for entry in _FORMER]
+
+
+def current(sections: Sequence[Section]) -> Sequence[Section]:
+    """Return the outline in order: the group's own if it chose one, else standard."""
+    ordered = sorted(sections, key=lambda each: (each.position, each.id))
+    if not ordered or is_former_default(ordered):
+        return arranged(Template.STANDARD, ordered)[0]
+    return ordered
 
 
 def arranged(
     template: Template, sections: Sequence[Section]
 ) -> tuple[tuple[Section, ...], tuple[Section, ...]]:
-    """Return the outline after a start from a template, and what it goes without.
+    """Return the outline after switching to a template, and the sections it drops.
 
-    ``sections`` are all that the paper has, also those taken out. A section of the
-    same key stays what it is, with its text, owner and date; a title that somebody
-    gave it stays too. What people wrote in other sections follows at the end; only
-    sections without a word of theirs are taken out, and can be put back.
+    ``sections`` are all that the paper has, including removed ones. A section with the
+    same key keeps its text, owner, date and any title that somebody gave it. Other
+    sections stay if they have text; the dropped ones can be put back.
     """
     held = {section.key: section for section in sections}
     wanted = TEMPLATES[template]
     keys = {section.key for section in wanted}
     ours = [_taken(section, held.get(section.key)) for section in wanted]
     rest = [each for each in sections if each.key not in keys and not each.is_removed]
-    extra = [each for each in rest if each.has_words or each.locked]
-    numbered = tuple(
-        replace(section, position=position)
-        for position, section in enumerate((*ours, *extra), start=1)
-    )
+    extra = [each for each in rest if each.has_words or each.locked or each.is_opening]
+    for each in extra:
+        before = (at for at, e in enumerate(ours) if e.key == _successor(each))
+        ours.insert(next(before, len(ours)), _text_only(each, template))
+    numbered = tuple(replace(e, position=at) for at, e in enumerate(ours, start=1))
     return numbered, tuple(each for each in rest if each not in extra)
+
+
+def _successor(extra: Section) -> str | None:
+    """Return the key of the section that this one goes before; None is the end."""
+    if extra.key.startswith("annex_") or extra.key == UNPLACED:
+        return None
+    return "outlook" if extra.key != "key_issues" else "introduction"
+
+
+def _text_only(extra: Section, template: Template) -> Section:
+    """Keep the text of an internal section without the tables that came with it."""
+    if template is Template.STANDARD and extra.key in INTERNAL and extra.has_words:
+        return replace(extra, mode=_BY_HAND)
+    return extra
 
 
 def _taken(wanted: Section, held: Section | None) -> Section:
@@ -179,7 +247,22 @@ class Additions:
     sections: tuple[Kept, ...]
 
 
+def default_title(group_name: str, kind: str = "White paper") -> str:
+    """Return the title of a paper until the chair sets one."""
+    title = f"{group_name} {kind.lower()}"
+    if _A_BODY.search(group_name):  # "of the" would not go with a name like "eHealth"
+        article = "" if group_name.lower().startswith("the ") else "the "
+        title = f"{kind} of {article}{group_name}"
+    return title[:PAPER_TITLE_LIMIT]
+
+
+def has_default_title(paper: Paper, group_name: str) -> bool:
+    """Whether nobody has chosen a title yet; earlier releases had two more defaults."""
+    defaults = {default_title(group_name), f"White paper of the {group_name}"}
+    return paper.title in defaults or bool(_NUMBERED_TITLE.fullmatch(paper.title))
+
+
 def first_paper(sig: Sig) -> Paper:
     """Return the paper of a group that has not said anything about it yet."""
-    title = f"White paper of the {sig.name}"
+    title = default_title(sig.name)
     return Paper(title=title, licence=sig.licence, language=sig.language)

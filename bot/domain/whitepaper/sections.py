@@ -90,7 +90,7 @@ class Kept:
     def needs_owner(self) -> bool:
         """Whether people should write it and nobody is asked to."""
         has_owner = self.section.owner is not None
-        return self.section.is_protected and not has_owner
+        return self.section.is_protected and not (has_owner or self.section.is_opening)
 
     def is_owned_by(self, actor: Actor) -> bool:
         """Whether it is this person's, or their cluster's, to write."""

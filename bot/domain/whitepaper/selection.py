@@ -3,13 +3,26 @@
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from typing import Any
 
 from bot.domain.clusters import Cluster
-from bot.domain.practices import Attribution, Practice, PracticeStatus, Visibility
+from bot.domain.practices import (
+    Attribution,
+    Practice,
+    PracticeContent,
+    PracticeStatus,
+    Visibility,
+)
 from bot.domain.practices.practice import DECIDED
 from bot.domain.whitepaper.document import Contributors, Organisation, Withheld
+from bot.domain.whitepaper.prose import is_answer, repeats
 from bot.domain.whitepaper.values import Snapshot
 
+_FREE_TEXTS = (
+    *("summary", "problem", "description", "organisation", "stakeholders"),
+    *("resources", "evidence", "difficulties", "transfer", "looking_for"),
+    *("interest_disclosure", "title_original", "nuts_name"),
+)
 _REASONS = {
     PracticeStatus.REJECTED: Withheld.REJECTED,
     PracticeStatus.WITHDRAWN: Withheld.WITHDRAWN,
@@ -99,6 +112,32 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
     )
 
 
+def printed_content(practice: Practice, snapshot: Snapshot) -> PracticeContent:
+    """Return what readers see of a practice.
+
+    Non-answers and a summary that repeats the description go. The organisation
+    defaults to the cluster, unless the contributor wants to stay anonymous.
+    """
+    content = practice.content
+    changes: dict[str, Any] = {
+        name: ""
+        for name in _FREE_TEXTS
+        if (text := getattr(content, name)) and not is_answer(text)
+    }
+    if content.summary and any(
+        repeats(content.summary, other)
+        for other in (content.description, content.title)
+    ):
+        changes["summary"] = ""
+    if attribution(practice) is Attribution.ANONYMOUS:
+        if content.organisation in {each.name for each in snapshot.clusters}:
+            changes["organisation"] = ""
+    elif not changes.get("organisation", content.organisation):
+        cluster = cluster_of(practice, snapshot)
+        changes["organisation"] = cluster.name if cluster else ""
+    return replace(content, **changes) if changes else content
+
+
 def distinct(names: Iterable[str | None]) -> tuple[str, ...]:
     """Return those that are given, each once, in alphabetical order."""
     return tuple(sorted({name for name in names if name}))
@@ -117,7 +156,7 @@ def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
 
 
 def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Practice]:
-    """Yield practices whose organisation says what became of it since.
+    """Yield practices as printed; an organisation says what became of it since.
 
     Only where the organisation is a cluster that ended: other texts are the author's.
     """
@@ -131,12 +170,11 @@ def with_remarks(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Pr
     for cluster in snapshot.current:
         remarks.pop(cluster.name.casefold(), None)
     for practice in printed:
-        name = practice.content.organisation
-        if remark := remarks.get(name.casefold()):
-            content = replace(practice.content, organisation=f"{name} {remark}")
-            yield replace(practice, content=content)
-        else:
-            yield practice
+        content = printed_content(practice, snapshot)
+        if remark := remarks.get(content.organisation.casefold()):
+            content = replace(content, organisation=f"{content.organisation} {remark}")
+        is_same = content is practice.content
+        yield practice if is_same else replace(practice, content=content)
 
 
 def cluster_remark(practice: Practice, snapshot: Snapshot) -> str:

@@ -61,10 +61,17 @@ class SectionState(StrEnum):
 # What a paper's status says where the program looks at it; the others are the chair's.
 DRAFTING, PUBLISHED = "drafting", "published"
 TITLE_PAGE = "title_page"
-# Mixed sections that say nothing without words of their own.
-_NEEDS_WORDS = {"executive_summary"}
+SUMMARY = "executive_summary"
+# The key of a theme's opening text begins with this; no other key has a hyphen there.
+THEME_PREFIX = "theme-"
+_KEY_LIMIT = 80
 # These are in the paper once somebody has written them.
 _OPTIONAL = {"foreword", "annex_instruments"}
+
+
+def opening_key(theme: Theme) -> str:
+    """Return the key of the section that holds the opening text of a theme."""
+    return f"{THEME_PREFIX}{theme.slug}"[:_KEY_LIMIT]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -107,15 +114,25 @@ class Section:
     def is_unwritten(self) -> bool:
         """Whether people should write it and have not begun."""
         is_theirs = self.mode is SectionMode.HANDWRITTEN or (
-            self.mode is SectionMode.MIXED and self.key in _NEEDS_WORDS
+            self.mode is SectionMode.MIXED and self.key == SUMMARY
         )
-        return is_theirs and not self.has_words and self.key not in _OPTIONAL
+        return is_theirs and not self.has_words and not self.is_optional
+
+    @property
+    def is_opening(self) -> bool:
+        """Whether it is the opening text of a theme, printed among the practices."""
+        return self.key.startswith(THEME_PREFIX)
+
+    @property
+    def is_optional(self) -> bool:
+        """Whether nobody is prompted to write it."""
+        return self.key in _OPTIONAL or self.is_opening
 
     @property
     def is_left_out(self) -> bool:
         """Whether the paper goes without it: taken out, or optional and not begun."""
         is_begun = self.mode is not SectionMode.HANDWRITTEN or self.has_words
-        return self.is_removed or (self.key in _OPTIONAL and not is_begun)
+        return self.is_removed or (self.is_optional and not is_begun)
 
     def is_overdue(self, today: date) -> bool:
         """Whether its day is over and the group has not agreed to it."""

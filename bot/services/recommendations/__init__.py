@@ -1,16 +1,19 @@
 """Recommendations: how one stands for its reader, proposing one, changing its words."""
 
-from collections.abc import Sequence
+import re
 from dataclasses import replace
 
-from bot.domain.clusters import Theme
 from bot.domain.errors import NotAllowedError
-from bot.domain.permissions import Permission
+from bot.domain.outbox import MessageKind
+from bot.domain.permissions import LEADERS, Permission
+from bot.domain.practices import IN_REVIEW
+from bot.domain.practices.practice import DECIDED
 from bot.domain.recommendations import (
     ADDRESSEES,
     BLANK,
     FIELDS,
     HORIZONS,
+    Offered,
     Recommendation,
     RecommendationStatus,
 )
@@ -23,7 +26,7 @@ from bot.domain.recommendations.rounds import (
     count,
 )
 from bot.domain.references import Kind, is_reference, parse
-from bot.domain.registers.typed import Typed, Values, read_form
+from bot.domain.registers.typed import Typed, Values
 from bot.services.meetings import seats_of
 from bot.services.work import Asked, Work, reads, saves
 from storage import decisions as decision_rows
@@ -38,7 +41,7 @@ def standing(work: Work, proposed: Proposed) -> Standing:
     decided = decision_rows.find(work.session, work.sig.id, number) if number else None
     found = Standing(
         proposed=proposed,
-        tally=count(proposed, seats.active, seats.lineage),
+        tally=count(proposed, seats.voting, seats.lineage),
         names=seats.names,
         meeting=decided.meeting if decided else None,
     )
@@ -52,7 +55,7 @@ def standing(work: Work, proposed: Proposed) -> Standing:
         found,
         author=found.names.get(seats.key_of(proposed.author_cluster_id), ""),
         mine=next((each for each in found.tally.said if each.cluster == voice), None),
-        may_edit=is_edited and is_theirs(work, proposed),
+        may_edit=may_amend(work, proposed) or (is_edited and is_theirs(work, proposed)),
         may_rule=work.may(Permission.RULE_RECOMMENDATIONS),
         may_answer=proposed.takes(work.now) and has_voice,
     )
@@ -61,6 +64,12 @@ def standing(work: Work, proposed: Proposed) -> Standing:
 def is_theirs(work: Asked, proposed: Proposed) -> bool:
     """Whether the caller is its author or an editor, who alone change its words."""
     return proposed.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
+
+
+def may_amend(work: Asked, proposed: Proposed) -> bool:
+    """Whether it is adopted and the caller is an editor, who may still correct it."""
+    is_adopted = proposed.status is RecommendationStatus.ADOPTED
+    return is_adopted and work.may(Permission.DRAFT_WHITEPAPER)
 
 
 def done(work: Asked, proposed: Proposed) -> Outcome:
@@ -113,17 +122,21 @@ def resting_on(work: Asked, *, practice: int | None) -> tuple[Recommendation, ..
 
 
 @reads(Permission.PROPOSE_RECOMMENDATION)
-def form(
-    work: Asked, *, number: int | None = None
-) -> tuple[Sequence[Theme], Proposed | None]:
-    """Return the themes that the form offers; with a number, also the one to change."""
-    found = None if number is None else _editable(work, number)
-    return theme_rows.themes(work.session, work.sig.id), found
+def form(work: Asked, *, number: int | None = None) -> tuple[Offered, Proposed | None]:
+    """Return what the form offers; with a number, also the one to change."""
+    found = None if number is None else _editable(work, number, amends=True)
+    cited = found.recommendation.evidence if found else ()
+    practices = {
+        each.ref: each.content.title
+        for each in practice_rows.numbered(work.session, work.sig.id)
+        if each.status in DECIDED | IN_REVIEW or each.number in cited
+    }
+    return Offered(theme_rows.themes(work.session, work.sig.id), practices), found
 
 
 @saves(Permission.PROPOSE_RECOMMENDATION)
 def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
-    """Store a new recommendation; the same form twice is one."""
+    """Store a new recommendation and tell the chairs; the same form twice is one."""
     found = rows.by_source(work.session, work.sig.id, nonce)
     if found is None:
         found = rows.add(
@@ -135,20 +148,31 @@ def propose(work: Asked, *, nonce: str, typed: Values) -> Standing:
             cluster_id=work.caller.actor.cluster_id,
         )
         work.log("proposed", "recommendation", found.id)
+        for chair in work.people_with(LEADERS):
+            if chair.id != work.actor_id and chair.user_id:
+                key = f"recommendation:{found.id}:proposed:{chair.id}"
+                work.tell(chair, MessageKind.RECOMMENDATION_PROPOSED, found.id, key=key)
     return standing(work, found)
 
 
 @saves(Permission.PROPOSE_RECOMMENDATION)
 def edit(
-    work: Asked, *, number: int, version: int, typed: Values, seen: str = ""
+    work: Asked,
+    *,
+    number: int,
+    version: int,
+    typed: Values,
+    seen: str = "",
+    amends: bool = False,
 ) -> Outcome:
     """Change the words of a recommendation that nobody decided yet.
 
+    With ``amends`` an editor corrects an adopted one; the group is told of new words.
     Where somebody else changed it since ``version`` nothing is saved: ``seen`` is the
     mark of what the caller read, to say what is different.
     """
     rows.lock(work.session, work.sig.id, number)
-    found = _editable(work, number)
+    found = _editable(work, number, amends=amends)
     words = _read(work, typed, found.recommendation)
     if words == found.recommendation:
         return done(work, found)
@@ -156,14 +180,18 @@ def edit(
         return outdated(work, found, seen=seen)
     saved = rows.store(work.session, replace(found, recommendation=words))
     work.log("edited", "recommendation", saved.id)
+    if may_amend(work, found) and rules.is_reworded(found.recommendation, words):
+        key = f"recommendation:{saved.id}:v{saved.version}:amended"
+        work.say(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
     return done(work, saved)
 
 
-def _editable(work: Asked, number: int) -> Proposed:
+def _editable(work: Asked, number: int, *, amends: bool) -> Proposed:
     found = rows.find(work.session, work.sig.id, number)
     if not is_theirs(work, found):
         raise NotAllowedError(f"{_NOT_YOURS} See /whitepaper recommend {found.ref}")
-    rules.require_editable(found)
+    if not (amends and may_amend(work, found)):
+        rules.require_editable(found)
     return found
 
 
@@ -173,9 +201,12 @@ def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
     themes = {each.slug for each in theme_rows.themes(work.session, work.sig.id)}
     missing = "Say in a sentence what should be done, and by whom."
     limit = FIELDS["statement"].kind.limit
+    statement = form.text("statement", limit, missing=missing) or ""
+    title = form.line("title", FIELDS["title"].kind.limit)
     wanted = replace(
-        read_form(form, known, "title"),
-        statement=form.text("statement", limit, missing=missing) or "",
+        known,
+        title=title or rules.title_from(statement),
+        statement=statement,
         rationale=form.text("rationale", limit) or "",
         addressees=form.choices("addressees", ADDRESSEES),
         evidence=_evidence(work, form),
@@ -189,8 +220,10 @@ def _read(work: Asked, typed: Values, known: Recommendation) -> Recommendation:
 
 
 def _evidence(work: Asked, form: Typed) -> tuple[int, ...]:
-    """Read the practices it rests on: their numbers, in any order, each once."""
-    written = form.raw("evidence").replace(",", " ").replace(";", " ").split()
+    """Read the chosen practices; forms of earlier releases send their numbers typed."""
+    given = form.values.get("evidence") or ()
+    typed = given if isinstance(given, str) else " ".join(given)
+    written = [e for e in re.split(r"[\s,;&+]+", typed) if e.lower() not in {"", "and"}]
     numbered = practice_rows.numbered(work.session, work.sig.id)
     known = {each.number for each in numbered}
     found: list[int] = []

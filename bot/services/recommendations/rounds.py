@@ -27,8 +27,7 @@ from bot.domain.recommendations.rounds import (
     count,
 )
 from bot.domain.registers.typed import Typed, Values
-from bot.services.decisions import cluster_of
-from bot.services.meetings import seats_of
+from bot.services.meetings import seats_of, voting_cluster_of
 from bot.services.recommendations import done, outdated, standing
 from bot.services.work import Asked, Work, saves, tells
 from storage import decisions as decision_rows
@@ -76,7 +75,7 @@ def say(work: Asked, *, number: int, answer: Answer) -> Outcome:
     reason = tidy("reason", answer.reason, REASON_LIMIT, empty=empty)
     found = rows.lock(work.session, work.sig.id, number)
     rules.require_answerable(found, work.now)
-    cluster = cluster_of(work)
+    cluster = voting_cluster_of(work)
     if not WORDS.isdisjoint(changed_since(found, answer.seen)):
         return outdated(work, found, seen=answer.seen)
     position = Position(
@@ -139,7 +138,7 @@ def for_cluster(work: Work, cluster_id: int) -> tuple[Proposed, ...]:
         (each.round.closes_at, each.id): each
         for each in rounds
         if each.round and each.takes(work.now)
-        if mine in count(each, seats.active, seats.lineage).silent
+        if mine in count(each, seats.voting, seats.lineage).silent
     }
     return tuple(waiting[order] for order in sorted(waiting))
 

@@ -1,24 +1,19 @@
 """The white paper: what a draft is made of, its editions, what changed in them."""
 
-from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, suppress
-from datetime import date, timedelta
+from collections.abc import Sequence
+from datetime import date
 
-from bot.domain.clock import Clock
-from bot.domain.errors import InvalidInputError, NotSavedError
-from bot.domain.outbox import Message, MessageKind
+from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Document, Edition, Picture, Snapshot, assemble
 from bot.domain.whitepaper.changes import Changes, between
+from bot.domain.whitepaper.markers import Region, split
+from bot.domain.whitepaper.values import THEME_PREFIX
+from bot.services.whitepaper.common import ensure
 from bot.services.work import Asked, reads, saves
-from storage import outbox
 from storage import whitepaper as rows
 from storage.database import Database
 from storage.whitepaper import editions
-
-# No draft takes so long, with its upload.
-_LONGEST = timedelta(minutes=15)
 
 
 @reads(Permission.DRAFT_WHITEPAPER)
@@ -59,30 +54,13 @@ def keep(work: Asked, *, edition: Edition, pictures: Sequence[Picture] = ()) -> 
     for known in editions.all_editions(work.session, work.sig.id):
         if known.version == edition.version and known.sha256 == edition.sha256:
             return known
+    # So that the openings of its themes can be edited like any other section.
+    regions = (each for each in split(edition.markdown) if isinstance(each, Region))
+    openings = [each.key for each in regions if each.key.startswith(THEME_PREFIX)]
+    ensure(work.session, work.sig, openings)
     kept = editions.add(work.session, work.sig.id, edition, pictures=pictures)
     work.log("drafted", "edition", kept.id)
     return kept
-
-
-@contextmanager
-def watched(db: Database, clock: Clock, sig: Sig, ts: str) -> Iterator[None]:
-    """Let a word follow the message of progress, unless this process lives to end."""
-    word = Message(
-        key=f"draft:{sig.id}:{ts}",
-        kind=MessageKind.DRAFT_INTERRUPTED,
-        sig_id=sig.id,
-        object_id=sig.id,
-        recipient=str(sig.channel_id),
-        due_at=clock() + _LONGEST,
-        thread_ts=ts,
-    )
-    with db.begin() as session:
-        outbox.enqueue(session, word)
-    try:
-        yield
-    finally:
-        with suppress(NotSavedError), db.begin() as session:
-            outbox.cancel(session, word.key, reason="it has ended")
 
 
 _TWO = 2

@@ -1,7 +1,8 @@
 """What all steps of writing the paper share: its sections, and who is who."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import replace
+from typing import Any
 
 from sqlmodel import Session
 
@@ -9,12 +10,14 @@ from bot.domain.clock import Clock
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, first_paper
+from bot.domain.whitepaper import Section, SectionMode, outline
+from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, Template, first_paper
 from bot.domain.whitepaper.sections import Kept, may_write, named
+from bot.domain.whitepaper.values import opening_key
 from bot.services.callers import Caller, require_permission
 from bot.services.work import Asked, Does, P, T, UseCase, Work, reads
 from bot.services.work import named as called
-from storage import sigs
+from storage import sigs, themes
 from storage import whitepaper as paper_rows
 from storage.database import Database
 from storage.whitepaper import sections as rows
@@ -22,20 +25,77 @@ from storage.whitepaper import sections as rows
 SOMEBODY = "somebody who left"
 
 
-def ensure(session: Session, sig: Sig) -> int:
-    """Return the id of the group's paper; without one it gets the default outline.
+def ensure(session: Session, sig: Sig, written: Collection[str] = ()) -> int:
+    """Return the id of the group's paper, with the standard outline unless it chose.
 
-    Nobody else changes the outline until the commit.
+    Nobody else changes the outline until the commit. ``written`` are the keys of
+    sections that are about to get a text: the opening of a theme is added, and an empty
+    section that was dropped from the outline comes back.
     """
     sigs.lock_gently(session, sig.id)
     known = paper_rows.paper(session, sig.id)
     if known is None:
         new = replace(first_paper(sig), sections=DEFAULT_SECTIONS)
         known = paper_rows.add_paper(session, sig.id, new)
-    elif not known.sections and not rows.listed(session, sig.id, is_removed=True):
-        for section in DEFAULT_SECTIONS:
-            rows.add(session, known.id, section)
+    elif not known.sections or outline.is_former_default(known.sections):
+        rearrange(session, sig, known.id, Template.STANDARD)
+    if written:
+        _make_room(session, sig, known.id, written)
     return known.id
+
+
+def rearrange(session: Session, sig: Sig, paper_id: int, template: Template) -> None:
+    """Switch to a template: no text is lost, and what is dropped can be put back."""
+    held = {each.id: each for each in _all(session, sig)}
+    wanted, gone = outline.arranged(template, [each.section for each in held.values()])
+    for each in wanted:
+        if not each.id:
+            rows.add(session, paper_id, each)
+        elif each != held[each.id].section:
+            values = {"title": each.title, "mode": each.mode, "position": each.position}
+            rows.change(session, held[each.id], removed_at=None, **values)
+    for each in gone:
+        rows.remove(session, held[each.id])
+
+
+def _all(session: Session, sig: Sig) -> tuple[Kept, ...]:
+    return rows.listed(session, sig.id) + rows.listed(session, sig.id, is_removed=True)
+
+
+def _make_room(
+    session: Session, sig: Sig, paper_id: int, keys: Collection[str]
+) -> None:
+    held = {each.section.key: each for each in _all(session, sig)}
+    here = [each.section for each in held.values() if not each.section.is_removed]
+    new = [
+        Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
+        for theme in themes.themes(session, sig.id)
+        if (key := opening_key(theme)) in keys and key not in held
+    ]
+    added = [rows.add(session, paper_id, each) for each in new]
+    for kept in (held[key] for key in keys if key in held):
+        if kept.section.is_removed and kept.section.body is None:
+            rows.change(session, kept, removed_at=None)
+            added.append(kept.id)
+    if added:
+        order = [each.id for each in here]
+        near = (
+            place
+            for place, each in enumerate(here, start=1)
+            if each.key == "practices" or each.is_opening
+        )
+        place = max(near, default=len(order))
+        rows.reorder(session, [*order[:place], *added, *order[place:]])
+
+
+def set_title(work: Work, title: str, subtitle: str, **more: str | None) -> None:
+    """Store the paper's title and subtitle, and any other of its fields."""
+    ensure(work.session, work.sig)
+    known = paper_rows.paper(work.session, work.sig.id) or first_paper(work.sig)
+    facts: dict[str, Any] = {"title": title, "subtitle": subtitle, **more}
+    paper_rows.update_paper(
+        work.session, work.sig.id, replace(known, sections=(), **facts)
+    )
 
 
 def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T]]:
@@ -53,8 +113,8 @@ def reads_outline(permission: Permission) -> Callable[[Does[P, T]], UseCase[P, T
         ) -> T:
             require_permission(clock, caller, permission)
             with db.read() as session:
-                is_there = bool(rows.listed(session, caller.sig.id))
-            if not is_there:
+                here = [each.section for each in rows.listed(session, caller.sig.id)]
+            if not here or outline.is_former_default(here):
                 with db.begin() as session:
                     ensure(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)

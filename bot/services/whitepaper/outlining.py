@@ -25,7 +25,9 @@ from bot.services.whitepaper.common import (
     owner_words,
     people,
     reads_outline,
+    rearrange,
     require_writer,
+    set_title,
 )
 from bot.services.work import Asked, reads, saves
 from storage import members as member_rows
@@ -66,16 +68,7 @@ def _card(work: Asked, kept: Kept, known: Mapping[int, str]) -> Card:
 def start(work: Asked, *, template: Template) -> Outline:
     """Start from a template: no text is lost, and what is taken out can come back."""
     paper_id = ensure(work.session, work.sig)
-    held = {each.id: each for each in listed(work) + listed(work, is_removed=True)}
-    wanted, gone = outlines.arranged(template, [each.section for each in held.values()])
-    for each in wanted:
-        if not each.id:
-            rows.add(work.session, paper_id, each)
-        elif each != held[each.id].section:
-            values = {"title": each.title, "mode": each.mode, "position": each.position}
-            rows.change(work.session, held[each.id], removed_at=None, **values)
-    for each in gone:
-        rows.change(work.session, held[each.id], removed_at=work.now)
+    rearrange(work.session, work.sig, paper_id, template)
     work.log("started", "outline", paper_id)
     return _outline(work)
 
@@ -131,6 +124,18 @@ def put_back(work: Asked, *, section_id: int) -> Kept:
         rows.reorder(work.session, order)
         work.log("put back", "section", kept.id)
     return find(work, section_id)
+
+
+@saves(Permission.OUTLINE_WHITEPAPER)
+def retitle(work: Asked, *, typed: Values) -> str:
+    """Store the title, subtitle and contact of the paper, and return the title."""
+    form, limit = Typed(typed), outlines.PAPER_TITLE_LIMIT
+    title = form.line("title", limit, missing="Please enter a title.") or ""
+    subtitle, contact = form.line("subtitle", limit), form.line("contact", limit)
+    form.require()
+    set_title(work, title, subtitle or "", contact=contact)
+    work.log("retitled", "sig", work.sig.id)
+    return title
 
 
 _SENT = "This form was sent already: look at /whitepaper outline."

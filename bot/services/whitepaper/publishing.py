@@ -13,16 +13,17 @@ from bot.domain.whitepaper import (
     PUBLISHED,
     Edition,
     EditionState,
-    Paper,
     Picture,
     Snapshot,
     assemble,
 )
+from bot.domain.whitepaper.checks import check
 from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
+from bot.domain.whitepaper.outline import first_paper
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
-from bot.services.whitepaper.common import is_writer, listed, reads_outline
+from bot.services.whitepaper.common import ensure, is_writer, listed, reads_outline
 from bot.services.work import Asked, Work, reads, saves, tells
 from storage import practices as practice_rows
 from storage import whitepaper as rows
@@ -134,6 +135,8 @@ def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
         comments=sum(comments.open_counts(work.session, work.sig.id).values()),
         allowed=frozenset(filter(work.may, Permission)),
         to_write=tuple(each.section.key for each in unwritten if is_writer(work, each)),
+        findings=check(document),
+        sig_id=work.sig.id,
     )
 
 
@@ -150,9 +153,7 @@ def _withdrawable(work: Work, version: str) -> Edition:
 
 
 def _set_status(work: Work, status: str, version: str | None = None) -> None:
-    known = rows.paper(work.session, work.sig.id)
-    if known is None:
-        new = Paper(title=f"White paper of group {work.sig.id}")
-        known = rows.add_paper(work.session, work.sig.id, new)
+    ensure(work.session, work.sig)
+    known = rows.paper(work.session, work.sig.id) or first_paper(work.sig)
     changed = replace(known, status=status, version=version or known.version)
     rows.update_paper(work.session, work.sig.id, replace(changed, sections=()))

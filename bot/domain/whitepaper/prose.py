@@ -1,0 +1,151 @@
+"""Judging short texts: non-answers, sentences, truncation and language."""
+
+import re
+from collections import Counter
+
+# What people type to get past a field, in lower case and without punctuation.
+_NON_ANSWERS = frozenset(
+    """
+    |n a|na|n.a|no|none|nil|null|nothing|nothing yet|none yet|not yet|no idea|unknown
+    |not known|not known yet|not sure|unsure|dont know|do not know|i dont know|idk
+    |we dont know|i do not know|we do not know|dont know yet|not applicable|no data
+    |not available|no information|no info|no comment|tbd|tba|tbc|todo|to do|later
+    |to be determined|to be confirmed|to be added|to be completed|to be written
+    |to be defined|see above|same as above|x|xx|xxx|test|k a|keine ahnung|keine angabe
+    |unbekannt|keine|je ne sais pas|aucune idée|sans objet|néant|no sé|no aplica
+    |non so|geen idee|n v t|nvt|ved ikke|vet inte|en tiedä|ei tea|nie wiem|não sei
+    """.replace("\n    ", "").split("|")
+)
+_LONGEST_NON_ANSWER = 40
+_WORD = re.compile(r"[^\W\d_]+")
+_SIGNS = re.compile(r"[\W_]+")
+_APOSTROPHES = str.maketrans("", "", "'\u2019")
+_END = re.compile(r"[.!?][\u201d\u2019\")]? (?=[\w\u201c\"(])")
+_ABBREVIATION = re.compile(
+    r"(?:\b(?:approx|appr|ca|cf|dr|prof|mr|mrs|ms|st|no|nr|vs|incl|excl|fig|art|etc|"
+    r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d])|(?:^| )\d{1,2})\Z",
+    re.IGNORECASE,
+)
+_DANGLING = frozenset(
+    [
+        "a",
+        "an",
+        "the",
+        "and",
+        "or",
+        "but",
+        "of",
+        "to",
+        "for",
+        "with",
+        "by",
+        "from",
+        "than",
+        "that",
+        "which",
+        "because",
+        "into",
+        "between",
+        "their",
+        "our",
+        "its",
+        "is",
+        "are",
+        "was",
+        "were",
+        "has",
+        "have",
+    ]
+)
+_LINK = re.compile(r"(?:https?://|www\.)\S", re.IGNORECASE)
+_FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
+# Frequent words by language (ISO 639-1); those that are also English are left out.
+_FREQUENT = {
+    "en": "the and of to for with is are was were that by from has have their in on it",
+    "de": "der das und ist für mit von den ein eine wir werden nicht auf im zu sich",
+    "fr": "le la les des et est pour une dans du avec nous sont sur aux qui de un",
+    "es": "el la los las y es para una con del que por se en de un",
+    "it": "il la di che è per una con del della gli sono nel delle un e le",
+    "pt": "os uma para com não são dos das que foi em de um da e",
+    "nl": "het een van en voor zijn wordt niet op de te worden bij naar",
+    "da": "og af til er med på det som en ikke har der fra et",
+    "no": "og av til er med på det som en ikke har fra et å",
+    "sv": "och av till är med på det som en inte har för att ett",
+    "fi": "ja että ovat sekä oli joka myös kanssa avulla ei tai voi",
+    "et": "ja ning et mis kui oli ka või kes ei saab kaudu",
+    "pl": "w z na się jest dla oraz nie że przez które są",
+    "cs": "v se na je že jsou které pro nebo byl také",
+    "ro": "și în este pentru cu din care sunt la de pe să",
+    "hu": "az és hogy egy nem meg volt vagy által között",
+    "lt": "ir yra kad su buvo iš bei į kaip apie",
+    "lv": "un ir ar kas uz lai tiek arī vai pēc",
+    "hr": "je u na se za su koji od da sa",
+    "sl": "je v na se za ki od da ter z",
+}
+_LANGUAGES_OF: dict[str, list[str]] = {}
+for _code, _words in _FREQUENT.items():
+    for _word in _words.split():
+        _LANGUAGES_OF.setdefault(_word, []).append(_code)
+_SAMPLE = 600
+_FEWEST_HITS = 2
+_FEWEST_WORDS = 4
+_LAST_LATIN = "\u024f"
+
+
+def is_answer(text: str) -> bool:
+    """Whether a field says something; "n/a", "no idea" and "?" do not."""
+    if len(text) > _LONGEST_NON_ANSWER:
+        return True
+    words = _SIGNS.sub(" ", text.translate(_APOSTROPHES)).strip().casefold()
+    return words not in _NON_ANSWERS
+
+
+def repeats(short: str, long: str) -> bool:
+    """Whether a text is only the beginning of another one, perhaps cut off."""
+    start = " ".join(short.rstrip(". …").casefold().split())
+    return " ".join(long[: 2 * len(short)].casefold().split()).startswith(start)
+
+
+def sentences(text: str) -> list[str]:
+    """Split a text into sentences; where in doubt, two stay together."""
+    text, found, start = " ".join(text.split()), [], 0
+    for end in _END.finditer(text):
+        before = text[max(start, end.start() - 12) : end.start()]
+        is_short_form = end[0][0] == "." and _ABBREVIATION.search(before)
+        if not is_short_form and not text[end.end()].islower():
+            found.append(text[start : end.end() - 1])
+            start = end.end()
+    return [*found, text[start:]] if text else []
+
+
+def is_cut_off(text: str) -> bool:
+    """Whether a text stops mid-sentence; a missing full stop alone is no sign of it."""
+    text = text.rstrip()
+    last = text[-20:].rpartition(" ")[2]
+    return text.endswith(("…", "...", ",", ";", ":", "(", " -")) or last in _DANGLING
+
+
+def is_link(title: str) -> bool:
+    """Whether a title is, or contains, a web address or the name of a file."""
+    return bool(_LINK.search(title) or _FILE_NAME.search(title))
+
+
+def is_foreign(text: str, language: str) -> bool:
+    """Whether a text is clearly in another language; False where that is unsure."""
+    language = language.partition("-")[0].lower()
+    words = _WORD.findall(text[:_SAMPLE])
+    if language not in _FREQUENT or not words:
+        return False
+    if sum(word[0] > _LAST_LATIN for word in words) > len(words) / 2:
+        return True
+    # Names such as "La Paz" and acronyms have capitals, so only the first may.
+    common = [words[0].lower(), *(word for word in words[1:] if word.islower())]
+    hits = Counter(code for word in common for code in _LANGUAGES_OF.get(word, ()))
+    own = hits.pop(language, 0)
+    other = max(hits.values(), default=0)
+    if other >= _FEWEST_HITS and other > 2 * own:
+        return True
+    # Finnish, Estonian or Hungarian have few short words, but many accents.
+    accented = sum(not word.isascii() for word in common)
+    is_english = language == "en" and len(words) >= _FEWEST_WORDS
+    return is_english and not own and accented + other >= _FEWEST_HITS

@@ -1,0 +1,170 @@
+"""Text composed from the records: the summary and the opening of each theme.
+
+It stands where nobody has written yet and is what editors start from, so it is plain
+Markdown without links. Every statement is a count, a name or a quotation.
+"""
+
+from collections.abc import Iterator, Sequence
+
+from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper import Document, highlights, prose
+from bot.domain.whitepaper.document import CaseBox, ThemeGroup
+from bot.domain.whitepaper.editions import advice
+from bot.domain.whitepaper.highlights import LONGEST_QUOTE, Result
+from bot.domain.whitepaper.sections import FORM_LIMIT
+from bot.domain.whitepaper.values import SUMMARY, opening_key
+from templates.documents import words
+from templates.text import Markdown, markdown_inline, size
+
+_MESSAGES, _RESULTS, _TOPICS, _NAMES, _COUNTRIES = 6, 3, 3, 5, 8
+
+
+def texts(paper: Document) -> dict[str, str]:
+    """Return the composed texts by the key of the section that replaces each."""
+    openings = {
+        opening_key(group.theme): _opening(group, paper)
+        for group in paper.themes
+        if group.theme and group.boxes
+    }
+    return {SUMMARY: summary(paper)} | openings
+
+
+def summary(paper: Document) -> str:
+    """Return a summary that fits one page, and the form in which it is edited."""
+    if not paper.register and not paper.addressees:
+        return ""
+    results = highlights.strongest_results(
+        paper.register, language=paper.language, most=_RESULTS
+    )
+    text = ""
+    for shown in range(len(results), -1, -1):
+        parts = [
+            introduction(paper),
+            *_key_messages(paper),
+            *_results(results[:shown]),
+            markdown_inline(_difficulties(paper.register)),
+        ]
+        text = "\n\n".join(filter(None, parts))
+        if size(text) <= FORM_LIMIT:
+            break
+    return text
+
+
+def introduction(paper: Document) -> Markdown:
+    """Return what the paper contains, and who contributed from where."""
+    practices, adopted = len(paper.register), paper.counts.recommendations
+    contents = []
+    if practices:
+        origin = _origin(paper.register)
+        contents.append(f"describes {words.spelled(practices, 'practice')}{origin}")
+    if adopted:
+        contents.append(f"makes {words.spelled(adopted, 'recommendation')}")
+    if not contents:
+        return Markdown("")
+    joint = ", and " if paper.counts.countries > 1 else " and "
+    return markdown_inline(f"This paper {joint.join(contents)}. {_contributors(paper)}")
+
+
+def _origin(boxes: Sequence[CaseBox]) -> str:
+    """Return " from Estonia and Spain"; nothing where no country is known."""
+    codes = {box.content.country for box in boxes}
+    known = [code for code in codes if code]
+    if not known:
+        return ""
+    places = words.countries(known, most=_COUNTRIES)
+    return f" from {places}" if len(known) == len(codes) else f", some from {places}"
+
+
+def _contributors(paper: Document) -> str:
+    active = [profile for profile in paper.clusters if profile.practices]
+    if not active:
+        return ""
+    names = words.series(sorted(profile.cluster.name for profile in active))
+    if len(active) > _NAMES:
+        names = f"{words.number(len(active))} of the group's clusters"
+    if sum(len(profile.practices) for profile in active) < len(paper.register):
+        return words.full_stop(f"Contributors include {names}")
+    subject = "The practice was" if len(paper.register) == 1 else "The practices were"
+    return words.full_stop(f"{subject} contributed by {names}")
+
+
+def _key_messages(paper: Document) -> Iterator[str]:
+    items = [each.recommendation for each in advice(paper)]
+    if not items:
+        return
+    yield "### Key messages" if items[1:] else "### Key message"
+    # With too many to list, those with the most evidence stand for the others.
+    ranked = sorted(advice(paper), key=lambda each: -len(each.evidence))
+    chosen = {each.ref for each in ranked[:_MESSAGES]}
+    lines = (
+        f"{_message(e, paper.language)} ({e.ref})." for e in items if e.ref in chosen
+    )
+    yield "\n".join(f"- {markdown_inline(line)}" for line in lines)
+    if more := len(items) - len(chosen):
+        yield f"The group makes {words.spelled(more, 'further recommendation')}."
+
+
+def _message(item: Recommendation, language: str) -> str:
+    """Return a recommendation in one line: its statement if short, else its title."""
+    text = " ".join(item.statement.split())
+    fits = 0 < len(text) <= LONGEST_QUOTE and not prose.is_foreign(text, language)
+    return (text if fits else item.title).removesuffix(".")
+
+
+def _results(results: Sequence[Result]) -> Iterator[str]:
+    if results:
+        yield "### What the contributors report"
+        yield "\n".join(
+            f"- {markdown_inline(f'“{words.full_stop(quote)}”')} "
+            f"*{markdown_inline(box.content.title)}* {markdown_inline(_label(box))}"
+            for box, quote in results
+        )
+
+
+def _label(box: CaseBox) -> str:
+    where = words.country(box.content.country) or box.content.nuts_name
+    return f"({where}, {box.ref})" if where else f"({box.ref})"
+
+
+def _difficulties(boxes: Sequence[CaseBox]) -> str:
+    found = highlights.recurring_difficulties(boxes)[:_TOPICS]
+    if not found:
+        return ""
+    (first, most), *others = found
+    rest = [f"{topic} in {words.number(number)}" for topic, number in others]
+    listed = words.series([f"{first} in {words.spelled(most, 'practice')}", *rest])
+    opening = "Some difficulties recur" if others else "One difficulty recurs"
+    return f"{opening}: contributors mention {listed}."
+
+
+def _opening(group: ThemeGroup, paper: Document) -> str:
+    boxes, is_one = group.boxes, len(group.boxes) == 1
+    if is_one:  # it follows at once, so its results are not quoted twice
+        content = boxes[0].content
+        source = ", ".join(filter(None, [content.organisation, words.place(content)]))
+        origin = f" comes from {source}" if source else f" is {_named(boxes[0])}"
+        parts = [words.full_stop(f"The example on this theme{origin}")]
+    else:
+        counted = words.sentence_case(words.spelled(len(boxes), "practice"))
+        origin = _origin(boxes)
+        parts = [f"{counted}{origin}{',' * origin.startswith(',')} address this theme."]
+        best = highlights.strongest_results(boxes, language=paper.language, most=1)
+        parts += (
+            f"In {_named(box)}, the contributor reports: “{words.full_stop(quote)}”"
+            for box, quote in best
+        )
+        parts.append(_difficulties(boxes))
+    carried = {item.number: item for box in boxes for item in box.carries}
+    if carried:
+        names = [f"“{e.title}” ({e.ref})" for _, e in sorted(carried.items())]
+        noun = "recommendations" if names[1:] else "recommendation"
+        subject = "It provides" if is_one else "This work provides"
+        parts.append(f"{subject} evidence for the {noun} {words.first_of(names, 2)}.")
+    if group.elsewhere:
+        others = words.first_of([*map(_named, group.elsewhere)], 2)
+        parts.append(f"See also {others}.")
+    return markdown_inline(" ".join(filter(None, parts)))
+
+
+def _named(box: CaseBox) -> str:
+    return f"“{box.content.title}” ({box.ref})"
