@@ -7,6 +7,7 @@ from functools import partial
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Person
+from bot.jobs.job import Job
 from bot.services import members, privacy
 from bot.services.callers import Caller
 from bot.slack_messages import names_of
@@ -106,5 +107,10 @@ def _preview(ask: Ask, person: Person, names: Sequence[str] = ()) -> None:
 
 def _erase(ask: Ask) -> None:
     said = read_value(ask.value)
-    ask.save(privacy.erase, person_id=int(said["p"]), names=[*map(str, said["n"])])
-    ask.tell(sentence(words.DELETED), instead=True)
+    person_id, names = int(said["p"]), [*map(str, said["n"])]
+
+    def run(_: Job) -> None:
+        ask.save(privacy.erase, person_id=person_id, names=names)
+        ask.tell(sentence(words.DELETED), instead=True)
+
+    ask.run_job(run)

@@ -1,13 +1,17 @@
 """Personal data: what it is for, how long it stays, and how a name leaves a text."""
 
 import re
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
+from unicodedata import normalize
+from urllib.parse import quote
+
+from anyascii import anyascii
 
 from bot.domain.records import Worded
-from bot.domain.text import normalise_line
+from bot.domain.text import clean, normalise_line
 
 # Whoever saw another version is shown the notice again. It is also the version that
 # a consent is recorded under.
@@ -15,6 +19,9 @@ NOTICE_VERSION = "2026-11"
 NAME_LIMIT = 80
 # Shorter than any name, so that no text outgrows its limit.
 GONE = "[…]"
+_JOINER = r"(?:\u200b?\\?[_.+-]\u200b?|&#(?:95|46|43|45);|%20)"
+_INVISIBLE = r"[\u00ad\u200b]?"
+_DIGRAPHS = {"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "å": "aa"}
 
 
 def has_seen(version: str | None) -> bool:
@@ -90,15 +97,23 @@ class Signs:
 
     @cached_property
     def _found(self) -> re.Pattern[str]:
-        words = sorted(filter(None, (self.account, *self.names)), key=len, reverse=True)
-        ways = [rf"(?<![^\W_]){''.join(map(_spelt, each))}(?![^\W_])" for each in words]
-        mention = [rf"<@{re.escape(self.account)}(\|[^>]*)?>"] if self.account else []
-        return re.compile("|".join(mention + ways) or "(?!)", re.IGNORECASE)
+        names = sorted(filter(None, map(clean, self.names)), key=len, reverse=True)
+        ways = [each for name in names for each in _spellings(name)]
+        if self.account:
+            account = re.escape(self.account)
+            ways = [rf"{account}(?![^\W_])", *ways]
+        found = rf"(?<![^\W\d_])(?:{'|'.join(ways) or '(?!)'})"
+        mention = rf"<@{account}(?:\|[^<>]*)?>|" if self.account else ""
+        return re.compile(mention + found, re.IGNORECASE)
 
     def taken_out(self, value: Any, instead: str = GONE) -> Any:
-        """Return a text without them, or a list or object of texts."""
+        """Return a text without them, or a list or object of texts.
+
+        Old texts may have decomposed accents. One without a trace stays as it is.
+        """
         if isinstance(value, str):
-            return self._found.sub(instead, value)
+            after, count = self._found.subn(instead, normalize("NFC", value))
+            return after if count else value
         if isinstance(value, list):
             return [self.taken_out(each, instead) for each in value]
         if isinstance(value, dict):
@@ -106,13 +121,36 @@ class Signs:
         return value
 
 
-def _spelt(sign: str) -> str:
-    """Return the ways in which Markdown and Slack write a sign of a name."""
-    if sign.isalnum():
+def _spellings(name: str) -> Iterator[str]:
+    """Yield patterns for a name in prose, in file names and in web addresses."""
+    first, *others = name.split() or [name]
+    if not others:
+        yield rf"(?<!\d){_word(name)}(?![^\W_])"
+        return
+    # Words may also be run together, where a capital letter shows the join.
+    rest = (
+        rf"(?:\s++|{_JOINER}|(?-i:(?={re.escape(each[0].upper())}))){_word(each)}"
+        for each in others
+    )
+    yield rf"{_word(first)}{''.join(rest)}(?![^\W\d_])"
+    yield _JOINER.join(map(_word, [others[-1], first, *others[:-1]])) + r"(?![^\W\d_])"
+
+
+def _word(word: str) -> str:
+    return _INVISIBLE.join(map(_character, word))
+
+
+def _character(sign: str) -> str:
+    """Return how Markdown, Slack, a web address or plain ASCII write a character."""
+    if sign.isascii() and sign.isalnum():
         return sign
-    if sign == " ":
-        return r"\s+"
-    return rf"(?:[\\\u200b]?{re.escape(sign)}\u200b?|&#{ord(sign)};)"
+    ways = {sign, f"&#{ord(sign)};", quote(sign)}
+    if sign.isalpha():
+        ways |= {anyascii(sign), _DIGRAPHS.get(sign.lower(), sign)}
+    else:
+        ways |= {f"\\{sign}", *("'\u2019" if sign in "'\u2019" else "")}
+    longest_first = sorted(filter(None, ways), key=lambda each: (-len(each), each))
+    return f"(?:{'|'.join(map(re.escape, longest_first))})"
 
 
 def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:

@@ -30,7 +30,8 @@ from bot.services.members.changing import end_place
 from bot.services.work import Asked, Work, reads, saves
 from storage import clusters, members, networks, sigs, themes, trail
 from storage.database import Database
-from storage.privacy import erasing, finding, register
+from storage.privacy import erasing, finding, redacting, register
+from storage.privacy.redacting import RowVersion
 from storage.whitepaper import editions
 
 _NOTHING = "This group has nothing stored about {}."
@@ -142,20 +143,51 @@ def preview(work: Asked, *, person_id: int, names: Collection[str] = ()) -> Prev
     )
 
 
-@saves(None, after_access=True)
-def erase(work: Asked, *, person_id: int, names: Collection[str] = ()) -> None:
+def erase(
+    db: Database,
+    clock: Clock,
+    caller: Caller,
+    *,
+    person_id: int,
+    names: Collection[str] = (),
+) -> None:
     """Delete the caller, or somebody who asked those who lead the group."""
-    sigs.lock(work.session, work.sig.id)
-    forget(work, _erasable(work, person_id), names)
+    with db.read() as session:
+        work = Asked.by(caller, session, clock())
+        signs = _signs(work, _erasable(work, person_id), names)
+    redacted = _redact_texts(db, caller.sig.id, signs)
+    with db.begin() as session:
+        sigs.lock(session, caller.sig.id)
+        work = Asked.by(caller, session, clock())
+        _forget(work, _erasable(work, person_id), signs, redacted)
 
 
-def forget(work: Work, person: Person, names: Collection[str] = ()) -> None:
-    """Take somebody out of the group, and out of all that it has stored."""
-    signs = _signs(work, person, names)
+def _redact_texts(db: Database, sig_id: int, signs: Signs) -> set[RowVersion]:
+    """Take a person out of the texts in short transactions; return the rows done.
+
+    Searching is the slow part of a deletion, so it holds no lock. Memberships wait for
+    the last step: after a crash, the address to search for must still be there.
+    """
+    with db.read() as session:
+        found = redacting.batches(session, sig_id)
+        batches = [each for each in found if each.table.name != "membership"]
+    for batch in batches:
+        with db.read() as session:
+            has_traces = redacting.has_traces(session, batch, signs)
+        if has_traces:
+            with db.begin() as session:
+                redacting.redact(session, sig_id, batch, signs)
+    return {row for batch in batches for row in batch.rows}
+
+
+def _forget(
+    work: Work, person: Person, signs: Signs, redacted: set[RowVersion]
+) -> None:
+    """Take somebody out of the group, and out of what was written in the meantime."""
     if members.place(work.session, work.sig.id, person.id):
         end_place(work, person.id)
     work.log("erased", "person", person.id)
-    erasing.erase(work.session, work.sig.id, person, signs)
+    erasing.erase(work.session, work.sig.id, person, signs, redacted)
 
 
 def _erasable(work: Asked, person_id: int) -> Person:
@@ -204,6 +236,8 @@ def sweep(db: Database, clock: Clock, keeping: Keeping) -> Over:
                 )
                 _delete(work, limits)
                 _tell(work, total)
+            if counts.get(Period.FORMER):
+                _forget_former(db, clock, sig, before=limits[Period.FORMER])
     return found
 
 
@@ -230,9 +264,22 @@ def _delete(work: Work, limits: Mapping[Period, datetime]) -> None:
         erasing.delete_over(work.session, work.sig.id, period, before)
     if Period.LOG in limits:
         trail.forget_before(work.session, limits[Period.LOG])
-    if Period.FORMER in limits:
-        for each in erasing.gone(work.session, work.sig.id, limits[Period.FORMER]):
-            forget(work, members.person(work.session, each))
+
+
+def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) -> None:
+    """Delete the people who have been gone since ``before``, one at a time."""
+    with db.read() as session:
+        work = Work(session=session, sig=sig, now=clock())
+        gone = [
+            members.person(session, e) for e in erasing.gone(session, sig.id, before)
+        ]
+        people = [(each, _signs(work, each, ())) for each in gone]
+    for person, signs in people:
+        redacted = _redact_texts(db, sig.id, signs)
+        with db.begin() as session:
+            work = Work(session=session, sig=sigs.lock(session, sig.id), now=clock())
+            if person.id in erasing.gone(session, sig.id, before):
+                _forget(work, person, signs, redacted)
 
 
 def _tell(work: Work, total: int) -> None:

@@ -1,6 +1,6 @@
 """Deleting a person, a whole group, or what has been kept longer than its period."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -10,14 +10,11 @@ from sqlmodel import Session, col, select
 from bot.domain.permissions import Role
 from bot.domain.privacy import Erasure, Period, Signs
 from bot.domain.sigs import Person, PersonState
-from bot.domain.text import digest
-from bot.domain.whitepaper import EditionState
 from storage import members
 from storage.mapping import record_of
-from storage.practices.indexing import reindex
-from storage.privacy import finding, register
+from storage.privacy import finding, redacting, register
 from storage.privacy.finding import OUTBOX
-from storage.privacy.register import PERSON, Condition
+from storage.privacy.register import PERSON
 from storage.statements import update_rows
 from storage.tables import (
     ClusterRow,
@@ -31,16 +28,22 @@ from storage.tables import (
 )
 from storage.tables.personal import Holds
 
-# The texts that a column ``sha256`` beside them stands for.
-_SUMMED = {"body", "markdown"}
 
+def erase(
+    session: Session,
+    sig_id: int,
+    person: Person,
+    signs: Signs,
+    redacted: Collection[redacting.RowVersion],
+) -> None:
+    """Delete somebody who has no place in the group any more; note what is left.
 
-def erase(session: Session, sig_id: int, person: Person, signs: Signs) -> None:
-    """Delete somebody who has no place in the group any more; note what is left."""
+    ``redacted`` are the rows whose texts are known to be free of them.
+    """
     run = session.connection().execute
     pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
     finding.name_printed(session, sig_id, person.id, is_printed=False)
-    _change(
+    redacting.change(
         session, finding.TEXTS, finding.texts_of(sig_id, person.id), submitter_role=""
     )
     _drop_organisation(session, sig_id, person.id)
@@ -50,12 +53,13 @@ def erase(session: Session, sig_id: int, person: Person, signs: Signs) -> None:
         table, theirs = link.column.table, link.of(sig_id, person.id)
         run(sa.delete(table).where(theirs, link.goes))
         instead = pseudonym if Holds.PROOF in register.notes(link.column) else None
-        _change(session, table, theirs, **{link.column.name: instead})
-    for table in register.tables():
-        _take_out(session, table, sig_id, signs, f"X{pseudonym}")
+        redacting.change(session, table, theirs, **{link.column.name: instead})
+    for batch in redacting.batches(session, sig_id, without=redacted):
+        redacting.redact(session, sig_id, batch, signs)
+    if signs.account:
+        redacting.replace_account(session, sig_id, signs.account, f"X{pseudonym}")
     _drop_if_nowhere(session, sig_id, person)
     session.expire_all()
-    reindex(session, sig_id)
     team = session.get_one(SigRow, sig_id).team_id
     session.add(
         ErasureRow(
@@ -101,32 +105,6 @@ def note(session: Session, erasure_id: int, places: Mapping[str, str]) -> None:
 def finish(session: Session, erasure_id: int) -> None:
     """Forget a deletion of which nothing is left."""
     session.exec(sa.delete(ErasureRow).filter_by(id=erasure_id))
-
-
-def _change(session: Session, table: sa.Table, where: Condition, /, **new: Any) -> None:
-    """Change rows, and not their time: that of a vote says whose word was the last."""
-    statement = (
-        sa.update(table).where(where).values(updated_at=table.c.updated_at, **new)
-    )
-    session.connection().execute(statement)
-
-
-def _take_out(
-    session: Session, table: sa.Table, sig_id: int, signs: Signs, pseudonym: str
-) -> None:
-    """Take somebody out of all texts of a table; keys stay unique by the pseudonym."""
-    said, made = (register.holding(table, each) for each in (Holds.SAID, Holds.MADE))
-    account, key = Signs(account=signs.account), table.primary_key.columns
-    query = sa.select(*{*key, *said, *made}).where(register.of_group(table, sig_id))
-    if table.name == "edition":  # what was published cannot be called back
-        query = query.where(table.c.state != EditionState.PUBLISHED)
-    for row in session.connection().execute(query).mappings().all():
-        after = {e.name: signs.taken_out(row[e]) for e in said}
-        after |= {e.name: account.taken_out(row[e], pseudonym) for e in made}
-        if new := {name: each for name, each in after.items() if each != row[name]}:
-            for name in _SUMMED & new.keys() if "sha256" in table.c else ():
-                new["sha256"] = digest(new[name])
-            _change(session, table, sa.and_(*(e == row[e] for e in key)), **new)
 
 
 def _places(session: Session, sig_id: int, person: Person) -> dict[str, str]:

@@ -96,7 +96,7 @@ def preview(found: Preview, keeping: Keeping) -> Parts:
     parts = {
         "What goes": f"{_counted(found.goes)}. The place in the group ends.",
         "Taken out of all texts and my own messages": f"mentions in Slack{names}. "
-        "A first name alone or another spelling stays.",
+        "File names are included. A first name alone or a misspelling stays.",
         "What stays, without the name": found.stays
         and f"{_counted(found.stays)}. A shared practice belongs to its cluster, the "
         "rest to the group's record; the log keeps a pseudonym.",

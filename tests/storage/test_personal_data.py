@@ -6,6 +6,7 @@ import zipfile
 from dataclasses import replace
 from datetime import timedelta
 from pathlib import Path
+from unicodedata import normalize
 
 import pytest
 import sqlalchemy as sa
@@ -18,13 +19,24 @@ from bot.domain.errors import ConvenorError
 from bot.domain.permissions import Role
 from bot.domain.privacy import Consent, Keeping, Period, Signs, full_names
 from bot.domain.sigs import Membership, Sig
-from bot.services import backups, exchange, mailboxes, pictures, privacy, whitepaper
+from bot.services import (
+    backups,
+    exchange,
+    mailboxes,
+    pictures,
+    practices,
+    privacy,
+    whitepaper,
+)
 from bot.services.upkeep import Upkeep
 from storage import archives, members, sigs
 from storage.database import open_database
 from storage.privacy import erasing, register
-from storage.tables import metadata
+from storage.privacy.finding import TEXTS
+from storage.statements import update_rows
+from storage.tables import SigRow, metadata
 from storage.tables.personal import Holds
+from storage.whitepaper import editions
 from templates import documents
 from templates.text import markdown_inline, mrkdwn
 
@@ -292,6 +304,75 @@ def test_a_damaged_backup_changes_nothing(scene, url, built, tmp_path):
 @pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
 def test_a_name_is_found_however_it_was_written(name, written):
     assert Signs(names=[name]).taken_out(f"_{written(name)}_, too") == "_[…]_, too"
+
+
+@pytest.mark.parametrize(
+    ("text", "left"),
+    [
+        (normalize("NFD", "Ask Zoë Müller, café"), "Ask […], café"),
+        (normalize("NFD", "Zoë_Müller_comments.docx"), "[…]_comments.docx"),
+        ("draft-zoe-mueller2.docx", "draft-[…]2.docx"),
+        ("2026ZoeMuller.pdf", "2026[…].pdf"),
+        ("Müller_Zoë.docx", "[…].docx"),
+        (markdown_inline("v2_Zoë_Müller"), markdown_inline("v2_") + "[…]"),
+        (mrkdwn("Zoë_Müller"), "[…]"),
+        ("https://example.org/Zo%C3%AB%20M%C3%BCller/", "https://example.org/[…]/"),
+        ("Zoë\u00a0Mül\u00adler", "[…]"),
+    ],
+)
+@pytest.mark.parametrize("form", ["NFC", "NFD"])
+def test_a_name_is_found_in_old_texts_and_file_names(form, text, left):
+    assert Signs(names=[normalize(form, "Zoë Müller")]).taken_out(text) == left
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["Zoë Müllerová", "Paul Müller, Zoë Berg", "the market", normalize("NFD", "café")],
+)
+def test_other_people_and_words_stay_as_they_are(text):
+    assert Signs(names=["Zoë Müller", "Mark Et"]).taken_out(text) == text
+
+
+@on_both
+def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, url):
+    database, who, other = scene.database, scene.callers["author"], open_database(url)
+    scene.do(privacy.choose, "author", name="Zoë Müller", said={Consent.NAME: True})
+    old, edition = normalize("NFD", "Ask Zoë Müller."), paper(scene).edition
+    with database.begin() as session:
+        session.connection().execute(sa.update(TEXTS).values(problem=old))
+        for number in range(10, 20):
+            draft = replace(edition, version=f"0.{number}", markdown=f"{number} {old}")
+            editions.add(session, scene.sig.id, draft)
+    drafts_left = []
+
+    def count_drafts_and_write(*_):
+        """Runs just before each of the deletion's transactions."""
+        with other.begin() as session:
+            run = session.connection().exec_driver_sql
+            texts = run("SELECT markdown FROM edition").scalars()
+            drafts_left.append(sum(old in each for each in texts))
+            update_rows(session, SigRow, {"objectives": old}, id=scene.sig.id)
+
+    privacy.erase(
+        Watched(database, count_drafts_and_write), clock, who, person_id=who.person.id
+    )
+    other.close()
+
+    assert {*drafts_left} == {*range(11)}
+    assert "ller" not in str(dump(database)["sig"])
+    assert "Müller" not in normalize("NFC", str(dump(database)) + paper(scene).markdown)
+    assert not scene.do(practices.search, "chair", words="Müller").hits
+
+
+class Watched:
+    """A database that calls a function before each writing transaction."""
+
+    def __init__(self, database, before):
+        self.read, self._database, self._before = database.read, database, before
+
+    def begin(self):
+        self._before()
+        return self._database.begin()
 
 
 def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():

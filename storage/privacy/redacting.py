@@ -1,0 +1,131 @@
+"""Takes a person out of everybody's texts, in batches that suit short transactions."""
+
+from collections.abc import Callable, Collection, Iterator, Sequence
+from typing import Any, NamedTuple
+
+import sqlalchemy as sa
+from sqlmodel import Session
+
+from bot.domain.privacy import Signs
+from bot.domain.text import digest
+from bot.domain.whitepaper import EditionState
+from storage.practices.indexing import index_missing, reindex
+from storage.privacy import register
+from storage.privacy.register import Condition
+from storage.statements import delete_rows
+from storage.tables import PracticeSearchRow
+from storage.tables.personal import Holds
+
+# The texts that a column ``sha256`` beside them stands for.
+_SUMMED = {"body", "markdown"}
+_ROWS_PER_BATCH = 100
+_WHOLE_PAPERS = {"edition", "paper_import"}  # one row is a batch
+_NAMED_IN_SEARCH_INDEX = {"theme", "network", "organisation"}
+
+
+class RowVersion(NamedTuple):
+    """A row as it was at one time; redacting it does not make a new version."""
+
+    table: str
+    key: tuple[Any, ...]
+    updated_at: Any
+
+
+class Batch(NamedTuple):
+    """Some rows of one table."""
+
+    table: sa.Table
+    rows: Sequence[RowVersion]
+
+
+def batches(
+    session: Session, sig_id: int, *, without: Collection[RowVersion] = ()
+) -> Iterator[Batch]:
+    """Yield the rows of a group that hold people's texts."""
+    for table in (e for e in register.tables() if register.holding(e, Holds.SAID)):
+        query = sa.select(table.c.updated_at, *table.primary_key.columns)
+        found = session.connection().execute(query.where(_editable(table, sig_id)))
+        versions = (RowVersion(table.name, (*key,), at) for at, *key in found.all())
+        rows = [each for each in versions if each not in without]
+        size = 1 if table.name in _WHOLE_PAPERS else _ROWS_PER_BATCH
+        for start in range(0, len(rows), size):
+            yield Batch(table, rows[start : start + size])
+
+
+def has_traces(session: Session, batch: Batch, signs: Signs) -> bool:
+    """Whether any text of the batch names the person."""
+    query = sa.select(*register.holding(batch.table, Holds.SAID)).where(_within(batch))
+    rows = session.connection().execute(query).all()
+    return any(signs.taken_out([*row]) != [*row] for row in rows)
+
+
+def redact(session: Session, sig_id: int, batch: Batch, signs: Signs) -> None:
+    """Take the person out of the batch's texts, and out of the search index."""
+    table = batch.table
+    where = _within(batch) & _editable(table, sig_id)
+    changed = _replace(session, table, Holds.SAID, where, signs.taken_out)
+    if changed and table.name == "practice_revision":
+        practices = {row["practice_id"] for row in changed}
+        delete_rows(session, PracticeSearchRow, practice_id=practices)
+        index_missing(session)
+    elif changed and table.name in _NAMED_IN_SEARCH_INDEX:
+        reindex(session, sig_id)
+
+
+def replace_account(session: Session, sig_id: int, account: str, by: str) -> None:
+    """Replace a Slack id in what the program wrote; keys stay unique by a pseudonym."""
+    signs = Signs(account=account)
+    for table in register.tables():
+        if found := [
+            sa.cast(each, sa.Text).icontains(account, autoescape=True)
+            for each in register.holding(table, Holds.MADE)
+            if not isinstance(each.type, sa.LargeBinary)
+        ]:
+            where = _editable(table, sig_id) & sa.or_(*found)
+            _replace(
+                session, table, Holds.MADE, where, lambda e: signs.taken_out(e, by)
+            )
+
+
+def change(session: Session, table: sa.Table, where: Condition, /, **new: Any) -> None:
+    """Change rows, and not their time: that of a vote says whose word was the last."""
+    statement = (
+        sa.update(table).where(where).values(updated_at=table.c.updated_at, **new)
+    )
+    session.connection().execute(statement)
+
+
+def _replace(
+    session: Session,
+    table: sa.Table,
+    kind: Holds,
+    where: Condition,
+    edit: Callable[[Any], Any],
+) -> list[sa.RowMapping]:
+    """Edit all columns of one kind; return the rows that changed, as they were."""
+    columns, key = register.holding(table, kind), table.primary_key.columns
+    owner = [each for each in table.c if each.name == "practice_id"]
+    query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
+    changed = []
+    for row in session.connection().execute(query).mappings().all():
+        after = {each.name: edit(row[each]) for each in columns}
+        if new := {name: each for name, each in after.items() if each != row[name]}:
+            for name in _SUMMED & new.keys() if "sha256" in table.c else ():
+                new["sha256"] = digest(new[name])
+            change(session, table, sa.and_(*(e == row[e] for e in key)), **new)
+            changed.append(row)
+    return changed
+
+
+def _within(batch: Batch) -> Condition:
+    key = batch.table.primary_key.columns
+    if len(key) == 1:
+        return key[0].in_([each.key[0] for each in batch.rows])
+    return sa.tuple_(*key).in_([each.key for each in batch.rows])
+
+
+def _editable(table: sa.Table, sig_id: int) -> Condition:
+    of_group = register.of_group(table, sig_id)
+    if table.name == "edition":  # what was published cannot be called back
+        return of_group & (table.c.state != EditionState.PUBLISHED)
+    return of_group
