@@ -13,6 +13,7 @@ sent by hand after all makes no second entry in a calendar.
 """
 
 import logging
+import re
 import smtplib
 import ssl
 import uuid
@@ -48,6 +49,17 @@ _GIVEN_UP = 500
 _DOUBTFUL = "I cannot find out whether the e-mail was sent"
 _NEVER_TAKEN = "the mail server did not take it, however often I tried"
 _NO_ADDRESS = "the mail server takes nothing for this address ({})"
+# Exchange Online: "550 5.7.30 Basic authentication is not supported for Client
+# Submission", "535 5.7.139 … SmtpClientAuthentication is disabled for the Tenant".
+_PASSWORDS_OFF = re.compile(
+    r"5\.7\.30\b|(basic |smtpclient)authentication is (disabled|not supported)"
+    r"|security defaults",
+    re.IGNORECASE,
+)
+_MICROSOFT = (
+    "Microsoft 365 no longer accepts a password for sending mail. Use a Microsoft 365 "
+    "connector, Azure Communication Services or another mail service (docs/e-mail.md)"
+)
 _REFUSED = "the mail server refuses this e-mail ({})"
 
 
@@ -236,5 +248,7 @@ def _require(code: int, *, refused: str) -> None:
 
 def _not_sent(error: Exception) -> NotSentError:
     code = getattr(error, "smtp_code", "")
+    if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
+        return NotSentError(_MICROSOFT, wait=_LATER)
     why = f"{type(error).__name__} {code}".strip()
     return NotSentError(f"no connection to the mail server ({why})", wait=_LATER)

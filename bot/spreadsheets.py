@@ -1,74 +1,101 @@
-"""From a file to what becomes of its rows, for Slack and for the command line."""
+"""From the sheets of a file to a plan for its rows, for Slack and the command line."""
 
 from collections.abc import Sequence
+from functools import cache
+from typing import Any
 
+from pydantic import TypeAdapter
+
+from bot import workbooks
 from bot.domain.clock import Clock
-from bot.domain.errors import InvalidInputError, NotAllowedError
+from bot.domain.errors import InvalidInputError
+from bot.domain.permissions import Permission
 from bot.domain.spreadsheets.columns import Told
 from bot.domain.spreadsheets.finding import (
     MOST_ROWS,
-    TOO_LARGE,
-    Outcome,
-    Sheet,
     Table,
     tables_in,
+    too_large,
 )
-from bot.services import practices, spreadsheets
+from bot.domain.spreadsheets.plans import Plan
+from bot.sandbox import isolated
+from bot.services import practices, table_plans
 from bot.services.callers import Caller
+from bot.services.meetings import scheduling
 from storage.database import Database
 from templates.practices import forms_outside
-from templates.spreadsheets import Report
 
 _NONE = (
-    "I find no table in this. Please put headings such as Title, Country or Date above "
-    "its columns. For an edited white paper: /whitepaper import"
+    "I can't find a table in this. Please put headings such as Title, Country or Date "
+    "above its columns. For an edited white paper, use /whitepaper import."
 )
 
 
-def tables(sheets: Sequence[Sheet], told: Told | None) -> Sequence[Table]:
-    """Return the tables, or raise ``InvalidInputError``: none, or too many rows."""
+@isolated
+def read(
+    data: bytes, told: Told | None = None, page: str | None = None
+) -> tuple[Sequence[Table], Sequence[str]]:
+    """Return the tables of a file, and notes on what else is in it.
+
+    Raises:
+        InvalidInputError: it has no table, or too many rows.
+    """
     labels = {each.label: each.name for each in forms_outside.questions(())}
-    found = [table for sheet in sheets for table in tables_in(sheet, labels, told)]
-    if not found or sum(len(each.rows) for each in found) > MOST_ROWS:
-        raise InvalidInputError({"file": TOO_LARGE if found else _NONE})
-    return found
+    tables, notes = list[Table](), list[str]()
+    for sheet in workbooks.sheets(data, page):
+        found = tables_in(sheet, labels, told)
+        tables += found
+        notes += sheet.notes
+        first = next((cell for row in sheet.rows for cell in row if cell), "")
+        if first and not found:
+            name = sheet.name or first[:40]
+            notes.append(f"“{name}” is left out, as I can't find headings there.")
+    if not tables:
+        raise InvalidInputError({"file": _NONE})
+    if (rows := sum(len(each.rows) for each in tables)) > MOST_ROWS:
+        raise too_large(rows=rows)
+    return tables, notes
 
 
-def take(
+def plan(
     db: Database,
     clock: Clock,
     caller: Caller,
-    sheets: Sequence[Sheet],
+    data: bytes,
     *,
     told: Told | None = None,
-    is_saved: bool = False,
+    page: str | None = None,
     has_mail: bool = False,
-) -> Report:
-    """Take all tables in, or only say how.
+) -> Plan:
+    """Return what importing the tables of a file would save.
 
     Raises:
-        InvalidInputError: there is no table, or too much of them.
+        InvalidInputError: it has no table, or too many rows.
     """
-    questions = forms_outside.questions(practices.choices(db, clock, caller).themes)
-    notes = [note for each in sheets for note in each.notes]
-    notes += [
-        f"“{each.name or each.rows[0][0][:40]}” stays out: I find no headings there."
-        for each in sheets
-        if len(sheets) > 1 and each.rows and not tables_in(each, {})
-    ]
-    taken = []
-    for table in tables(sheets, told):
-        try:
-            rows = spreadsheets.take(
-                db,
-                clock,
-                caller,
-                table=table,
-                questions=questions,
-                is_saved=is_saved,
-                has_mail=has_mail,
-            )
-        except NotAllowedError as error:
-            rows = [Outcome(table.rows[0].number, "and all others", refusal=str(error))]
-        taken.append((table, rows))
-    return Report(taken, notes)
+    tables, notes = read(data, told, page)
+    may_schedule = caller.may(clock, Permission.SCHEDULE_MEETINGS)
+    planned = table_plans.plan(
+        db,
+        clock,
+        caller,
+        tables=tables,
+        questions=forms_outside.questions(practices.choices(db, clock, caller).themes),
+        defaults=scheduling.blank(db, clock, caller) if may_schedule else {},
+        has_mail=has_mail,
+    )
+    return Plan(tables=planned, notes=tuple(notes))
+
+
+def to_json(found: Plan) -> Any:
+    """Return a plan as JSON values, to store until it is confirmed."""
+    return _adapter().dump_python(found, mode="json")
+
+
+def from_json(stored: Any) -> Plan:
+    """Return the plan that was stored."""
+    return _adapter().validate_python(stored)
+
+
+@cache
+def _adapter() -> TypeAdapter[Plan]:
+    return TypeAdapter(Plan)

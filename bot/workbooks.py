@@ -1,22 +1,24 @@
 """Opens what people bring tables and forms in: Excel, Word, CSV in any encoding."""
 
+import math
 import re
 import zlib
 from collections.abc import Iterator, Sequence
-from datetime import datetime, time
-from functools import lru_cache
 from importlib import import_module
 from io import BytesIO
-from typing import Any
 from zipfile import BadZipFile, ZipFile
 
+from bot import excel
 from bot.domain import returned
 from bot.domain.encodings import PAGES, decode
 from bot.domain.errors import ConvenorError, InvalidInputError
 from bot.domain.practices.outside import markdown
 from bot.domain.practices.outside.answers import find, known_by
-from bot.domain.spreadsheets import finding
-from bot.domain.spreadsheets.finding import MOST_COLUMNS, MOST_ROWS, TOO_LARGE, Sheet
+from bot.domain.spreadsheets import finding, markup
+from bot.domain.spreadsheets.finding import MOST_COLUMNS, Sheet
+from bot.domain.text import shortened
+from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.sandbox import isolated
 from templates.actions import files as action_tables
 from templates.documents.pages import Element, read_tree
 from templates.documents.word import MAIN, is_packed, require_available, snapshot_of
@@ -25,6 +27,7 @@ from templates.practices import forms_outside
 
 ENDINGS = ("xlsx", "docx")
 _UNPACKED, _TEXT, _MERGED = 10_000_000, 2_000_000, 200_000
+_MEGA, _HEAD = 1_000_000, 200_000
 _SAVE_AS = "Please save it as .xlsx, .docx or .csv, without a password."
 _DAMAGED = (
     BadZipFile,
@@ -37,8 +40,9 @@ _DAMAGED = (
     RuntimeError,
 )
 _RANGE = re.compile(
-    rb"<(?:\w+:)?(?:mergeCell|hyperlink)\s[^>]*?ref\s*=\s*[\"']([^\"']+)"
+    rb"<(?:\w+:)?(?:mergeCell|hyperlink)\s[^<]*?ref\s*=\s*[\"']([^\"']+)"
 )
+_HIDDEN = re.compile(rb"<w:vanish(?: w:val=.(?:1|true|on).)? ?/>")
 _NUMBERED = re.compile(r"[AP]-\d+", re.IGNORECASE)
 # So many of its questions make a table the group's own form: downwards, and across.
 _DOWN, _ACROSS = 3, 15
@@ -46,12 +50,15 @@ _FORM_LINES, _FORM_QUESTIONS = 300, 5
 _INTRODUCTION, _FEW = 250, 3
 
 
+@isolated
 def is_table(data: bytes) -> bool:
     """Whether a file is a table of people's own, or has to be told why it is none."""
     if is_packed(data):
         return not snapshot_of(data) and _is_mostly_tables(data)
     try:
-        (sheet,) = sheets(data)
+        # Its beginning tells; one that is too large is then refused as a table.
+        end = data.rfind(b"\n", 0, _HEAD) if len(data) > _TEXT else len(data)
+        (sheet,) = sheets(data[: max(end, 0)])
     except ConvenorError:
         return False
     first = sheet.rows[:50]
@@ -83,6 +90,7 @@ def _is_mostly_tables(data: bytes) -> bool:
     return has_records and (is_short or sum(map(len, around)) <= inside / 5)
 
 
+@isolated
 def is_form(data: bytes) -> bool:
     """Whether a text or CSV file is our own practice form for people without Slack."""
     if is_packed(data):
@@ -95,6 +103,7 @@ def is_form(data: bytes) -> bool:
     return _is_form(lines) or _has_form_layout(sheet)
 
 
+@isolated
 def as_written(name: str, data: bytes) -> tuple[str, bytes]:
     """Return a form or table of the bot's own as text, where Word or Excel saved it."""
     if not data.startswith(b"PK") or snapshot_of(data):
@@ -102,7 +111,8 @@ def as_written(name: str, data: bytes) -> tuple[str, bytes]:
     try:
         if own := next(filter(_is_ours, sheets(data)), None):
             return f"{name}.csv", own.as_csv
-        lines = [*_paragraphs(_document(data))] if MAIN.encode() in data else []
+        is_text = MAIN.encode() in data and not _is_mostly_tables(data)
+        lines = [*_paragraphs(_document(data))] if is_text else []
     except (ConvenorError, *_DAMAGED):
         return name, data  # whoever reads it says why
     return (
@@ -110,42 +120,52 @@ def as_written(name: str, data: bytes) -> tuple[str, bytes]:
     )
 
 
-@lru_cache(maxsize=1)
+@isolated
 def sheets(data: bytes, page: str | None = None) -> Sequence[Sheet]:
     """Return the sheets of a workbook, the tables of a document, or a text as one.
 
     Raises:
         InvalidInputError: it cannot be opened, or is too large.
     """
+    require_size(len(data), MAX_BYTES if is_packed(data) else _TEXT)
     if not is_packed(data):
-        if len(data) > _TEXT:
-            raise InvalidInputError({"file": TOO_LARGE})
         found = decode(data, _SAVE_AS, page=page)
-        said = "I took the letters for {}. If “{}” is wrong, please save it as .xlsx."
+        said = "I read this file as {}. If “{}” looks wrong, please save it as .xlsx."
         notes = [said.format(PAGES[e.page], e.word) for e in [found.way] if e]
         return [Sheet(rows=finding.sheet_of(found.text).rows, notes=notes)]
     try:
         with ZipFile(BytesIO(data)) as file:
             _require_small(file)
             is_word = MAIN in file.namelist()
-        return [
-            *(map(_table, _document(data).find("table")) if is_word else _book(data))
-        ]
+        return _word_tables(data) if is_word else [*excel.sheets(data)]
     except _DAMAGED:
-        raise InvalidInputError({"file": f"I cannot open this. {_SAVE_AS}"}) from None
+        raise InvalidInputError({"file": f"I can't open this. {_SAVE_AS}"}) from None
+
+
+def require_size(size: int, most: int = MAX_BYTES, what: str = "This file") -> None:
+    """Refuse a size in bytes that is above the limit, and name both.
+
+    Raises:
+        InvalidInputError: it is.
+    """
+    if size > most:
+        has = math.ceil(size / (_MEGA / 10)) / 10
+        said = f"{what} is too large: {has:g} MB. I can read {most / _MEGA:g} MB."
+        raise InvalidInputError({"file": f"{said} Please send it in parts."})
 
 
 def _require_small(file: ZipFile) -> None:
     """Refuse what grows while it is read: packed text, ranges of countless cells."""
-    if sum(each.file_size for each in file.infolist()) > _UNPACKED:
-        raise InvalidInputError({"file": f"Unpacked it is too large. {TOO_LARGE}"})
+    unpacked = sum(each.file_size for each in file.infolist())
+    require_size(unpacked, _UNPACKED, "Unpacked, this file")
     area = import_module("openpyxl.worksheet.cell_range").CellRange
     ranges = (
         each for name in file.namelist() for each in _RANGE.findall(file.read(name))
     )
     sizes = (area(each.decode()).size for each in ranges)
     if sum(each["rows"] * each["columns"] for each in sizes) > _MERGED:
-        raise InvalidInputError({"file": TOO_LARGE})
+        said = "This file has too many merged or linked cells. Please send it in parts."
+        raise InvalidInputError({"file": said})
 
 
 def _has_form_layout(sheet: Sheet) -> bool:
@@ -210,6 +230,19 @@ def _paragraphs(root: Element) -> Iterator[str]:
         yield f"## {text.lstrip('# ')}" if find(text[:100], known) else sign + text
 
 
+def _word_tables(data: bytes) -> list[Sheet]:
+    root = _document(data)
+    texts = (e.text().strip() for e in root.elements() if e.tag != "table")
+    around = shortened(" / ".join(filter(None, texts)), _INTRODUCTION)
+    notes = [f"Text outside the tables is left out: “{around}”"] * bool(around)
+    with ZipFile(BytesIO(data)) as file:
+        parts = " ".join(file.namelist())
+        notes += ["Pictures are left out."] * ("word/media/" in parts)
+        notes += ["Comments are left out."] * ("word/comments.xml" in parts)
+        notes += ["Hidden text is left out."] * bool(_HIDDEN.search(file.read(MAIN)))
+    return [*map(_table, root.find("table")), Sheet(rows=[], notes=notes)]
+
+
 def _table(table: Element) -> Sheet:
     rows, below = list[list[str]](), dict[tuple[int, int], str]()
     for at, line in enumerate(table.find("tr")):
@@ -217,9 +250,7 @@ def _table(table: Element) -> Sheet:
         for cell in (*line.elements(), Element("td")):
             while (at, len(row)) in below:
                 row.append(below[at, len(row)])
-            text = (
-                "\n".join(each.text() for each in cell.find("p", "li")) or cell.text()
-            )
+            text = _marked_up(cell).strip()
             high, wide = (
                 int(cell.attributes.get(e, 1)) for e in ("rowspan", "colspan")
             )
@@ -229,52 +260,16 @@ def _table(table: Element) -> Sheet:
     return Sheet(rows=rows)
 
 
-def _book(data: bytes) -> Iterator[Sheet]:
-    load = import_module("openpyxl").load_workbook
-    values, formulas = (load(BytesIO(data), data_only=each) for each in (True, False))
-    for sheet in values.worksheets:
-        if sheet.sheet_state != "visible":
-            yield Sheet(rows=[], notes=[f"The hidden sheet “{sheet.title}” stays out."])
-        else:
-            yield _sheet(sheet, formulas[sheet.title])
-
-
-def _sheet(sheet: Any, formulas: Any) -> Sheet:
-    # Only the cells that there are: a sheet may be formatted down to its millionth row.
-    used = [at for at, e in formulas._cells.items() if e.value is not None]  # noqa: SLF001
-    height, width = (max((at[way] for at in used), default=0) for way in (0, 1))
-    if height > 2 * MOST_ROWS or width > MOST_COLUMNS:
-        raise InvalidInputError({"file": TOO_LARGE})
-    rows, unknown = [[""] * width for _ in range(height)], []
-    for row, column in used:
-        cell = sheet.cell(row, column)
-        if cell.data_type == "e" or (cell.value is None and cell.data_type == "n"):
-            unknown.append(cell.coordinate)
-        elif cell.value is not None:
-            rows[row - 1][column - 1] = _shown(cell)
-    for area in sheet.merged_cells.ranges:  # it speaks for each of its rows
-        for line in rows[area.min_row : area.max_row] if area.min_col <= width else ():
-            line[area.min_col - 1] = rows[area.min_row - 1][area.min_col - 1]
-    said = f"Formulas without a result stay out: {', '.join(unknown[:10])}."
-    hidden = {at for at, each in sheet.row_dimensions.items() if each.hidden}
-    return Sheet(
-        rows=rows, name=sheet.title, hidden=hidden, notes=[said] * bool(unknown)
-    )
-
-
-def _shown(cell: Any) -> str:
-    """Return a cell as exact as it is shown: Mar-21 is a month, and 5 may be 5 €."""
-    value, form = cell.value, cell.number_format
-    if isinstance(value, datetime):
-        return (
-            f"{value:%Y-%m-%d %H:%M}".removesuffix(" 00:00")
-            if "d" in form.lower()
-            else f"{value:%B %Y}"
-        )
-    if isinstance(value, time):
-        return f"{value:%H:%M}"
-    if isinstance(value, int | float) and not isinstance(value, bool):
-        unit = re.search(r"[€£%]|zł|Kč|\b[A-Z]{3}\b", form)
-        number = f"{value * (100 if '%' in form else 1):.2f}".removesuffix(".00")
-        return f"{number} {unit[0]}" if unit else number
-    return str(value)
+def _marked_up(node: Element | str) -> str:
+    """Return the text of a cell with its links, line breaks and struck-out words."""
+    if isinstance(node, str):
+        return node
+    text = "".join(map(_marked_up, node.children))
+    if node.tag == "s":
+        return markup.struck(text)
+    if node.tag == "a" and not node.attributes.get("href", "#").startswith("#"):
+        return markup.linked(text, node.attributes["href"])
+    if node.tag == "input":
+        return "☒" if "checked" in node.attributes else "☐"
+    is_block = node.tag in {"p", "li", "h1", "h2", "h3", "h4"}
+    return f"\n{text.strip()}" if is_block else text

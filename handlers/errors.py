@@ -18,7 +18,7 @@ from bot.domain.errors import (
     InvalidInputError,
     UnavailableError,
 )
-from handlers import incoming, memory, modals
+from handlers import memory, modals
 from handlers.memory import (
     channel_of,
     group_of,
@@ -51,7 +51,6 @@ _UNREADABLE = (
 
 def register(app: App) -> None:
     """Answer errors of functions that run before the acknowledgement."""
-    incoming.register(app)
 
     @app.error
     def answer(error: Exception, body: dict[str, Any]) -> BoltResponse:
@@ -119,6 +118,8 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     modal (see ``Listeners``).
     """
     user = user_of(args.body)
+    # The weekly summary holds many questions: the answer to one does not replace it.
+    instead = instead and not memory.outbox_key(args.body).startswith("digest:")
     if _is_told_on_screen(args, post, instead=instead):
         return
     if user and is_from_home(args.body):
@@ -163,12 +164,14 @@ def open_view(args: Args, view: View) -> None:
     if not args.body.get("trigger_id"):
         raise UnavailableError(_NO_FORM)
     if is_from_home(args.body):
-        view.private_metadata = _from_home(args.body, view.private_metadata)
+        view.private_metadata = memory.from_home(args.body, view.private_metadata)
     if modals.collect(view):
         return
     if args.body.get("waiting_view"):
         _replace_waiting(args, view)
         return
+    if not modals.can_open(args):
+        raise UnavailableError(_NO_FORM)
     is_above = (args.body.get("view") or {}).get("type") == "modal"
     show = args.client.views_push if is_above else args.client.views_open
     _triggered(args, show, in_place(args.body, view))
@@ -295,12 +298,6 @@ def _is_told_in(
     return True
 
 
-def _from_home(body: Mapping[str, Any], meta: str | None) -> str:
-    """Return a modal's memory with the group, and that it was opened from Home."""
-    kept = {"g": group_of(body), "c": channel_of(body)}
-    return memory.keep(meta, kept | memory.read(meta) | {"h": 1})
-
-
 def _about_group(body: Mapping[str, Any]) -> dict[str, Any] | None:
     """Return what tells a button of a direct message which group it is about.
 
@@ -325,11 +322,16 @@ def _is_told_on_screen(args: Args, post: messages.Post, *, instead: bool) -> boo
         return not args.context.get("home_shown")
     asks = is_on_home(body) or is_sent_from_home
     asks = asks or bool((body.get("answer_in") or {}).get("modal"))
-    if not asks or not body.get("trigger_id"):
-        return False
-    shown = messages.as_view(post, _from_home(body, None))
+    return asks and _is_shown_in_modal(args, post)
+
+
+def _is_shown_in_modal(args: Args, post: messages.Post) -> bool:
+    body = args.body
+    shown = messages.as_view(post, memory.from_home(body, None))
     if modals.collect(shown):
         return True
+    if not modals.can_open(args):
+        return False
     try:
         args.client.views_open(trigger_id=body["trigger_id"], view=shown)
     except SlackApiError as error:

@@ -120,7 +120,12 @@ def _call(visit: Visit) -> Page:
 
 
 def _share(visit: Visit, form: Page) -> Page:
-    idea = Idea(what=visit["what"], where=visit["where"], result=visit["result"])
+    idea = Idea(
+        what=visit["what"],
+        where=visit["where"],
+        result=visit["result"],
+        title=visit["title"],
+    )
     # The same answers sent twice are one practice.
     nonce = digest(repr((visit.link.person_id, visit.link.about, idea)))
     warned = visit.run(practices.doubts_of_idea, idea=idea).warned
@@ -140,7 +145,7 @@ def _practice(visit: Visit) -> Page:
         visit.run(
             questions.confirm, practice_id=about, revision=revision, needed=needed
         )
-        return views.thanks("It is sent, and goes to the reviewers.")
+        return views.thanks("It has been sent for approval.")
     themes = visit.run(practices.choices).themes
     asked = {each.name: each for each in forms_outside.questions(themes)}
     if visit["name"] in ASKED_LATER:
@@ -178,7 +183,7 @@ def _settings(visit: Visit) -> Page:
     if visit["do"] == SEND:
         visit.run(mailboxes.agree)
         return views.thanks("You take part by e-mail. Each one says how to stop.")
-    if visit["do"] == NOTHING:
+    if visit["do"] == NOTHING or visit["List-Unsubscribe"] == "One-Click":
         visit.run(mailboxes.stop, person_id=visit.link.person_id)
         return views.thanks("Your address is deleted, and no more e-mails come.")
     if visit["do"] in {"renew", "data"}:

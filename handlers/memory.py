@@ -90,3 +90,15 @@ def channel_of(body: Mapping[str, Any]) -> str | None:
 def meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
     """Return what a view of ours remembers."""
     return read((body.get("view") or {}).get("private_metadata"))
+
+
+def outbox_key(body: Mapping[str, Any]) -> str:
+    """Return the outbox key of the message that was pressed, if it has one."""
+    metadata = (body.get("message") or {}).get("metadata") or {}
+    return str((metadata.get("event_payload") or {}).get("key") or "")
+
+
+def from_home(body: Mapping[str, Any], meta: str | None) -> str:
+    """Return a modal's memory with the group, and that it was opened from Home."""
+    kept = {"g": group_of(body), "c": channel_of(body)}
+    return keep(meta, kept | read(meta) | {"h": 1})

@@ -1,96 +1,137 @@
-"""Any table of practices, actions, members or dates: shared as a file, or pasted."""
+"""Import a table of practices, actions, members or meetings, from a file or pasted.
 
-from collections.abc import Mapping, Sequence
+The preview stores its plan for the person who sees it, and *Save* applies that plan.
+"""
+
+from collections.abc import Mapping
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from bot import slack_files, spreadsheets, workbooks
+from bot.domain.content import ContentKind
 from bot.domain.errors import NotAllowedError, NotFoundError
 from bot.domain.spreadsheets.columns import Kind, Told
-from bot.domain.spreadsheets.finding import Sheet
+from bot.domain.spreadsheets.plans import Plan
 from bot.domain.text import digest
-from bot.domain.whitepaper.markers import require_size
+from bot.jobs.job import Job
 from bot.services import unsent
+from bot.services.spreadsheets import take
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
 from templates import spreadsheets as views
 from templates.messages import read_value, sentence
 
+# What the buttons carry: f the file, g the group, k the kind, m the columns' fields,
+# and p the id of the plan.
+About = Mapping[str, Any]
 _PASTED = "table:"
-_MANY = 40  # rows, which take a few seconds
+_MANY = 40  # rows, which take a few seconds to save
 
 
 def register(on: Asking) -> None:
     """Bind the listeners of this feature."""
-    on.file("/practice import", then=_shared, is_it=workbooks.is_table)
-    others = (f"{views.READ_AS}{each}" for each in Kind)
-    on.action(views.TAKE, views.COLUMNS, *others, then=_pressed)
-    on.form(
-        views.COLUMNS, take=lambda ask: _go_through(ask, views.read_columns(ask.view))
-    )
+    on.content(ContentKind.TABLE, then=_received)
+    on.action(views.TAKE, then=_save)
+    on.action(views.FULL, then=_send_preview)
+    on.action(views.COLUMNS, then=_open_columns)
+    on.action(*(f"{views.READ_AS}{each}" for each in Kind), then=_read_as)
+    on.form(views.COLUMNS, take=_take_columns)
 
 
-def _shared(ask: Ask, file: SharedFile) -> None:
+def _received(ask: Ask, file: SharedFile, _: str) -> None:
     source = ask.args.body.get("file_id")
-    if source is None:  # no file holds it, so it is kept as a form that is not sent
+    if source is None:  # no file holds it, so it is kept like a form that is not sent
         text = file.data.decode()
         source = _PASTED + digest(text)[:16]
         ask.read(unsent.keep, form=source, view=source, typed={"text": text})
-    _go_through(ask, {"f": source, "g": ask.who.sig.id}, file=file)
+    _preview(ask, {"f": source, "g": ask.who.sig.id}, file=file)
 
 
-def _pressed(ask: Ask) -> None:
+def _pressed(ask: Ask) -> tuple[Ask, About]:
     about = read_value(ask.value)
-    ask = replace(ask, found=ask.of(int(about["g"])).who)
-    if ask.pressed != views.COLUMNS:
-        _go_through(ask, about, pressed=ask.pressed)
-        return
-    sheets = _sheets(ask, _fetched(ask, str(about["f"])))
-    table, *_ = spreadsheets.tables(sheets, _told(about))
-    ask.open(views.columns_form(table, about, ask.channel))
+    return replace(ask, found=ask.of(int(about["g"])).who), about
 
 
-def _go_through(
+def _read_as(ask: Ask) -> None:
+    ask, about = _pressed(ask)
+    ask.later(partial(_preview, ask, about, instead=True))
+
+
+def _open_columns(ask: Ask) -> None:
+    ask, about = _pressed(ask)
+    if plan := _stored(ask, about):
+        ask.open(views.columns_form(plan.tables[0], about, ask.channel))
+    else:
+        ask.later(partial(_renew, ask, about))
+
+
+def _take_columns(ask: Ask) -> None:
+    ask.later(partial(_preview, ask, views.read_columns(ask.view)))
+
+
+def _send_preview(ask: Ask) -> None:
+    ask, about = _pressed(ask)
+    if plan := _stored(ask, about):
+        ask.send_files(lambda: [views.as_file(plan)], views.SENDING)
+    else:
+        ask.later(partial(_renew, ask, about))
+
+
+def _save(ask: Ask) -> None:
+    ask, about = _pressed(ask)
+
+    def save(job: Job) -> None:
+        plan = _stored(ask, about)
+        if plan is None:
+            _renew(ask, about)
+            return
+        if plan.taken > _MANY:
+            ask.tell(views.WORKING, instead=True)
+        since = job.started_at if job.is_resumed else None
+        result = ask.save(take, plan=plan, since=since)
+        ask.tell(sentence(views.saved(plan, result)), instead=True)
+
+    ask.run_job(save)
+
+
+def _renew(ask: Ask, about: About) -> None:
+    """Show a new preview in place of one whose plan was replaced or has expired."""
+    _preview(ask, about, instead=True, is_renewed=True)
+
+
+def _preview(
     ask: Ask,
-    about: Mapping[str, Any],
+    about: About,
     *,
     file: SharedFile | None = None,
-    pressed: str = "",
+    instead: bool = False,
+    is_renewed: bool = False,
 ) -> None:
-    source, told, is_saved = str(about["f"]), _told(about), pressed == views.TAKE
-
-    def run() -> None:
-        sheets = _sheets(ask, file or _fetched(ask, source))
-        if sum(len(each.rows) for each in sheets) > _MANY:
-            ask.tell(views.WORKING)
-        report = ask.save(
-            spreadsheets.take,
-            sheets,
-            told=told,
-            is_saved=is_saved,
-            has_mail=ask.deps.has_links,
-        )
-        post = (
-            sentence(views.saved(report)) if is_saved else views.preview(report, about)
-        )
-        ask.tell(post, instead=bool(pressed))
-
-    ask.later(run)
+    file = file or _fetched(ask, str(about["f"]))
+    if file.user != ask.who.person.user_id:
+        raise NotAllowedError("Somebody else shared this table. Please share it again.")
+    told = Told(Kind(about["k"]), about.get("m", ())) if "k" in about else None
+    has_mail = ask.deps.has_links
+    plan = ask.read(spreadsheets.plan, file.data, told=told, has_mail=has_mail)
+    plan_id = digest(repr(plan))[:16]
+    stored = {"id": plan_id, "plan": spreadsheets.to_json(plan)}
+    ask.read(unsent.keep, form=f"plan:{about['f']}", view=plan_id, typed=stored)
+    post = views.preview(plan, {**about, "p": plan_id}, is_renewed=is_renewed)
+    ask.tell(post, instead=instead)
 
 
-def _told(about: Mapping[str, Any]) -> Told | None:
-    return Told(Kind(about["k"]), about.get("m", ())) if "k" in about else None
+def _stored(ask: Ask, about: About) -> Plan | None:
+    stored = ask.read(unsent.find, form=f"plan:{about['f']}")
+    is_same = stored and stored["id"] == about.get("p")
+    return spreadsheets.from_json(stored["plan"]) if is_same else None
 
 
 def _fetched(ask: Ask, source: str) -> SharedFile:
     if not source.startswith(_PASTED):
-        return slack_files.fetch(ask.args.client, source, require=require_size)
+        return slack_files.fetch(
+            ask.args.client, source, require=workbooks.require_size
+        )
     if text := ask.read(unsent.find, form=source).get("text"):
         return SharedFile(name="", user=ask.origin.user_id, data=text.encode())
-    raise NotFoundError("I do not have this table any more. Please paste it again.")
-
-
-def _sheets(ask: Ask, file: SharedFile) -> Sequence[Sheet]:
-    if file.user != ask.who.person.user_id:
-        raise NotAllowedError("Somebody else shared this table. Please share it again.")
-    return workbooks.sheets(file.data)
+    raise NotFoundError("I no longer have this table. Please paste it again.")

@@ -94,7 +94,7 @@ def asking(found: Letter, links: Links, **head: Unpack[Head]) -> EmailMessage:
 def _mail(
     sig: Sig, subject: str, words: str, links: Links | None, **head: Unpack[Head]
 ) -> EmailMessage:
-    found = EmailMessage(policy=SMTP)
+    found = EmailMessage(policy=SMTP.clone(refold_source="none"))
     found["Subject"] = _as_text(cut(subject, _SUBJECT))
     local, _, domain = head["mail_from"].rpartition("@")
     name = _as_text(cut(normalise_line(sig.name), _NAME))
@@ -109,6 +109,9 @@ def _mail(
         words += "\nThe links answer in your name, so please do not pass this on.\n"
         way_out = links.to(links.box.way_out(head["date"]))
         words += f"Stop these e-mails, or see your data:\n{way_out}\n"
+        # One-click unsubscribe (RFC 8058). Set raw, or the long address is encoded.
+        found.set_raw("List-Unsubscribe", f"<{way_out}>")
+        found["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
     found.set_content(words, cte="quoted-printable")
     return found
 

@@ -1,56 +1,58 @@
 """A table of people's own: what was understood, what is doubtful, what stays out."""
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from typing import Any
 
 from slack_sdk.models.views import View
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.spreadsheets.columns import FIELDS, KEPT, Kind
-from bot.domain.spreadsheets.finding import Outcome, Table
+from bot.domain.spreadsheets.plans import Plan, PlannedRow, PlannedTable
 from templates import forms
 from templates.documents.words import count
+from templates.files import File, Sending
 from templates.messages import Post, blocks_of, button, paragraph, some
-from templates.text import cut, mrkdwn, plain
+from templates.text import cut, mrkdwn, plain, size
 
 TAKE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
-COLUMNS = "spreadsheet_columns"
-WORKING = paragraph("Going through the rows…")
+COLUMNS, FULL = "spreadsheet_columns", "spreadsheet_full"
+WORKING = paragraph("Saving the rows…")
 _OUT, _HEADING = "-", 100
-_LINES, _LINE, _PARTS = 10, 240, 12
+_LINES, _SECTION, _PARTS = 10, 2800, 12
 _NEXT = {
-    Kind.PRACTICES: "Whoever has a draft finds it with /practice mine.",
+    Kind.PRACTICES: "Authors will find their drafts with /practice mine.",
     Kind.ACTIONS: "See /action list.",
     Kind.MEMBERS: "See /sig clusters.",
     Kind.DATES: "See /meeting list.",
 }
+SENDING = Sending(
+    making="Preparing the full preview…",
+    done="Here is the full preview. To import it, press *Save* in the short one.",
+    refused="Slack doesn't let me upload the full preview here.",
+    uncertain="The full preview may not have arrived. Please try again.",
+)
 
 
-class Report(NamedTuple):
-    """Each table with what becomes of its rows, and what else is worth a look."""
-
-    tables: Sequence[tuple[Table, Sequence[Outcome]]]
-    notes: Sequence[str]
-
-    @property
-    def taken(self) -> int:
-        """How many rows come in."""
-        return sum(not each.refusal for _, rows in self.tables for each in rows)
-
-
-def preview(report: Report, source: Mapping[str, Any]) -> Post:
-    """Show it, with buttons to save it or to read it as something else."""
-    texts = []
-    for head, lines in [*_parts(report)][:_PARTS]:
-        limit = _LINE * _LINES // min(len(lines), _LINES)
-        shown = (f"• {cut(mrkdwn(each), limit)}" for each in some(lines, _LINES))
-        texts.append("\n".join([f"*{mrkdwn(head)}*", *shown]))
-    rows = count(report.taken, "row")
-    save = button(f"Save {rows}", TAKE, forms.packed(source), style="primary")
-    buttons = [save] if report.taken else []
-    hint = "Nothing is saved yet."
-    if len(report.tables) == 1:
-        buttons.append(button("Change columns", COLUMNS, forms.packed(source)))
+def preview(plan: Plan, source: Mapping[str, Any], *, is_renewed: bool = False) -> Post:
+    """Show a plan, with buttons to save it or to read the table differently."""
+    texts, parts = [], [*_parts(plan)]
+    is_whole = len(parts) <= _PARTS
+    for head, lines in parts[:_PARTS]:
+        limit = _SECTION // min(len(lines), _LINES + 1) - len("\n• ")
+        escaped = [mrkdwn(each) for each in some(lines, _LINES)]
+        is_whole &= len(lines) <= _LINES and max(map(size, escaped)) <= limit
+        shown = (f"• {cut(each, limit)}" for each in escaped)
+        texts.append("\n".join([f"*{cut(mrkdwn(head), _HEADING)}*", *shown]))
+    if is_renewed:
+        texts.insert(0, "That preview was out of date. Please check this one and save.")
+    is_sure = not any(table.is_guess for table in plan.tables)
+    value, style = forms.packed(source), "primary" if is_sure else None
+    save = button(f"Save {count(plan.taken, 'row')}", TAKE, value, style=style)
+    buttons = [save] if plan.taken else []
+    buttons += [] if is_whole else [button("Show everything", FULL, value)]
+    hint = "Nothing has been saved yet."
+    if len(plan.tables) == 1:
+        buttons.append(button("Change columns", COLUMNS, value))
         buttons += [
             button(
                 f"These are {each.word}",
@@ -58,28 +60,43 @@ def preview(report: Report, source: Mapping[str, Any]) -> Post:
                 forms.packed({**source, "k": each, "m": []}),
             )
             for each in Kind
-            if each is not report.tables[0][0].kind
+            if each is not plan.tables[0].kind
         ]
     else:
-        hint += " To change its columns, share a table by itself."
+        hint += " To change the columns of a table, send it by itself."
     blocks = blocks_of(texts, forms.note(hint), buttons)
     return Post(text="\n".join(texts), blocks=blocks)
 
 
-def plain_text(report: Report) -> str:
-    """Return all of the preview for a terminal."""
-    return "\n".join("\n  ".join([head, *lines]) for head, lines in _parts(report))
+def plain_text(plan: Plan) -> str:
+    """Return the whole preview as plain text."""
+    return "\n".join("\n  ".join([head, *lines]) for head, lines in _parts(plan))
 
 
-def saved(report: Report) -> str:
-    """Say how much came in, and where it is."""
-    left = sum(len(table.rows) for table, _ in report.tables) - report.taken
-    where = " ".join(dict.fromkeys(_NEXT[table.kind] for table, _ in report.tables))
+def as_file(plan: Plan) -> File:
+    """Return the whole preview, for a table that does not fit into a message."""
+    return File(
+        name="import-preview.txt",
+        title="Import preview",
+        content=plain_text(plan).encode(),
+        description="Every row of the table, and what will be saved of it.",
+    )
+
+
+def saved(plan: Plan, result: Plan) -> str:
+    """Say how many rows were saved, and name those that failed after the preview."""
+    left = sum(bool(row.refusal) for row in result.rows())
+    where = " ".join(dict.fromkeys(_NEXT[table.kind] for table in result.tables))
     out = f", {left} left out" if left else ""
-    return f"Saved: {count(report.taken, 'row')}{out}. {where}"
+    rows = zip(plan.rows(), result.rows(), strict=True)
+    failed = _refusals(now for before, now in rows if now.refusal != before.refusal)
+    head = f"Saved: {count(result.taken, 'row')}{out}. {where}"
+    return "\n".join([head, *some(failed, _LINES)])
 
 
-def columns_form(table: Table, source: Mapping[str, Any], channel: str | None) -> View:
+def columns_form(
+    table: PlannedTable, source: Mapping[str, Any], channel: str | None
+) -> View:
     """Ask what each column is, with what was understood and a menu to say otherwise."""
     offered = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
     offered |= {KEPT: "into the description"} if table.kind is Kind.PRACTICES else {}
@@ -87,13 +104,15 @@ def columns_form(table: Table, source: Mapping[str, Any], channel: str | None) -
         forms.menu(
             str(at),
             plain(each.heading, _HEADING) or f"Column {at + 1}",
-            offered | {_OUT: "stays out"},
+            offered | {_OUT: "leave out"},
             KEPT if each.is_kept else each.field or _OUT,
         )
         for at, each in enumerate(table.columns)
     ]
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
-    return forms.modal(COLUMNS, meta, blocks, title="What is what?", submit="Show")
+    return forms.modal(
+        COLUMNS, meta, blocks, title="Match the columns", submit="Preview"
+    )
 
 
 def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
@@ -106,14 +125,14 @@ def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
     fields = [(typed[str(at)] or _OUT).strip(_OUT) for at in range(len(typed))]
     for at, each in enumerate(fields):
         if each not in {"", KEPT} and each in fields[:at]:
-            raise InvalidInputError({str(at): "Another column is this already."})
+            raise InvalidInputError({str(at): "Another column has this field already."})
     return {"f": meta["f"], "g": meta["g"], "k": meta["k"], "m": fields}
 
 
-def _parts(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
-    if report.notes:
-        yield "About the file", report.notes
-    for table, rows in report.tables:
+def _parts(plan: Plan) -> Iterator[tuple[str, Sequence[str]]]:
+    if plan.notes:
+        yield "About the file", plan.notes
+    for table in plan.tables:
         known = [
             f"{e.heading} → {e.field.replace('_', ' ')}{' (my guess)' * e.is_guess}"
             for e in table.columns
@@ -122,18 +141,31 @@ def _parts(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
         known += [
             f"{e.heading} → into the description" for e in table.columns if e.is_kept
         ]
+        guess = (
+            f"That these are {table.kind.word} is only my guess: no heading says so. "
+            "Please check before you save."
+        )
         unknown = [f"“{e.heading}”" for e in table.columns if e.heading and not e.key]
         left = [f"Columns: {', '.join(unknown)}"] if unknown else []
-        left += [f"No records: {', '.join(table.left)}"] if table.left else []
-        left += [f"Row {e.number}, {e.said}: {e.refusal}" for e in rows if e.refusal]
+        left += _refusals(table.rows)
+        left += [f"Not a record: {each}" for each in table.left]
         parts = {
             f"{table.sheet or 'This table'}, read as {table.kind.word}": [
-                "; ".join(known)
+                *[guess] * table.is_guess,
+                "; ".join(known),
             ],
-            "Understood": [each.said for each in rows if not each.refusal],
-            "Doubtful": [
-                f"Row {e.number}: {'; '.join(e.doubts)}" for e in rows if e.doubts
+            "Will be saved": [row.summary for row in table.rows if not row.refusal],
+            "Please check": [
+                f"Row {e.number}: {'; '.join(e.doubts)}" for e in table.rows if e.doubts
             ],
-            "Stays out": left,
+            "Left out": left,
         }
         yield from (each for each in parts.items() if each[1])
+
+
+def _refusals(rows: Iterable[PlannedRow]) -> list[str]:
+    return [
+        f"Row {row.number}{row.summary and ', '}{row.summary}: {row.refusal}"
+        for row in rows
+        if row.refusal
+    ]

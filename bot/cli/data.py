@@ -129,4 +129,4 @@ def migrate_command(*, database_url: DatabaseUrl = None) -> None:
 
 
 def _upgrade(url: str) -> bool:
-    return backups.upgrade(url, system_clock, load_without_slack().convenor_backups)
+    return backups.upgrade(url, system_clock, load_without_slack().chosen_backup_folder)

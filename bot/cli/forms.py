@@ -2,7 +2,7 @@
 
 import sys
 from dataclasses import dataclass
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
 from typing import Annotated
 
@@ -20,10 +20,11 @@ from bot.domain.returned import Returned
 from bot.domain.sigs import Sig
 from bot.domain.spreadsheets.columns import Kind, Told
 from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.sandbox import run
 from bot.services import exchange, practices, sigs
 from bot.services.actions import common
 from bot.services.members import today
-from bot.services.spreadsheets import for_operator
+from bot.services.spreadsheets import for_operator, take
 from bot.settings import load_database_url
 from storage import actions as action_rows
 from storage import migrate
@@ -138,6 +139,7 @@ class Brought:
             ConvenorError: the file cannot be read, or is no form.
         """
         name, data = self.written
+        workbooks.require_size(self.file.stat().st_size)
         if _PAPER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
             raise ConvenorError(f"{self.file} is a draft of the paper. {advice}")
@@ -146,7 +148,7 @@ class Brought:
             return
         sig = sigs.only(db, self.sig_id)
         asked = forms_outside.questions(practices.form_for(db, sig.id)[0])
-        reading = outside.read(name, data, asked, page=self.encoding)
+        reading = run(outside.read, name, data, asked, page=self.encoding)
         typer.echo(views.plain_text(self.file.name, reading))
         if not reading.is_fine:
             typer.echo(_NOTHING, err=True)
@@ -159,14 +161,16 @@ class Brought:
 
     def _take_table(self, db: Database, data: bytes) -> None:
         """Show what would become of each row of any table, ask, and save."""
-        sheets = workbooks.sheets(data, self.encoding)
         who = for_operator(db, sigs.only(db, self.sig_id), self.sponsor)
         told = Told(self.kind) if self.kind else None
-        take = partial(spreadsheets.take, db, system_clock, who, sheets, told=told)
-        report = take()
-        typer.echo(table_views.plain_text(report))
-        is_saved = report.taken and (self.yes or typer.confirm("Save?"))
-        typer.echo(table_views.saved(take(is_saved=True)) if is_saved else _NOTHING)
+        plan = spreadsheets.plan(
+            db, system_clock, who, data, told=told, page=self.encoding
+        )
+        typer.echo(table_views.plain_text(plan))
+        if plan.taken and (self.yes or typer.confirm("Save?")):
+            typer.echo(table_views.saved(plan, take(db, system_clock, who, plan=plan)))
+        else:
+            typer.echo(_NOTHING)
 
     def take_back(self, db: Database) -> None:
         """Show what a returned table changes, ask, save it, and say what came of it."""
@@ -203,6 +207,6 @@ def _read_returned(db: Database, sig: Sig, data: bytes) -> Returned:
             who, day = directory(session, sig.id), today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, who=who)
             found = common.shown(session, sig.id, items, who=who)
-            return action_tables.read(data, found, who.names, today=day)
+            return run(action_tables.read, data, found, who.names, today=day)
         listed = practice_rows.numbered(session, sig.id)
-    return practice_files.read(data, listed, practices.form_for(db, sig.id)[0])
+    return run(practice_files.read, data, listed, practices.form_for(db, sig.id)[0])

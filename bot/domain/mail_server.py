@@ -34,8 +34,12 @@ def read_server(address: str) -> MailServer:
     Raises:
         ValueError: it is none; the text goes on after the name of the setting.
     """
+    # The password may contain any character, so the host is what follows the last @.
+    scheme, _, rest = address.partition("://")
+    credentials, _, host = rest.rpartition("@")
+    user, _, password = credentials.partition(":")
     try:
-        parts = urlsplit(address)
+        parts = urlsplit(f"{scheme}://{host}")
         port = parts.port
     except ValueError:
         raise ValueError(_FORM) from None
@@ -46,6 +50,6 @@ def read_server(address: str) -> MailServer:
         host=parts.hostname,
         port=port or _PORTS[parts.scheme],
         is_implicit=parts.scheme == "smtps",
-        user=unquote(parts.username or ""),
-        password=unquote(parts.password or ""),
+        user=unquote(user),
+        password=unquote(password),
     )

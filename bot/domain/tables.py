@@ -14,11 +14,16 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import Any
 
+from bot.domain.errors import InvalidInputError
+
 _SEPARATORS = ";,\t|"
 # The names stand among the first rows and columns.
 _LOOKED_AT = 200
+_MOST_CELLS = 500_000
+# One object for all empty lines, of which a small file can have millions.
+_EMPTY: Sequence[str] = ()
 # What Excel takes for the separator, and the fence of a table copied from a chat.
-_SAID = re.compile(r"\A\s*sep=(.)[^\n]*\n", re.IGNORECASE)
+_SAID = re.compile(r"\A\s*sep=(.)[^\r\n]*(\r\n?|\n)", re.IGNORECASE)
 _FENCE = re.compile(r"\A\s*```.*\n|\n```\s*\Z")
 
 
@@ -63,7 +68,10 @@ def ways(text: str) -> Iterator[Sequence[Sequence[str]]]:
     text, separators = _bare(text)
     for separator in separators:
         rows, broken = _split(text, separator)
-        yield rows if broken is None else [e.split(separator) for e in text.split("\n")]
+        if broken is not None:
+            lines = re.split(r"\r\n?|\n", text)
+            rows = [each.split(separator) if each else _EMPTY for each in lines]
+        yield rows
 
 
 def _bare(text: str) -> tuple[str, str]:
@@ -72,11 +80,11 @@ def _bare(text: str) -> tuple[str, str]:
     return (text[said.end() :], said[1]) if said else (text, _SEPARATORS)
 
 
-def _split(text: str, separator: str) -> tuple[list[list[str]], int | None]:
-    rows: list[list[str]] = []
+def _split(text: str, separator: str) -> tuple[list[Sequence[str]], int | None]:
+    rows: list[Sequence[str]] = []
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True)
     try:
-        rows += reader
+        rows += (row or _EMPTY for row in reader)
     except csv.Error:
         return rows, len(rows)
     return rows, None
@@ -89,9 +97,22 @@ def _table(text: str, separator: str, is_name: Callable[[str], bool]) -> Table:
     names, met = _most(zip_longest(*looked_at, fillvalue=""), is_name)
     across, met_across = _most(looked_at, is_name)
     if met_across > max(met, 1):
-        turned = list(zip_longest(*rows, fillvalue=""))
-        return Table(rows=turned, names=across, met=met_across, is_turned=True)
+        return Table(rows=_turned(rows), names=across, met=met_across, is_turned=True)
     return Table(rows=rows, names=names, met=met, broken=broken)
+
+
+def _turned(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
+    """Return the columns as rows, without the empty ones at the end of either.
+
+    Raises:
+        InvalidInputError: there are far more cells than any form has.
+    """
+    height = max((at + 1 for at, row in enumerate(rows) if any(row)), default=0)
+    width = max((at + 1 for e in rows for at, text in enumerate(e) if text), default=0)
+    if height * width > _MOST_CELLS:
+        said = f"A form can't have {height:,} rows and {width:,} columns."
+        raise InvalidInputError({"file": said})
+    return list(zip_longest(*(row[:width] for row in rows[:height]), fillvalue=""))
 
 
 def _most(

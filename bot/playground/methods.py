@@ -75,6 +75,9 @@ conversations.history (*:history): channel
     invalid_metadata_filter_keys invalid_ts_latest invalid_ts_oldest not_in_channel
 conversations.info (*:read): channel
     channel_is_limited_access channel_not_found missing_scope
+conversations.members (*:read): channel
+    channel_not_found fetch_members_failed invalid_cursor invalid_limit
+    method_not_supported_for_channel_type
 conversations.open
     channel_not_found invalid_user_combination method_not_supported_for_channel_type
     missing_scope not_enough_users too_many_users user_disabled user_not_found

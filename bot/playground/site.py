@@ -88,6 +88,7 @@ class Trigger:
     root_view_id: str | None
     expires: float
     used: bool = False
+    is_of_submission: bool = False
 
 
 class Triggers:
@@ -102,11 +103,15 @@ class Triggers:
         self._given: dict[str, Trigger] = {}
         self._numbers = itertools.count(1)
 
-    def issue(self, user: str, root_view_id: str | None = None) -> str:
+    def issue(
+        self, user: str, root_view_id: str | None = None, *, submitted: bool = False
+    ) -> str:
         """Return a new trigger id for what `user` just did."""
         trigger_id = f"{next(self._numbers)}.{secrets.token_hex(8)}"
         expires = time.monotonic() + self.lifetime
-        self._given[trigger_id] = Trigger(user, root_view_id, expires)
+        self._given[trigger_id] = Trigger(
+            user, root_view_id, expires, is_of_submission=submitted
+        )
         return trigger_id
 
     def use(self, trigger_id: str) -> Trigger:

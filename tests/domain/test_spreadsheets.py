@@ -9,8 +9,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from kept_tables import bytes_of, examples, read, saved, tables_of, workbook
 
-from bot import workbooks
-from bot.domain.dates import cells
+from bot import spreadsheets, workbooks
+from bot.domain.dates import cells, clocks
 from bot.domain.errors import InvalidInputError
 from bot.domain.spreadsheets.rows import Reader
 from templates.practices import forms_outside
@@ -75,7 +75,7 @@ def test_formulas_merged_cells_hidden_rows_and_the_dates_of_excel():
     assert (other.country, other.funding) == ("MT", None)
     assert tables_of(data)[0].left == ["row 4 is hidden"]
     assert workbooks.sheets(data)[0].notes == [
-        "Formulas without a result stay out: D3."
+        "Formulas without a result are left out: D3."
     ]
 
 
@@ -105,17 +105,20 @@ def packed(content):
     ("make", "words"),
     [
         (lambda: b"\xd0\xcf\x11\xe0" + bytes(99), "without a password"),
-        (lambda: saved(PRACTICES, "xlsx")[:900], "cannot open"),
-        (lambda: packed("nothing"), "cannot open"),
+        (lambda: saved(PRACTICES, "xlsx")[:900], "can't open"),
+        (lambda: packed("nothing"), "can't open"),
         (lambda: packed(bytes(11_000_000)), "too large"),
         (lambda: packed('<mergeCell ref="A1:XFD999999"/>'), "in parts"),
-        (lambda: saved(PRACTICES + PRACTICES[1:] * 600, "pasted"), "in parts"),
+        (
+            lambda: saved(PRACTICES + PRACTICES[1:] * 600, "pasted"),
+            "601 rows; I can read 500",
+        ),
     ],
 )
 def test_what_cannot_be_read_says_why(make, words):
     assert workbooks.is_table(make())
     with pytest.raises(InvalidInputError, match=words):
-        tables_of(make())
+        spreadsheets.read(make())
 
 
 @given(
@@ -149,12 +152,12 @@ def test_a_column_tells_whether_day_or_month_comes_first(cell, others, expected)
     "cell", ["14:00", "14h", "2 pm", "14.00 uur", "14-16", "15.03.2027 14:00"]
 )
 def test_a_time_in_a_cell(cell):
-    assert cells.times(cell)[0] == time(14)
+    assert clocks.read_times(cell).hours[0] == time(14)
 
 
 @pytest.mark.parametrize("cell", ["90", "90 min", "1,5 uur", "1h30", "01:30"])
 def test_a_duration_in_a_cell(cell):
-    assert cells.minutes(cell) == 90
+    assert clocks.minutes(cell) == 90
 
 
 @pytest.mark.parametrize(
@@ -171,7 +174,7 @@ def test_a_duration_in_a_cell(cell):
     ],
 )
 def test_what_ends_a_span_of_time_counts_for_its_beginning(cell, hours):
-    assert cells.times(cell) == [*map(time, hours)]
+    assert clocks.read_times(cell).hours == tuple(map(time, hours))
 
 
 @pytest.mark.parametrize(

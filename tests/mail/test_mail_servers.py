@@ -14,8 +14,10 @@ from meetings_told import in_days
 from postbox import NOWHERE, free_port, hang_up, rows
 from sqlmodel import select
 
+from bot.delivery import NotSentError
 from bot.domain.mail_server import MailServer, read_server
 from bot.domain.outbox import MessageKind, MessageState
+from bot.mail import connected
 from storage.tables import OutboxRow
 
 # A certificate for localhost, made for these tests; nothing else trusts it.
@@ -295,3 +297,38 @@ def test_an_address_says_how_to_connect(address, port, is_implicit):
 def test_any_other_address_is_refused(address):
     with pytest.raises(ValueError, match="must look like smtps://"):
         read_server(address)
+
+
+@pytest.mark.parametrize("password", ["a/b", "a#b", "a?b", "a@b:c", "[a]", "100%"])
+def test_a_password_may_be_written_as_it_is(password):
+    server = read_server(f"smtps://group@example.eu:{password}@mail.example.eu:2465")
+
+    assert (server.user, server.password) == ("group@example.eu", password)
+    assert (server.host, server.port) == ("mail.example.eu", 2465)
+
+
+@pytest.mark.parametrize(
+    ("answer", "words"),
+    [
+        ("550 5.7.30 Basic authentication is not supported.", "Microsoft 365"),
+        ("535 5.7.139 SmtpClientAuthentication is disabled.", "Microsoft 365"),
+        ("535 5.7.139 The user credentials were incorrect.", "SMTPAuthenticationError"),
+    ],
+)
+def test_a_server_that_takes_no_passwords_is_recognised(postbox, answer, words):
+    controller = Controller(
+        postbox,
+        hostname="127.0.0.1",
+        port=free_port(),
+        authenticator=lambda *_: AuthResult(
+            success=False, handled=False, message=answer
+        ),
+        auth_require_tls=False,
+    )
+    controller.start()
+    server = read_server(f"smtp://group:secret@127.0.0.1:{controller.port}")
+    try:
+        with pytest.raises(NotSentError, match=words), connected(server):
+            pass
+    finally:
+        controller.stop()

@@ -112,6 +112,19 @@ def agreed(group):
     return group
 
 
+def test_a_mail_program_unsubscribes_with_one_click(agreed):
+    agreed.poll()
+    mail, source = agreed.mails()[-1], agreed.postbox.mails[-1].content.decode()
+    address = links_in(mail)["settings"]
+    assert f"List-Unsubscribe: <{address}>\r\n" in source
+    assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
+    assert visit(address).status == 200  # opening it changes nothing
+
+    assert visit(address, **{"List-Unsubscribe": "One-Click"}).status == 200
+
+    assert ADDRESS not in str(dump(agreed.deps.db))
+
+
 def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
     group = agreed
     caplog.set_level(logging.DEBUG, "bot")

@@ -2,6 +2,7 @@
 
 import csv
 import io
+from datetime import timedelta
 
 import docx
 import pytest
@@ -14,7 +15,7 @@ from ticking import tick
 from who_may.walking import dump
 
 from bot.domain.permissions import Role
-from storage import clusters
+from storage import clusters, unsent
 from templates.practices import forms_outside
 from templates.whitepaper import imports
 
@@ -91,12 +92,12 @@ def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
         (
             "Action;Owner;Due;Status\nWrite;Chair;Mar-27;ongoing\nCall;;;done",
             "action_item",
-            "Write: chair, until 31 March 2027",
+            "Write: chair, due 31 March 2027",
         ),
         (
             "Task,Due,Status\nWrite,2027/03/15,open\nCall,,done",
             "action_item",
-            "until 15 March 2027",
+            "due 15 March 2027",
         ),
         (
             "Mitglied\tLand\nIsland Health\tMalta\nNo Place\tAtlantis",
@@ -115,9 +116,32 @@ def test_a_pasted_table_with_a_row_that_stays_out(slack, convenor, text, table, 
     post = said(slack, chair, "read as", lambda: chair.say(place, text))
 
     assert words in post.text
-    assert "Row 3" in post.text.partition("Stays out")[2]
+    assert "Row 3" in post.text.partition("Left out")[2]
     assert "1 row, 1 left out" in save(slack, chair, post).text
     assert len(dump(convenor.deps.db)[table]) == 1
+
+
+def test_a_preview_whose_plan_is_gone_is_shown_again_first(slack, convenor, chair):
+    post = bring(slack, chair, "a.csv", b"Task;Due\nWrite;15.3.2027")
+    with convenor.deps.db.begin() as session:
+        unsent.forget_before(session, convenor.deps.clock() + timedelta(days=1))
+
+    post = said(slack, chair, "out of date", lambda: chair.press(post, "Save 1 row"))
+
+    assert dump(convenor.deps.db)["action_item"] == []
+    assert "1 row" in save(slack, chair, post).text
+
+
+def test_a_long_preview_can_be_had_whole(slack, convenor, chair):
+    rows = "".join(f"\nWrite report {at};15.3.2027" for at in range(30))
+    post = bring(slack, chair, "a.csv", f"Task;Due{rows}".encode())
+
+    chair.press(post, "Show everything")
+
+    slack.wait_until(lambda: slack.said("Here is the full preview"))
+    (file,) = chair.direct_messages()[-1].files
+    assert b"Write report 29: no owner yet, due 15 March 2027" in chair.download(file)
+    assert slack.complaints == []
 
 
 def test_a_member_schedules_nothing_with_a_table(slack, convenor):

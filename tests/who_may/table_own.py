@@ -5,7 +5,9 @@ from who_may.asking import Case, Everybody, Table, Theirs, asks
 from who_may.scene import a_text
 
 from bot.domain.permissions import Permission
-from templates.practices import forms_outside
+from bot.domain.practices import PracticeContent
+from bot.domain.spreadsheets.columns import Kind
+from bot.domain.spreadsheets.plans import Plan, PlannedRow, PlannedTable
 
 MANAGE, DRAFT = Permission.MANAGE_MEMBERS, Permission.DRAFT_WHITEPAPER
 RIGHT = Everybody(words="their own data is theirs after their last day too")
@@ -32,12 +34,17 @@ def picture(**more):
     )
 
 
-def table(permission, text):
-    (found,) = tables_of(text.encode())
-    asked = forms_outside.questions(())
-    return asks(
-        permission, arguments=given(table=found, questions=asked, is_saved=True)
-    )
+def table(permission, kind, practice=None, **values):
+    def planned(_scene, _who):
+        row = PlannedRow(
+            number=2, key="row", summary="", values=values, practice=practice
+        )
+        one = PlannedTable(
+            kind=kind, is_guess=False, sheet="", columns=(), left=(), rows=(row,)
+        )
+        return {"plan": Plan(tables=(one,))}
+
+    return asks(permission, arguments=planned)
 
 
 def for_cluster(scene, _):
@@ -51,11 +58,41 @@ OWN: Table = {
     "outlook.begin_page": (asks(Permission.CHANGE_GROUP),),
     "outlook.own_page": (asks(Permission.CHANGE_GROUP),),
     "outlook.free_channel": (Case(Theirs(words="the channel that they are in")),),
+    "table_plans.plan": (
+        Case(
+            Theirs(
+                words="it saves nothing, and refuses each row that they may not save"
+            ),
+            given(
+                tables=tables_of(b"Task;Due\nWrite;15.3.2027"),
+                questions=(),
+                defaults={},
+            ),
+        ),
+    ),
     "spreadsheets.take": (
-        table(Permission.SUBMIT_PRACTICE, "Title;Country;Result\nWard;Malta;Fewer"),
-        table(Permission.RECORD_ACTION, "Task;Due\nWrite;15.3.2027"),
-        table(Permission.MANAGE_CLUSTERS, "Cluster;Country\nIsland Health;Malta"),
-        table(Permission.SCHEDULE_MEETINGS, "Date;Time\n15.3.2027;10:00"),
+        table(
+            Permission.SUBMIT_PRACTICE,
+            Kind.PRACTICES,
+            PracticeContent(title="Ward"),
+            cluster_id=None,
+        ),
+        table(Permission.RECORD_ACTION, Kind.ACTIONS, title="Write"),
+        table(
+            Permission.MANAGE_CLUSTERS,
+            Kind.MEMBERS,
+            name="Island Health",
+            cluster={"name": "Island Health", "country": "MT"},
+        ),
+        table(
+            Permission.SCHEDULE_MEETINGS,
+            Kind.DATES,
+            title="Call",
+            day="2027-03-15",
+            time="10:00",
+            zone="UTC",
+            duration="60",
+        ),
     ),
     "practices.collecting.collect_for": (
         asks(Permission.ACCEPT_PRACTICE, arguments=for_cluster),

@@ -1,4 +1,4 @@
-"""Dates of facts, as exact as they are known, and dates and times in a table.
+"""Dates of facts, as exact as they are known, and dates in a table.
 
 A fact is of a year, a month or a day (ISO 8601). In a table a column tells more than a
 cell.
@@ -6,13 +6,12 @@ cell.
 
 import re
 from collections.abc import Iterable
-from datetime import date, time, timedelta
+from datetime import date, timedelta
 
 from anyascii import anyascii
 
-from bot.domain.dates.days import Impossible, Now, Understood, day_of
+from bot.domain.dates.days import Impossible, day_of
 from bot.domain.dates.forms import values
-from bot.domain.dates.phrases import read
 from bot.domain.dates.words import taken_apart
 
 _ISO = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)
@@ -83,19 +82,28 @@ _YEAR_FIRST = re.compile(
     r"\b(\d{4})[./-] ?(\d\d?)[./-] ?(\d\d?)(?!\d)|^(20\d\d)([01]\d)([0-3]\d)$"
 )
 # A date that lost its format in a spreadsheet counts the days from this one.
-_SERIAL, _DAY_ZERO = re.compile(r"[345]\d{4}"), date(1899, 12, 30)
-_FIGURES = re.compile(r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./-]\d)")
-_CLOCK = re.compile(
-    r"(?<![\d./:])([01]?\d|2[0-3]) ?(?:[:.hu]([0-5]\d)(?![./]?\d)|h\b|uhr"
-    r"|(?=[ap]\.?m\b))"
-    r"(?::00)? ?([ap](?=\.?m\b))?"
+_SERIAL, _DAY_ZERO = re.compile(r"([345]\d{4})(?:[.,]\d+)?"), date(1899, 12, 30)
+_FIGURES = re.compile(r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./:-]\d)")
+_AND = r" ?(?:[-\u2013\u2014/&+]|and|to|und|bis|et|au|en|t/m|y|al) ?"
+_DAY, _NAME = r"\d\d?(?:st|nd|rd|th|er|\.)?", r"[^\W\d]{3,12}\.?"
+# Two days in one cell; what the first one leaves out, it has from the second.
+_RANGES = (
+    (
+        rf"(?P<d>\d\d?)(?:[./](?P<m>\d\d?))?\.?{_AND}"
+        r"(?P<D>\d\d?)(?P<s>[./])(?P<M>\d\d?)(?P=s)(?P<y>\d{4}|\d\d)\b"
+    ),
+    (
+        rf"(?P<d>{_DAY})(?: (?P<m>{_NAME}))?{_AND}(?P<D>{_DAY}) ?(?:de )?(?P<M>{_NAME})"
+        r"(?:,? (?P<y>\d{4}))?"
+    ),
+    (
+        rf"(?P<m>{_NAME}) (?P<d>{_DAY}){_AND}(?:(?P<M>{_NAME}) )?(?P<D>{_DAY})(?![\d:])"
+        r"(?:,? (?P<y>\d{4}))?"
+    ),
 )
-_HOURS = re.compile(r"(?:kl\.? ?)?([01]?\d|2[0-3])(?: ?- ?([01]?\d|2[0-3]))?(?: ?uhr)?")
-_BARE_BEGIN = re.compile(
-    r"(?:^|, ?)\d\d?(?= ?(?:-|to|bis) ?\d\d? ?(?::|h\b|uhr|[ap]\.?m\b))"
+_WHOLE_DATE = re.compile(
+    rf"\d{{4}}-\d\d-\d\d|{_FIGURES.pattern}|(?<!\d){_DAY} {_NAME} \d{{4}}"
 )
-_LENGTH = re.compile(r"(\d{1,3}(?:[.,]\d+)?) ?([a-z:']*)\.? ?(\d\d)?")
-_HOUR = ("h", ":", "st", "or", "u", "godz", "t")
 # How the months begin in Spanish, Italian, Portuguese, Dutch, Polish, Czech and the
 # Nordic languages; listopad is November in both that have it here.
 _MONTHS = {
@@ -112,7 +120,7 @@ _MONTHS = {
     "November": "nov lis marras",
     "December": "dec dic dez dese gru pros joulu",
 }
-_MONTHS_IN_A_YEAR, _NOON, _LAST_SHORT_YEAR = 12, 12, 50
+_MONTHS_IN_A_YEAR, _LAST_SHORT_YEAR = 12, 50
 
 
 def plain(cell: str, column: Iterable[str]) -> tuple[str, bool]:
@@ -120,25 +128,36 @@ def plain(cell: str, column: Iterable[str]) -> tuple[str, bool]:
 
     The day comes first, unless another cell of the column shows that it does not.
     """
-    if _SERIAL.fullmatch(cell):
-        return str(_DAY_ZERO + timedelta(int(cell))), True
-    if found := _YEAR_FIRST.match(cell):
+    if serial := _SERIAL.fullmatch(cell):
+        return str(_DAY_ZERO + timedelta(int(serial[1]))), True
+    if found := _YEAR_FIRST.search(cell):
         return "-".join(each.zfill(2) for each in found.groups() if each), False
     if not (found := _FIGURES.search(cell)):
-        without_time = re.sub(r",? \d\d?:\d\d.*", "", cell)
+        without_time = re.sub(r",? (at |um )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
         return re.sub(r"[^\W\d]+", _in_english, without_time), False
-    others = [each for text in column if (each := _FIGURES.match(text))]
+    others = [each for text in column if (each := _FIGURES.search(text))]
     day_first, month_first = (
         any(int(each[at]) > _MONTHS_IN_A_YEAR for each in (found, *others))
         for at in (1, 3)
     )
     day, month, year = int(found[1]), int(found[3]), int(found[4])
-    if month_first and not day_first:
+    if month > _MONTHS_IN_A_YEAR or (month_first and not day_first):
         day, month = month, day
     if len(found[4]) < len("2000"):
         year += 2000 if year < _LAST_SHORT_YEAR else 1900
     is_sure = found[2] == "." or day == month or day_first != month_first
+    is_sure |= day > _MONTHS_IN_A_YEAR
     return f"{year}-{month:02}-{day:02}", not is_sure
+
+
+def telling(column: Iterable[str]) -> list[str]:
+    """Return one cell that proves that days come first, and one that months do."""
+    found = [each for text in column if (each := _FIGURES.search(text))]
+    proofs = (
+        next((each[0] for each in found if int(each[at]) > _MONTHS_IN_A_YEAR), "")
+        for at in (1, 3)
+    )
+    return [*filter(None, proofs)]
 
 
 def _in_english(word: re.Match[str]) -> str:
@@ -147,45 +166,47 @@ def _in_english(word: re.Match[str]) -> str:
     return next(known, "" if folded in {"de", "r"} else word[0])
 
 
-def times(cell: str) -> list[time]:
-    """Return the times of the day in a cell: 9:00-11:00, 13u30, 2 pm."""
-    text = anyascii(cell).lower().strip()
-    if whole := _HOURS.fullmatch(text):
-        return [time(int(each)) for each in whole.groups() if each]
-    text = _YEAR_FIRST.sub("", _FIGURES.sub("", text)).strip()
-    found = _CLOCK.findall(_BARE_BEGIN.sub(r"\g<0>:00", text))
-    hours = [
-        time(
-            int(hour) % _NOON + _NOON * (half == "p") if half else int(hour),
-            int(m or 0),
+def without_dates(text: str) -> str:
+    """Return a text without the dates that are written in figures."""
+    return _FIGURES.sub("", _YEAR_FIRST.sub("", text)).strip()
+
+
+def first_and_last(cell: str) -> tuple[str, str] | None:
+    """Return both days of 14./15.06.2027 or 30 March - 1 April 2027, each in full."""
+    whole = [each[0] for each in _WHOLE_DATE.finditer(cell)]
+    if len(whole) > 1:
+        return None if whole[0] == whole[-1] else (whole[0], whole[-1])
+    for pattern in _RANGES:
+        if not (found := re.search(rf"(?<![\d.:/-]){pattern}", cell)):
+            continue
+        months = found["m"] or found["M"], found["M"] or found["m"]
+        sign = found.groupdict().get("s") or " "
+        if sign == " " and not all(map(_is_month, months)):
+            continue
+        first, last = (
+            sign.join((day, month, found["y"] or "")).strip()
+            for day, month in zip((found["d"], found["D"]), months, strict=True)
         )
-        for hour, m, half in found
-    ]
-    is_said_once = [half for *_, half in found] == ["", "p"]  # 2-4 pm
-    if is_said_once and hours[0].hour + _NOON <= hours[1].hour:
-        hours[0] = hours[0].replace(hour=hours[0].hour + _NOON)
-    return hours
+        return first, last
+    return None
 
 
-def minutes(cell: str) -> int | None:
-    """Return a length of time: 90 min, 1,5 uur, 1h30, 2."""
-    if not (found := _LENGTH.match(cell.lower())):
-        return None
-    number, unit = float(found[1].replace(",", ".")), found[2]
-    if unit.startswith(("m", "'")) or (not unit and number > _NOON):
-        return round(number)
-    is_hours = not unit or (unit.startswith(_HOUR) and not unit.startswith("tag"))
-    return round(number * 60) + int(found[3] or 0) if is_hours else None
+def has_more(text: str) -> bool:
+    """Whether a text has words that are no part of a date: "tbc", "not before"."""
+    text = re.sub(r"[^\W\d]+", _in_english, without_dates(text))
+    return any(
+        each.kind in "xNabCJR" and any(map(str.isalpha, text[each.start : each.end]))
+        for each in taken_apart(text)
+    )
+
+
+def _is_month(word: str) -> bool:
+    tokens = taken_apart(re.sub(r"[^\W\d]+", _in_english, word))
+    return bool(tokens) and tokens[0].kind == "M"
 
 
 def day_and_time(words: str, *, today: date, near: date) -> dict[str, str]:
-    """Return what "Thursday 10:00" fills into a form: a day of the week ``near``."""
-    found = {"time": f"{hours[0]:%H:%M}"} if (hours := times(words)) else {}
-    rest = re.sub(
-        r"\b(at|um|[ap]?m|uhr)\b|,", "", _CLOCK.sub("", words.lower())
-    ).strip()
-    week = (near + timedelta(each - near.weekday()) for each in range(7))
-    day = next((e for e in week if f"{e:%A}".lower() == rest and e > today), None)
-    if day is None and isinstance(said := read(rest, Now(day=today)), Understood):
-        day = said.day
-    return found | ({"day": str(day)} if day else {})
+    """See ``clocks.day_and_time``."""
+    from bot.domain.dates import clocks  # noqa: PLC0415 - it imports this module
+
+    return clocks.day_and_time(words, today=today, near=near)

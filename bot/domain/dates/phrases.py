@@ -211,6 +211,13 @@ _CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
 # "do not wait until Friday", "a week before the workshop on 3 March"
 _CHANGED = re.compile("J.*[bT]$|[UW][ab][^.]*t$")
 _ARTICLE = re.compile(r"(the|la|der|die|das|den) ", re.IGNORECASE)
+# "bis" and "pour" mean "by", except with a verb of lasting or postponing.
+_DEADLINE = re.compile(r"(spätestens )?(bis|pour|voor)\b", re.IGNORECASE)
+_LASTING = re.compile(
+    r"verl[äa]e?nger|verschieb|vertag|\boffen|\bwarte|\blaufen|gültig|\bhalten|pausier"
+    r"|sperr|freihalt|reservier|réserv|\breporter|prolong|planifi|\bjede|chaque",
+    re.IGNORECASE,
+)
 _RATIO = re.compile(r"\d\d?/\d\d?")
 
 
@@ -257,7 +264,8 @@ def find(text: str, now: Now) -> Found:
     if isinstance(reading, Understood) and not (is_last or is_heading or is_until):
         reading = Ambiguous(days=(reading.day,), words=words, has_hour=phrase.has_hour)
     stays = phrase.meant is UNCLEAR or phrase.is_range or phrase.has_hour
-    if is_last and not (stays or is_until or "I" in phrase.lead):
+    is_deadline = _DEADLINE.match(text, phrase.start) and not _LASTING.search(text)
+    if is_last and not (stays or (is_until and not is_deadline) or "I" in phrase.lead):
         title = text[: phrase.start].rstrip(_AROUND)
     elif is_heading and not stays:
         title = text[phrase.end :].lstrip(_AROUND)

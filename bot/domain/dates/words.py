@@ -16,18 +16,19 @@ START, MIDDLE, END = range(3)
 # Seasons have no day, Easter moves; other feasts have month and day, such as 1225.
 SEASON, EASTER = -1, 0
 KINDS = """
-M 1: jan, january, januar, jänner, jaenner, janvier, janv
+M 1: jan, january, januar, jänner, jaenner, janvier, janv, januari, enero
 M 2: feb, february, februar, feber, février, févr, fév, febuary, feburary
-M 3: mar, march, märz, maerz, mrz, mars
-M 4: apr, april, avril, avr
-M 5: may, mai
-M 6: jun, june, juni, juin
-M 7: jul, july, juli, juillet, juil
-M 8: aug, august, août
-M 9: sep, sept, september, septembre
-M 10: oct, october, oktober, okt, octobre
-M 11: nov, november, novembre
-M 12: dec, december, dezember, dez, décembre
+M 2: februari, febrero
+M 3: mar, march, märz, maerz, mrz, mars, maart, mrt, marzo
+M 4: apr, april, avril, avr, abril
+M 5: may, mai, mei, mayo
+M 6: jun, june, juni, juin, junio
+M 7: jul, july, juli, juillet, juil, julio
+M 8: aug, august, août, augustus, agosto
+M 9: sep, sept, september, septembre, septiembre
+M 10: oct, october, oktober, okt, octobre, octubre
+M 11: nov, november, novembre, noviembre
+M 12: dec, december, dezember, dez, décembre, diciembre
 
 W 0: monday, montag, lundi
 W 1: tuesday, tues, tue, dienstag, mardi
@@ -36,6 +37,8 @@ W 3: thursday, thurs, thur, thu, donnerstag, jeudi
 W 4: friday, fri, freitag, vendredi
 W 5: saturday, samstag, sonnabend, samedi
 W 6: sunday, sonntag, dimanche
+W 0: maandag, lunes / dinsdag, martes / woensdag, miércoles / donderdag, jueves
+W 4: vrijdag, viernes / zaterdag, sábado / zondag, domingo
 w 0: mon
 w 2: wed
 w 5: sat / sun
@@ -51,7 +54,7 @@ e 0: eob, end of business, close of business, close of play, feierabend
 
 U 0: day, days, days' time, days time, night, nights, tag, tage, tagen, jour, jours
 U 1: w/c, week commencing, week, weeks, week's, weeks', week's time, weeks' time
-U 1: weeks time, woche, wochen, semaine, semaines
+U 1: weeks time, woche, wochen, semaine, semaines, weken, semana, semanas
 U 2: fortnight, fortnights, quinzaine
 U 3: month, months, month's, months', month's time, months' time, monat
 U 3: monate, monaten, monats, mois
@@ -82,10 +85,10 @@ O 4: fourth, vierte, vierten, quatrième / fifth, fünfte, fünften, cinquième
 l -1: last, past, letzte, letzten, letzter, dernier, dernière
 r 0: this, current, diese, diesen, dieser, dieses, ce, cette
 r 1: next, following, nächste, nächsten, nächster, nächstes, nächstem, naechste
-r 1: naechsten, naechster, prochain, prochaine
+r 1: naechsten, naechster, prochain, prochaine, volgende, próxima, próximo
 r 2: coming, this coming, kommende, kommenden, kommender, kommendes
 E 0: beginning, start, early, anfang, beginn, début / middle, mid, mitte, mi, milieu
-E 2: end, close, late, ende, fin
+E 2: end, close, late, ende, fin, eind, finales
 P 0: half, halbjahr, semestre
 
 F -1: spring, summer, autumn, the fall, winter, frühling, frühjahr, sommer, herbst
@@ -96,18 +99,19 @@ F 1224: christmas eve, heiligabend
 F 1225: christmas, christmas day, xmas, weihnachten, noël
 F 1231: new year's eve, silvester
 X 0: next meeting, our next meeting, nächste sitzung, nächsten sitzung
-X 0: prochaine réunion
+X 0: prochaine réunion, volgende vergadering, próxima reunión
 X 1: meeting, our meeting, sitzung, réunion
 
 B 0: by, due, due by, due on, no later than, not later than, on or before, before or on
-B 0: due:, deadline:, frist:, échéance:
+B 0: due:, deadline:, frist:, échéance:, plazo:, fecha límite:, d'ici le
+B 0: uiterlijk, uiterlijk op, para el, antes del, a más tardar el
 B 0: nicht später als, pas plus tard que, at least, at most, mindestens, höchstens
 L 0: latest, at latest, at the latest, by the latest, or earlier, or sooner
 L 0: inclusive, inclus, spätestens, spaetestens, au plus tard
 b 0: earlier than, before, ahead of, prior to, vor, avant
 T 0: until, till, til, up to, bis, bis zu, bis zum, bis einschließlich, bis einschl
 I 0: is, ist, est
-T 0: jusqu'à, jusqu'au, jusqu'en, pour
+T 0: jusqu'à, jusqu'au, jusqu'en, pour, voor, tot en met, hasta, hasta el
 t 0: on, am, at, à la
 i 0: in, within, during, im, innerhalb von, innerhalb, binnen, dans, en, sous
 i 0: im laufe, courant, au cours, d'ici, d'ici à, d'ici au
@@ -152,7 +156,11 @@ _HOUR = (
 # Y: as many hours as make days.
 _SHAPES = (
     rf"(?P<x>{_NAMED} \d[\d./\u2013-]*)",
-    r"(?P<x>(?:every|each|jeden?|chaque) (?:(?:other|\d?[a-z]+[snrt][tdh]) )?\w+)",
+    (
+        r"(?P<every>(?:every|each)(?: other)?|jede[nmrs]?|chaque|tou(?:te)?s les"
+        r"|elke|cada"
+        r"|(?:(?:bi-?)?weekly|monthly|wochentlich|monatlich|jeweils)(?= (?:on|am) ))\b"
+    ),
     r"(?P<y>\d{4})([-/]|\. ?)(?P<m>\d\d?)\2(?P<n>\d\d?)(?!\d)(?:t[\d:]+|\.$)?",
     r"(?P<y>\d{4})(?:[-/]|\.(?=\d\d\b))(?P<m>\d\d?)(?![\d/-])",
     r"(?P<z>20\d\d)(?P<m>\d\d)(?P<n>\d\d)(?!\d)",
@@ -212,6 +220,7 @@ def _words() -> tuple[dict[str, tuple[str, int]], re.Pattern[str]]:
 _OTHER = re.compile(r"[^\W_]+(?:['.:/_@-][^\W_]+)*|\S")
 _SIGNS = {",": ",", **dict.fromkeys('.!?:;()[]"-\u2013\u2014', ".")}
 _SHORT = re.compile(r"(?<=\b\w\w)\.|(?<=\b\w{3})\.|(?<=\b\w{4})\.")
+_RHYTHM = re.compile(r"\*(?:[tgOolnfR,]{0,6}[UWwMoZ][^x.T*c]*)?")
 _TIGHT = re.compile(r"(?<=\d) ?[-\u2013] ?(?=\d)|(?<=[\w.])[-\u2013](?=\w)")
 
 
@@ -236,7 +245,16 @@ def taken_apart(text: str) -> list[Token]:
             continue
         found += (new := _next(small, at))
         at = new[-1].end
-    return found
+    return _without_rhythms(found)
+
+
+def _without_rhythms(tokens: list[Token]) -> list[Token]:
+    """Make "every 3rd Friday of the month" ordinary words: it names no single day."""
+    kinds = "".join("*" if each.kind == "every" else each.kind for each in tokens)
+    for rhythm in _RHYTHM.finditer(kinds):
+        for at in range(*rhythm.span()):
+            tokens[at] = tokens[at]._replace(kind="x", value=0)
+    return tokens
 
 
 def _next(small: str, at: int) -> list[Token]:

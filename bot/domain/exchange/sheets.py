@@ -103,9 +103,11 @@ def read_sheet(name: str, text: str, held: Json) -> Json:
 
 
 def _rows(text: str) -> list[list[str]]:
-    first = text.partition("\n")[0]
+    first = text.partition("\n")[0].partition("\r")[0]
     separator = max(_SEPARATORS, key=first.count)
-    rows = csv.reader(io.StringIO(text.removeprefix("\ufeff")), delimiter=separator)
+    rows = csv.reader(
+        io.StringIO(text.removeprefix("\ufeff"), newline=""), delimiter=separator
+    )
     return [row for row in rows if any(each.strip() for each in row)]
 
 

@@ -5,9 +5,10 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
 from bot.domain import country_names, money, names
-from bot.domain.dates import cells as dates
+from bot.domain.dates import clocks
 from bot.domain.records import Worded
 from bot.domain.spreadsheets.headings import STATES, folded, meanings
+from bot.domain.spreadsheets.markup import label_and_link, without_struck
 
 
 class Kind(Worded):
@@ -51,7 +52,8 @@ _FIELDS = {
     Kind.ACTIONS: "title=task,name owner due=due,day status detail",
     Kind.MEMBERS: "cluster=cluster,member,name country city=place website=links "
     "person email",
-    Kind.DATES: "title=meeting,name day time duration place link=links",
+    Kind.DATES: "title=meeting,name day=day,start time end_day end_time zone duration "
+    "place link=links",
 }
 FIELDS = {
     kind: {
@@ -71,10 +73,11 @@ _LOOKS: Mapping[str, Callable[[str], object]] = {
     "link": re.compile(r"https?://|www\.|[\w.-]+\.[a-z]{2,3}(/\S*)?$").match,
     "count": re.compile(r"([A-Z]{1,3}[- ]?)?\d{1,3}[a-z.]?$").match,
     "date": lambda cell: len(cell) < _SHORT and _DATE.search(cell),
+    "serial": re.compile(r"4[4-9]\d{3}([.,]\d{3,}|\.[257]?5)?$").match,
     "length": re.compile(
         r"[1-6]([.,]5)? ?(h|st|uur|or|tim|godz)|\d+ ?min", re.IGNORECASE
     ).match,
-    "time": lambda cell: len(cell) < _SHORT and dates.times(cell),
+    "time": lambda cell: len(cell) < _SHORT and clocks.read_times(cell).hours,
     "money": lambda cell: (
         len(cell) < _SHORT and re.search(r"\d", cell) and money.is_budget(cell)
     ),
@@ -89,13 +92,41 @@ _WANTS = {
     "funding_total": "money",
     "duration": "length",
 }
-_BY_CELLS, _FITS, _OWN_LABEL = 0.9, 1.5, 5
-_SAMPLE = 20
+_SIGNS = {
+    Kind.PRACTICES: "practice summary problem description evidence stage funding_total",
+    Kind.ACTIONS: "task owner due",
+    Kind.MEMBERS: "cluster member",
+    Kind.DATES: "meeting",
+}
+_ZONE = re.compile(r"time ?zone|zeitzone|fuseau|tijdzone|zona horaria|^(tz|zone)$")
+_BY_CELLS, _FITS, _TIMED, _OWN_LABEL = 0.9, 1.5, 4, 5
+_SAMPLE, _LEAST = 20, 0.01
 
 
 def look(cell: str) -> str:
     """Return what a cell looks like; nothing for a text."""
     return next((name for name, fits in _LOOKS.items() if fits(cell[:300])), "")
+
+
+def _look_below(head: str, cell: str) -> str:
+    """Judge a cell with a link behind it by its text, unless the column is of links."""
+    text, link = label_and_link(without_struck(cell)[0] or cell.strip("~"))
+    return "link" if link and "links" in meanings(head) else look(text)
+
+
+def is_guess(kind: Kind, columns: Sequence[Column]) -> bool:
+    """Whether no heading says what kind of table this is."""
+    used = [each for each in columns if each.field and not each.is_guess]
+    fields = {each.field for each in used}
+    signs = {
+        word
+        for each in used
+        for word, weight in meanings(each.heading).items()
+        if weight > _FITS or each.field == next(iter(FIELDS[kind]))
+    }
+    if kind is Kind.DATES and fields & {"time", "end_day"}:
+        return False
+    return signs.isdisjoint(_SIGNS[kind].split())
 
 
 def matched(
@@ -117,7 +148,10 @@ def matched(
     filled = [
         [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
     ]
-    looks = [[*map(look, cells)] for cells in filled]
+    looks = [
+        [_look_below(head, cell) for cell in cells]
+        for head, cells in zip(heads, filled, strict=True)
+    ]
     # Text wins only where it is most: "ongoing" stands among dates.
     usual = [
         max(sorted({"", *e}, reverse=True), key=e.count) if e else "" for e in looks
@@ -126,7 +160,10 @@ def matched(
         each: _assigned(each, heads, usual, labels if each is Kind.PRACTICES else {})
         for each in ([told.kind] if told else Kind)
     }
-    best = max(found, key=lambda each: found[each][0])
+    scores = {kind: score for kind, (score, _) in found.items()}
+    if scores.get(Kind.DATES) and any(map(_are_start_times, heads, filled)):
+        scores[Kind.DATES] += _TIMED
+    best = max(scores, key=lambda each: scores[each])
     columns, first = found[best][1], next(iter(FIELDS[best]))
     if first not in {each.field for each in columns}:
         texts = [at for at, cells in enumerate(filled) if cells and not usual[at]]
@@ -142,6 +179,23 @@ def matched(
     return best, columns
 
 
+def _are_start_times(head: str, cells: Sequence[str]) -> bool:
+    """Whether a column has round times of day: meetings do, time stamps do not."""
+    hours = (clocks.read_times(each).hours for each in cells if ":" in each[:_SHORT])
+    round_ = sum(bool(e and e[0].hour and not e[0].minute % 5) for e in hours)
+    return 2 * round_ > len(cells) and not {"due", "noted"} & meanings(head).keys()
+
+
+def _end_or_zone(head: str, looks: str) -> str:
+    """Return the field of a column that must not be taken for a meeting's start."""
+    if _ZONE.search(folded(head)) and looks not in {"time", "date"}:
+        return "zone"
+    if "end" not in meanings(head) or "start" in meanings(head):
+        return ""
+    is_hour = looks in {"time", "count"}
+    return "end_time" if is_hour else "end_day" if looks in {"date", "serial"} else ""
+
+
 def _assigned(
     kind: Kind, heads: Sequence[str], looks: Sequence[str], labels: Mapping[str, str]
 ) -> tuple[float, list[Column]]:
@@ -150,6 +204,9 @@ def _assigned(
     for at, head in enumerate(heads):
         if looks[at] == "date" and "noted" in meanings(head):
             continue  # when the row was written
+        if kind is Kind.DATES and (field := _end_or_zone(head, looks[at])):
+            scores[at, field] = _LEAST
+            continue
         for field, called in FIELDS[kind].items():
             said = sorted(meanings(head).get(each, 0) for each in called)
             scores[at, field] = _score(field, said[-1] + sum(said[:-1]) / 2, looks[at])
@@ -168,6 +225,8 @@ def _assigned(
 def _score(field: str, by_heading: float, looks: str) -> float:
     wanted = _WANTS.get(field, "")
     if looks == "state":
+        if field == "title":  # "All day event" over True and False
+            return 0
         return by_heading or _BY_CELLS * (field in {"status", "stage"})
     if wanted and looks == wanted:
         # A date may be that of anything, such as the last change.
@@ -176,6 +235,8 @@ def _score(field: str, by_heading: float, looks: str) -> float:
     if not looks:
         return by_heading if not wanted or by_heading > _FITS else 0
     is_number = looks in {"count", "time"} and wanted in {"length", "time", "money"}
-    is_number |= (looks, wanted) == ("money", "date") and by_heading > _FITS  # 44270
+    # 44270 is a date that lost its format, or an amount.
+    is_number |= looks == "serial" and wanted == "money"
+    is_number |= looks in {"serial", "money"} and wanted == "date" and by_heading > 1
     may_be_text = looks in {"country", "date"} and not wanted and by_heading > _FITS
     return by_heading if is_number or may_be_text else 0

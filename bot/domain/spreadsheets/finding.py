@@ -5,27 +5,36 @@ import io
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain import tables
+from bot.domain.dates import cells as dates
 from bot.domain.errors import InvalidInputError
-from bot.domain.spreadsheets.columns import FIELDS, Column, Kind, Told, look, matched
+from bot.domain.spreadsheets.columns import (
+    FIELDS,
+    Column,
+    Kind,
+    Told,
+    is_guess,
+    look,
+    matched,
+)
 from bot.domain.spreadsheets.headings import folded, meanings
+from bot.domain.spreadsheets.markup import label_and_link, without_struck
 from bot.domain.tables import unguarded
-from bot.domain.text import normalise
+from bot.domain.text import normalise, shortened
 
 MOST_ROWS, MOST_COLUMNS = 500, 60
-TOO_LARGE = (
-    f"I read up to {MOST_ROWS} rows and {MOST_COLUMNS} columns at once. Please share "
-    "it in parts."
-)
+# With titles, notes and empty lines.
+MOST_LINES = 4 * MOST_ROWS
 _SUM = re.compile(
     r"((grand|sub|eind) ?)?(totale?s?|totaal|totalt|sum|summe|summa|suma|gesamt\w*"
     r"|insgesamt|razem|celkem|i alt|yhteensa)"
     r"( complessivo| general\w*| \d.*)?|\d+ .*in total"
 )
-_FEWEST = 2
+_FEWEST, _AROUND, _SHOWN = 2, 20, 60
 Cells = Sequence[str]
 
 
@@ -47,38 +56,56 @@ class Sheet:
 
 
 class Row(NamedTuple):
-    """The cells that say something, by field."""
+    """The filled cells by field; ``others`` are the rest, each with its heading.
+
+    ``struck`` is the text that is struck out, each with its field.
+    """
 
     number: int
     cells: Mapping[str, str]
+    others: Sequence[tuple[str, str]] = ()
+    struck: Sequence[tuple[str, str]] = ()
 
 
-@dataclass(frozen=True, slots=True, kw_only=True)
+@dataclass(frozen=True, kw_only=True)
 class Table:
-    """One table; ``left`` says which rows are no records, and why."""
+    """One table; ``left`` says which rows are no records, and why.
+
+    ``around`` is the text of those rows. ``is_guess``: no heading confirms the kind.
+    """
 
     kind: Kind
     sheet: str
     columns: Sequence[Column]
     rows: Sequence[Row]
     left: Sequence[str]
+    around: Sequence[str] = ()
+    is_guess: bool = False
 
     def column(self, field: str) -> Sequence[str]:
         """Return the cells of a field."""
         return [row.cells[field] for row in self.rows if field in row.cells]
+
+    @cached_property
+    def date_order(self) -> Sequence[str]:
+        """The cells that show whether the table's dates begin with day or month."""
+        fields = ("day", "end_day", "due", "start", "end")
+        return dates.telling(cell for each in fields for cell in self.column(each))
 
     def heading(self, field: str) -> str:
         """Return what the table calls a field."""
         return next((e.heading for e in self.columns if e.field == field), field)
 
 
-class Outcome(NamedTuple):
-    """What becomes of a row; it stays out where there is a ``refusal``."""
-
-    number: int
-    said: str
-    doubts: Sequence[str] = ()
-    refusal: str = ""
+def too_large(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
+    """Return the refusal of a table with too many rows or columns."""
+    has, most = (
+        (f"{columns:,} columns", MOST_COLUMNS)
+        if columns > MOST_COLUMNS
+        else (f"{rows:,} rows", MOST_ROWS)
+    )
+    said = f"This table has {has}; I can read {most} at once. Please send it in parts."
+    return InvalidInputError({"file": said})
 
 
 def sheet_of(text: str) -> Sheet:
@@ -103,9 +130,9 @@ def tables_in(
     """
     ends = (at + 1 for row in sheet.rows for at, each in enumerate(row) if each)
     width = max(ends, default=0)
-    if width > MOST_COLUMNS or sum(map(any, sheet.rows)) > MOST_ROWS + 1:
-        raise InvalidInputError({"file": TOO_LARGE})
     height = max((at + 1 for at, row in enumerate(sheet.rows) if any(row)), default=0)
+    if width > MOST_COLUMNS or height > MOST_LINES:
+        raise too_large(rows=height, columns=width)
     rows = [
         [normalise(unguarded(each)) for each in (*row, *[""] * width)[:width]]
         for row in sheet.rows[:height]
@@ -128,29 +155,86 @@ def _stands_alone(table: Table) -> bool:
 
 def _below(
     sheet: Sheet, labels: Mapping[str, str], told: Told | None
-) -> Iterator[Table]:
-    rows = sheet.rows
-    for head, end in pairwise([*_heads(rows), len(rows)]):
-        full = [row for row in rows[head + 1 : end] if _filled(row) > 1]
-        meant, columns = matched(rows[head], full, labels=labels, told=told)
-        first, records, left = next(iter(FIELDS[meant])), [], []
-        for number, row in enumerate(rows[head + 1 : end], start=head + 2):
-            if not re.search(r"\w", "".join(row)) or row == rows[head]:
-                continue
-            cells = {c.key: e for c, e in zip(columns, row, strict=True) if c.key and e}
-            # A title alone, between records, is a record that says little.
-            is_amid = full and any(_filled(e) > 1 for e in rows[number : number + 1])
-            is_bare = first in cells and (not full or (is_amid and number < end))
-            if number in sheet.hidden:
-                left.append(f"row {number} is hidden")
-            elif _is_no_record(row) or (_filled(row) == 1 and not is_bare) or not cells:
-                left.append(f"row {number} (“{next(filter(None, row))[:40]}”)")
-            else:
-                records.append(Row(number, cells))
-        if records:
-            yield Table(
-                kind=meant, sheet=sheet.name, columns=columns, rows=records, left=left
-            )
+) -> Sequence[Table]:
+    """Return the tables below each other; each other row is named by one of them."""
+    heads = [*_heads(sheet.rows)]
+    spans = pairwise([*heads, len(sheet.rows)])
+    found = [_table(sheet, head, end, labels, told) for head, end in spans]
+    used = {
+        number
+        for head, table in zip(heads, found, strict=True)
+        if table.rows
+        for number in (head + 1, *(row.number for row in table.rows))
+    }
+    repeated = [sheet.rows[head] for head in heads if head + 1 in used]
+    rest = [
+        (number, row)
+        for number, row in enumerate(sheet.rows, start=1)
+        if number not in used and _has_words(row) and row not in repeated
+    ]
+    left = [_why_left(sheet, number, row) for number, row in rest]
+    around = [" ".join(filter(None, row)) for _, row in rest[:_AROUND]]
+    return [
+        replace(table, left=() if at else left, around=around)
+        for at, table in enumerate(table for table in found if table.rows)
+    ]
+
+
+def _why_left(sheet: Sheet, number: int, row: Cells) -> str:
+    if number in sheet.hidden:
+        return f"row {number} is hidden"
+    text = shortened(" ".join(" ".join(row).split()), _SHOWN)
+    return f"row {number} (“{text}”)"
+
+
+def _table(
+    sheet: Sheet, head: int, end: int, labels: Mapping[str, str], told: Told | None
+) -> Table:
+    rows, records = sheet.rows, []
+    full = [row for row in rows[head + 1 : end] if _filled(row) > 1]
+    headings = [label_and_link(each)[0] for each in rows[head]]
+    kind, found = matched(headings, full, labels=labels, told=told)
+    columns = [
+        each._replace(heading=f"Column {at + 1}")
+        if not each.heading and any(row[at] for row in rows[head + 1 : end])
+        else each
+        for at, each in enumerate(found)
+    ]
+    first = next(iter(FIELDS[kind]))
+    for number, row in enumerate(rows[head + 1 : end], start=head + 2):
+        if not _has_words(row) or row == rows[head] or number in sheet.hidden:
+            continue
+        record = _record(number, row, columns)
+        # A title alone, between records, is a record that says little.
+        is_amid = full and any(_filled(e) > 1 for e in rows[number : number + 1])
+        is_bare = first in record.cells and (not full or (is_amid and number < end))
+        is_record = (record.cells or record.struck) and (_filled(row) > 1 or is_bare)
+        if is_record and not _is_no_record(row):
+            records.append(record)
+    return Table(
+        kind=kind,
+        is_guess=not told and is_guess(kind, columns),
+        sheet=sheet.name,
+        columns=columns,
+        rows=records,
+        left=(),
+    )
+
+
+def _record(number: int, row: Cells, columns: Sequence[Column]) -> Row:
+    cells, others, struck = dict[str, str](), [], []
+    for column, cell in zip(columns, row, strict=True):
+        text, gone = without_struck(cell)
+        struck += [(column.key, each) for each in gone if column.key]
+        if text and column.key:  # two columns can have the same heading
+            cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()
+        elif text:
+            others.append((column.heading, text))
+    return Row(number, cells, others, struck)
+
+
+def _has_words(row: Cells) -> bool:
+    return bool(re.search(r"\w", "".join(row)))
 
 
 def _heads(rows: Sequence[Cells]) -> Iterator[int]:
@@ -159,9 +243,7 @@ def _heads(rows: Sequence[Cells]) -> Iterator[int]:
     for at, row in enumerate(rows):
         if _filled(row) < _FEWEST or not (is_first or _filled(rows[at - 1]) < _FEWEST):
             continue
-        later = (
-            each for each in rows[at + 1 : at + 4] if re.search(r"\w", "".join(each))
-        )
+        later = filter(_has_words, rows[at + 1 : at + 4])
         known, below = _known(row), next(later, ())
         if not is_first:
             is_short = len(" ".join(row).split()) <= 2 * _filled(row)
@@ -188,7 +270,14 @@ def _known(row: Cells) -> int:
 def _is_value(cell: str) -> bool:
     """Whether it can be no heading, which a year or a quarter can."""
     is_one = len(cell.split()) == 1 and not re.fullmatch(r"20\d\d|[A-Z]+\d", cell)
-    return is_one and look(cell) in {"date", "money", "link", "email", "count"}
+    return is_one and look(cell) in {
+        "date",
+        "serial",
+        "money",
+        "link",
+        "email",
+        "count",
+    }
 
 
 def _filled(row: Cells) -> int:

@@ -66,6 +66,7 @@ start: start begin debut inicio inizio avvio launch lancement demarr kick rozpoc
     laufzeit | since from seit von depuis desde dal sinds vanaf od fra fran year jahr
     annee ano anno rok van period
 end: cierre end ende finish eind zakoncz ukonc slut wrap_up abschluss cloture paatty
+    endzeit enddat endtime
     koniec konec finaliza conclus t_m | until to bis fin fine hasta al tot do til
 funding_total: it_cost budget budzet budjet presupuest rozpoc amount betrag bedrag
     montant import volumen invest wartosc kwota naklad belopp how_much vydaje kustannu
@@ -110,8 +111,8 @@ person: focal zastup person ansprech referent representa vertret delega osoba to
 email: mail email courriel correo posta epost sahkoposti e_post write_to
 meeting: meeting sitzung treffen veranstalt reunion riunion incontro rencontre seance
     session sesion convocatoria overleg vergader bijeenkomst spotkani wydarzen akce
-    schuz mote kokous event evenement sammantrad zasedani jednani posiedz | topic thema
-    tema subject objet oggetto what was anlass
+    schuz mote kokous event evenement sammantrad zasedani jednani posiedz
+    subject betreff | topic thema tema objet oggetto onderwerp asunto what was anlass
 day: date datum fecha data dato pvm paivamaara held_on | day tag jour dia giorno dag
     dzien when wann quand cuando termin
 time: time uhrzeit heure hora orario tijdstip aanvang godzin klok klockan klo | zeit ora
@@ -119,16 +120,27 @@ time: time uhrzeit heure hora orario tijdstip aanvang godzin klok klockan klo | 
 duration: duration dauer duree duracion durata duur trwania delka varighe langd kesto
     length how_long hoe_lang | minut min tiempo
 noted: raised added created updated modified logged timestamp erfasst angelegt maj
+    birth born geburt naissance nacimiento geboorte reminder erinnerung rappel
 """
 # What they write into a cell to say how far something is.
 STATES = {
-    ActionStatus.OPEN: "open|offen|ouvert|new|to ?do|no|not .*|pas .*|a faire|pend.*|",
+    ActionStatus.OPEN: "open|offen|ouvert|new|to ?do|no|not .*|pas .*|a faire|pend.*|"
+    "false|falsch|faux|nein|non|nee|0|",
     ActionStatus.DONE: "x|yes|ja|oui|ok|done|closed|complete.?|finished|erledigt|fait"
-    "|termine|hecho|fatto|klaar|afgerond|zrobione|hotovo|splneno|klart?|valmis|100",
+    "|termine|hecho|fatto|klaar|afgerond|zrobione|hotovo|splneno|klart?|valmis|100"
+    "|true|wahr|vrai|y|faite|realisee?|terminee|abgeschlossen|resolved|gedaan",
     ActionStatus.IN_PROGRESS: "wip|in progress|ongoing|started|lauft|in arbeit|en cours"
     "|en curso|in corso|bezig|loopt|w toku|probiha|pagar|i gang|kesken",
-    ActionStatus.CANCELLED: "cancell?ed|dropped|entfallt|annule",
+    ActionStatus.CANCELLED: "cancell?ed|dropped|entfallt|annulee?|abgesagt|gestrichen"
+    "|obsolete|withdrawn|won t do|geannuleerd|vervallen|cancelad[oa]|annullat[oa]",
 }
+POSTPONED = "postponed|verschoben|vertagt|reportee?|uitgesteld|aplazad[oa]|rinviat[oa]"
+# Headings of a column in which a tick or a date says that the row is finished.
+FINISHED = re.compile(
+    r"\b(done|completed?|completion|closed|finished|erledigt|abgeschlossen|fait"
+    r"|terminee?|realisee?|afgerond|klaar)\b"
+)
+PLANNED = re.compile(r"\b(by|bis|target|planned|expected|due|estimated|be|voor)\b")
 STAGES = {
     "pilot": "pilot.*|test.*|trial|experiment.*",
     "running": f"{STATES[ActionStatus.IN_PROGRESS]}|active?|live|laufend|regelbetrieb",

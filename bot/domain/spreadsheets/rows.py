@@ -1,30 +1,47 @@
 """What a row says, as forms would say it; what cannot be read is told, and kept."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, time
+
+from dateutil.relativedelta import relativedelta
 
 from bot.domain import country_names, dates
 from bot.domain.actions import ActionStatus
 from bot.domain.dates import cells as dated
+from bot.domain.dates.clocks import read_times
+from bot.domain.dates.words import taken_apart
 from bot.domain.errors import InvalidInputError
-from bot.domain.meetings.schedules import Mode
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.outside.answers import Given, Place, Question, understand
-from bot.domain.spreadsheets.columns import look
+from bot.domain.spreadsheets.columns import FIELDS, KEPT, Kind, look
 from bot.domain.spreadsheets.finding import Row, Table
-from bot.domain.spreadsheets.headings import STAGES, STATES, folded
+from bot.domain.spreadsheets.headings import (
+    FINISHED,
+    PLANNED,
+    POSTPONED,
+    STAGES,
+    STATES,
+    folded,
+    meanings,
+)
+from bot.domain.spreadsheets.markup import label_and_link
 from bot.domain.text import normalise_line, shortened
 
-_ONLINE = re.compile(r"on ?line|en ligne|en linea|teams|zoom|webex|visio|video|virtu")
 _NUMBER = re.compile(r"[\d., ]+[kM]?")
 _CENTS = re.compile(r"(\d[\d., ]{3,15})[.,](\d\d?)(?= ?(?:[€£]|[A-Z]{3})?$)")
 _CURRENCY = re.compile(r"\b[A-Z]{3}\b|(?<![kMT])[€£]")
 _SCALED = re.compile(r"000|[Tt]sd|[Tt]hous|[Mm]i[ol]|\b[kMT]\b")
-_PLACE = 100
+_TICK = re.compile(
+    r"[x✓✔☑☒✅]\ufe0f?|:\w*check\w*:|y|yes|ja|oui|true|wahr|vrai|100 ?%", re.IGNORECASE
+)
+_FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
+# In a column of notes "cancelled" counts only by itself or with its reason.
+_REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
+_PLACE, _LONGEST = 100, 200
 
 
 @dataclass(slots=True)
@@ -37,34 +54,108 @@ class Reader:
     doubts: list[str] = field(default_factory=list)
     kept: list[str] = field(default_factory=list)
 
+    def __post_init__(self) -> None:
+        for name, text in self.row.struck:
+            heading = self.table.heading(name).removeprefix(KEPT)
+            self.doubts.append(f"{heading} “{shortened(text, 30)}” is struck out")
+
     def __getitem__(self, name: str) -> str:
         return normalise_line(self.row.cells.get(name, ""))
 
     def doubt(self, name: str, why: str) -> None:
-        """Say what is the matter with a cell."""
+        """Report what is wrong with a cell."""
         self.doubts.append(
             f"{self.table.heading(name)} “{shortened(self[name], 30)}” {why}"
         )
 
     def keep(self, name: str, why: str = "is not understood") -> None:
-        """Keep a cell as words, where it says anything."""
-        if self[name]:
-            self.doubt(name, f"{why}, and kept in the text")
-            self.kept.append(f"{self.table.heading(name)}: {self.row.cells[name]}")
+        """Keep a filled cell in the record's text, and report that."""
+        line = f"{self.table.heading(name)}: {self.row.cells.get(name)}"
+        if self[name] and line not in self.kept:
+            self.doubt(name, f"{why}, so it is kept in the text")
+            self.kept.append(line)
 
-    def day(self, name: str) -> date | None:
-        """Return the day that a cell names, also a past one; of a month its last."""
-        text = self._date(name)
-        is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
-        found = dates.read(
-            f"end of {text}" if is_month else text, dates.Now(day=self.today)
+    def label(self, name: str, *, is_kept: bool = False) -> str:
+        """Return a cell without the link behind it, which is kept or reported."""
+        text, link = label_and_link(self[name])
+        if link and is_kept:
+            self.kept.append(link)
+        elif link:
+            self.doubts.append(f"the link behind “{shortened(text, 30)}” is left out")
+        return text
+
+    def name(self) -> str:
+        """Return what the row is called, also where that is struck out."""
+        first = next(iter(FIELDS[self.table.kind]))
+        return self[first] or dict(self.row.struck).get(first, "")
+
+    def require_not_struck(self) -> None:
+        """Refuse a row whose title or day is struck out."""
+        names = {next(iter(FIELDS[self.table.kind])), "day"}
+        if any(name in names and not self[name] for name, _ in self.row.struck):
+            raise InvalidInputError({"row": "It is struck out."})
+
+    def require_not_cancelled(self) -> None:
+        """Refuse a row that a status, a tick or a note on its title calls off."""
+        ways = STATES[ActionStatus.CANCELLED]
+        ways += f"|{POSTPONED}" * (self.table.kind is Kind.DATES)
+        own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
+        marks = re.findall(
+            r"^[^:]+(?=:)|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$", self["title"]
         )
-        return found.day if isinstance(found, dates.Understood | dates.Past) else None
+        for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
+            is_ticked = _is_ticked(cell) and re.fullmatch(ways, folded(heading))
+            is_status = "status" in meanings(heading)
+            said = re.match(
+                rf"({ways})\b{'' if is_status else _REASON}", folded(cell[:99])
+            )
+            if is_ticked or said:
+                word = shortened(
+                    heading if is_ticked else cell.strip("([])- \u2013"), 40
+                )
+                raise InvalidInputError({"status": f"It is marked “{word}”."})
 
-    def _date(self, name: str) -> str:
-        text, is_guess = dated.plain(self[name], self.table.column(name))
+    def require_member(self) -> None:
+        """Refuse a cluster that the table lists as a former member."""
+        for _, cell in self.row.others:
+            if _FORMER.fullmatch(folded(cell[:99])):
+                raise InvalidInputError({"status": f"It is marked “{cell}”."})
+
+    def days(self, name: str) -> tuple[date, ...]:
+        """Return the day of a cell, or its first and last; of a month its last day."""
+        cell = label_and_link(self[name])[0][:_LONGEST]
+        days = []
+        for part in dated.first_and_last(cell) or [cell]:
+            text = self._date(name, part)
+            is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
+            now = dates.Now(day=self.today)
+            found = dates.read(f"end of {text}" if is_month else text, now)
+            if not isinstance(found, dates.Understood | dates.Past):
+                return ()
+            days.append(found.day)
+        if days[0] > days[-1]:  # 30 December - 2 January 2027
+            days[0] -= relativedelta(years=1)
+        weekday = next((e.value for e in taken_apart(cell) if e.kind in "Ww"), None)
+        if weekday not in {None, days[0].weekday()}:
+            self.doubt(name, f"is a {days[0]:%A}")
+        if self.table.kind is Kind.DATES and dated.has_more(read_times(cell).rest):
+            self.doubt(name, f"was read as {days[0]:%-d %B %Y}")
+        return tuple(days)
+
+    def due(self) -> date | None:
+        """Return the due date; a cell that says more than a day is kept as well."""
+        days, cell = self.days("due"), self["due"]
+        if not days or days[-1] < self.today:
+            self.keep("due", "is in the past" if days else "is not a date")
+            return None
+        if days[1:] or dated.has_more(cell[:_LONGEST]) or _has_hour(cell):
+            self.keep("due", "says more than a day")
+        return days[-1]
+
+    def _date(self, name: str, cell: str) -> str:
+        text, is_guess = dated.plain(cell, self.table.date_order)
         if is_guess:
-            self.doubt(name, f"is taken as {text}")
+            self.doubt(name, f"was read as {text}")
         if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # a month, in Excel
             with suppress(ValueError):
                 return f"{short[1]} {dates.partial(f'{short[1]}-{short[2]}')[:4]}"
@@ -72,9 +163,10 @@ class Reader:
 
     def address(self, name: str) -> str:
         """Return a web address; people leave out how it begins."""
-        if look(self[name]) != "link":
-            return ""
-        return self[name] if "://" in self[name] else f"https://{self[name]}"
+        text, link = label_and_link(self[name])
+        if link or look(text) != "link":
+            return link
+        return text if "://" in text else f"https://{text}"
 
     def country(self, *names: str) -> str | None:
         """Return the one country that the first such cell names."""
@@ -82,18 +174,42 @@ class Reader:
         return next((each[0] for each in found if len(each) == 1), None)
 
     def status(self) -> ActionStatus:
-        """Return how far an action item is."""
-        words = folded(self["status"])
-        found = next(
-            (k for k, ways in STATES.items() if re.fullmatch(ways, words)), None
+        """Return whether an action item is open or in progress.
+
+        Raises:
+            InvalidInputError: it is done or cancelled.
+        """
+        self.require_not_cancelled()
+        is_done = any(self._is_finished(*each) for each in self.row.others)
+        is_done |= any(
+            self._is_finished(self.table.heading(e), self[e]) for e in ("status", "due")
         )
+        words = folded(self["status"])
+        states = (k for k, ways in STATES.items() if re.fullmatch(ways, words))
+        found = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
+        if is_done or found is ActionStatus.DONE:
+            raise InvalidInputError({"status": "It is done already."})
         if found is None:
             self.keep("status")
         return found or ActionStatus.OPEN
 
+    def _is_finished(self, heading: str, cell: str) -> bool:
+        """Whether a column like "Done" or "Completed on" has a tick or a past day."""
+        words = folded(heading)
+        if not FINISHED.search(words) or PLANNED.search(words):
+            return False
+        if look(cell) in {"date", "serial"}:
+            text, _ = dated.plain(cell[:_LONGEST], self.table.date_order)
+            found = dates.read(text, dates.Now(day=self.today))
+            return not isinstance(found, dates.Understood) or found.day == self.today
+        is_done = re.fullmatch(STATES[ActionStatus.DONE], folded(cell[:_LONGEST]))
+        return bool(is_done or _is_ticked(cell) or (cell == "1" and "%" not in heading))
+
     def practice(self, questions: Sequence[Question]) -> PracticeContent:
         """Return the row as a practice; what fits nowhere ends its description."""
         said = {e.name: self.row.cells[e.name] for e in questions if self[e.name]}
+        if "title" in said:
+            said["title"] = self.label("title", is_kept=True)
         for name, text in said.items():
             said[name] = self._answer(name, text)
         while True:
@@ -113,9 +229,9 @@ class Reader:
         if len(self["place"]) > _PLACE:
             self.keep("place", "is too long")
         self.kept += [
-            f"{each.heading}: {self.row.cells[each.key]}"
-            for each in self.table.columns
-            if each.is_kept and self[each.key]
+            f"{key.removeprefix(KEPT)}: {text}"
+            for key, text in self.row.cells.items()
+            if key.startswith(KEPT)
         ]
         first = normalise_line(content.summary or content.description)
         return replace(
@@ -129,7 +245,11 @@ class Reader:
     def _answer(self, name: str, text: str) -> str:
         words = folded(text)
         if name in {"start", "end"}:
-            return "" if re.fullmatch(STAGES["running"], words) else self._date(name)
+            if name == "end" and re.fullmatch(STAGES["running"], words):
+                return ""
+            if dated.first_and_last(text[:_LONGEST]) or dated.has_more(text[:_LONGEST]):
+                self.keep(name, "says more than a date")
+            return self._date(name, self[name])
         if name == "stage":
             return next((k for k, e in STAGES.items() if re.fullmatch(e, words)), text)
         if name == "funding_total":
@@ -150,31 +270,10 @@ class Reader:
         unit = None if _SCALED.search(heading) else _CURRENCY.search(heading)
         return f"{text} {unit[0]}" if unit and _NUMBER.fullmatch(text) else text
 
-    def meeting(self) -> Mapping[str, str]:
-        """Return what the row fills into the form of a meeting.
 
-        Raises:
-            InvalidInputError: it names no day, or no time.
-        """
-        is_day = len(re.findall(r"\d+", self["day"])) > 1 or re.match(
-            r"\d\d?\D", self["day"]
-        )
-        day = self.day("day") if is_day else None
-        hours = dated.times(self["time"] or self["day"])
-        if day is None or not hours:
-            example = "a time like 14:00" if day else "a day like 15 March 2027"
-            raise InvalidInputError({"day": f"Please write {example}."})
-        begin, end = (each.hour * 60 + each.minute for each in (hours[0], hours[-1]))
-        length = dated.minutes(self["duration"]) or max(end - begin, 0)
-        if self["duration"] and not length:
-            self.doubt("duration", "is not understood, so it is as long as usual")
-        said = {"title": self["title"], "day": str(day), "time": f"{hours[0]:%H:%M}"}
-        said["duration"] = str(length or "")
-        said = {name: text for name, text in said.items() if text}
-        link = self.address("link") or self.address("place")
-        if link or self["place"]:
-            place = "" if self.address("place") else self["place"]
-            is_online = not place or _ONLINE.match(folded(place))
-            mode = Mode.ONLINE if is_online else Mode.HYBRID if link else Mode.PLACE
-            said |= {"mode": mode, "place": place, "join_url": link}
-        return said
+def _is_ticked(cell: str) -> bool:
+    return bool(_TICK.fullmatch(cell))
+
+
+def _has_hour(cell: str) -> bool:
+    return ":" in cell and read_times(cell).hours not in {(), (time(),)}

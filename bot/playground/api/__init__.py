@@ -23,6 +23,7 @@ _DOES: Mapping[str, Callable[[Site, Args], Json]] = {
     "conversations.canvases.create": files.create_in_channel,
     "conversations.history": conversations.history,
     "conversations.info": conversations.info,
+    "conversations.members": conversations.members,
     "conversations.open": conversations.open_direct,
     "conversations.replies": conversations.replies,
     "files.completeUploadExternal": files.complete_upload,

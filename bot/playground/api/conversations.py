@@ -40,6 +40,12 @@ def info(site: Site, args: Args) -> Json:
     return {"channel": _shown(site, channel)}
 
 
+def members(site: Site, args: Args) -> Json:
+    """Return the ids of a channel's members."""
+    shown, cursor = page(find_channel(site, args.text("channel")).members, args)
+    return {"members": shown, "response_metadata": {"next_cursor": cursor}}
+
+
 def history(site: Site, args: Args) -> Json:
     """Return a channel's messages, the latest first; replies are not among them."""
     channel = find_channel(site, args.text("channel"))

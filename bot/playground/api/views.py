@@ -16,6 +16,11 @@ def open_view(site: Site, args: Args) -> Json:
     body = _view(site, args, kind="modal")
     trigger = site.triggers.use(args.text("trigger_id"))
     view = site.workspace.new_view(trigger.user, body)
+    if trigger.is_of_submission:
+        # As on phones: the call succeeds and no modal appears
+        # (https://github.com/slackapi/bolt-python/issues/481).
+        site.complaints.append("views.open: the trigger is that of a submitted modal")
+        return _shown(site, view)
     with site.workspace.change():
         site.workspace.stack(trigger.user)[:] = [view]
     return _shown(site, view)

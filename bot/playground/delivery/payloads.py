@@ -58,7 +58,7 @@ def view_action(site: Site, user: User, view: View, action: Json) -> Json:
 def view_submission(site: Site, user: User, view: View) -> Json:
     """Return `view_submission`."""
     return _interaction(site, user, "view_submission") | {
-        "trigger_id": site.triggers.issue(user.id, view.root_view_id),
+        "trigger_id": site.triggers.issue(user.id, view.root_view_id, submitted=True),
         "view": _view(site, user, view),
         "response_urls": list(_response_urls(site, user, view)),
     }

@@ -1,0 +1,331 @@
+"""Work out what each row of a table will become, without saving anything."""
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import replace
+from datetime import date, datetime
+from functools import cached_property
+from typing import Any
+
+from bot.domain import names, zones
+from bot.domain.actions import ActionStatus
+from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
+from bot.domain.calendars import NAME_LIMIT, read_address
+from bot.domain.clusters import Cluster
+from bot.domain.errors import ConvenorError, InvalidInputError
+from bot.domain.meetings import COMING
+from bot.domain.meetings.schedules import Filled, Mode, read_meeting, typed_of_meeting
+from bot.domain.owners import Owner, OwnerIndex
+from bot.domain.permissions import Permission
+from bot.domain.practices import PracticeContent, tidy
+from bot.domain.practices.checks import check_lengths, require_valid
+from bot.domain.practices.outside import Question
+from bot.domain.registers import clusters as cluster_rules
+from bot.domain.registers.typed import Typed
+from bot.domain.returned import Change
+from bot.domain.spreadsheets import meetings as meeting_rows
+from bot.domain.spreadsheets.columns import ADDRESS, Kind
+from bot.domain.spreadsheets.finding import Table
+from bot.domain.spreadsheets.plans import PlannedRow, PlannedTable
+from bot.domain.spreadsheets.rows import Reader
+from bot.domain.text import digest, shortened
+from bot.services.work import Asked, reads
+from storage import actions, imported_rows, meetings, practices
+
+PERMISSIONS = {
+    Kind.PRACTICES: Permission.SUBMIT_PRACTICE,
+    Kind.ACTIONS: Permission.RECORD_ACTION,
+    Kind.MEMBERS: Permission.MANAGE_CLUSTERS,
+    Kind.DATES: Permission.SCHEDULE_MEETINGS,
+}
+THERE = "It is there already."
+SAME_TIME = "There is already a meeting at that time."
+_MODES = {Mode.ONLINE: "online", Mode.PLACE: "in person", Mode.HYBRID: "hybrid"}
+
+
+@reads(None)
+def plan(
+    work: Asked,
+    *,
+    tables: Sequence[Table],
+    questions: Sequence[Question],
+    defaults: Filled,
+    has_mail: bool = False,
+) -> tuple[PlannedTable, ...]:
+    """Plan every row. ``defaults`` fill in what the row of a meeting leaves open."""
+    planner = _Planner(work, questions, defaults, has_mail=has_mail)
+    return tuple(
+        PlannedTable(
+            kind=table.kind,
+            is_guess=table.is_guess,
+            sheet=table.sheet,
+            columns=tuple(table.columns),
+            left=tuple(table.left),
+            rows=planner.rows(table),
+        )
+        for table in tables
+    )
+
+
+def action_change(row: PlannedRow) -> Change:
+    """Return a planned action item as the change that records it."""
+    types: dict[str, Any] = {"title": str, "detail": str, "due_on": date.fromisoformat}
+    types |= {"owner": str, "status": ActionStatus}
+    values = {e: read(row.values[e]) for e, read in types.items() if e in row.values}
+    return Change(title=values["title"], values=values, cells={})
+
+
+class _Planner:
+    """Loads the group once, and remembers what earlier rows will add to it."""
+
+    def __init__(
+        self,
+        work: Asked,
+        questions: Sequence[Question],
+        defaults: Filled,
+        *,
+        has_mail: bool,
+    ) -> None:
+        self.work, self.questions, self.defaults = work, questions, defaults
+        self.has_mail = has_mail
+        self.seen: set[str] = set()
+        self.new_clusters: set[str] = set()
+        self._owners: dict[str, list[str | None]] = {}
+        self._roster, self._directory = work.roster(), work.directory()
+        self._all_clusters = work.clusters()
+
+    def rows(self, table: Table) -> tuple[PlannedRow, ...]:
+        work, found = self.work, []
+        try:
+            work.require(PERMISSIONS[table.kind])
+        except ConvenorError as error:
+            return tuple(
+                PlannedRow(number=row.number, summary="", refusal=str(error))
+                for row in table.rows
+            )
+        read = {
+            Kind.PRACTICES: self._practice,
+            Kind.ACTIONS: self._action,
+            Kind.MEMBERS: self._member,
+            Kind.DATES: self._meeting,
+        }[table.kind]
+        for row in table.rows:
+            reader = Reader(table, row, work.today)
+            key = digest(repr((work.sig.id, table.kind, sorted(row.cells.items()))))
+            planned = PlannedRow(number=row.number, key=key, summary=reader.name())
+            try:
+                reader.require_not_struck()
+                self._require_new(table.kind, key)
+                planned = replace(read(reader, planned), doubts=tuple(reader.doubts))
+                self.seen.add(key)
+            except ConvenorError as error:
+                planned = replace(planned, refusal=str(error))
+            found.append(planned)
+        return tuple(found)
+
+    def _require_new(self, kind: Kind, key: str) -> None:
+        session, sig_id = self.work.session, self.work.sig.id
+        # A cluster is known by its name, and its contact may be invited only later.
+        is_known = key in self.seen or (
+            kind is not Kind.MEMBERS and imported_rows.imported_at(session, key)
+        )
+        # The keys of imported rows are deleted after a while; the records stay.
+        if is_known or (
+            kind is Kind.PRACTICES and practices.by_nonce(session, sig_id, key)
+        ):
+            raise InvalidInputError({"row": THERE})
+
+    def _practice(self, row: Reader, planned: PlannedRow) -> PlannedRow:
+        cluster = self._cluster(row["cluster"] or row["organisation"])
+        is_own = cluster and cluster.id == self.work.caller.actor.cluster_id
+        if not (is_own or self.work.may(Permission.ACCEPT_PRACTICE)):
+            cluster = None
+        if cluster is None:
+            row.keep("cluster", "is not a cluster that you can write for")
+        content = tidy(row.practice(self.questions))
+        if not content.title:
+            raise InvalidInputError({"title": "It has no title."})
+        require_valid(check_lengths(content))
+        other = None if is_own else cluster
+        whose = f"a draft for {other.name}" if other else "your draft"
+        return replace(
+            planned,
+            summary=", ".join((f"{content.title}: {whose}", *_facts(content))),
+            values={"cluster_id": other.id if other else None},
+            practice=content,
+        )
+
+    def _action(self, row: Reader, planned: PlannedRow) -> PlannedRow:
+        status, due = row.status(), row.due()
+        owner, name = self._owner(row)
+        title = row.label("title", is_kept=True)
+        if not title:
+            raise InvalidInputError({"title": "It has no title."})
+        if len(title) > MAX_TITLE:
+            row.keep("title", "is too long")
+        if status is not ActionStatus.OPEN and not owner:
+            row.keep("status", "needs an owner")
+            status = ActionStatus.OPEN
+        detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.kept)))
+        if len(detail) > MAX_DETAIL:
+            said = f"Its details have {len(detail)} characters; {MAX_DETAIL} fit."
+            raise InvalidInputError({"detail": said})
+        title, is_open = shortened(title, MAX_TITLE), status is ActionStatus.OPEN
+        facts = (name, due and f"due {due:%-d %B %Y}", not is_open and "in progress")
+        values = {"title": title, "detail": detail, "due_on": due and str(due)}
+        values |= {"owner": owner, "status": None if is_open else status.value}
+        planned = replace(
+            planned,
+            summary=f"{title}: {', '.join(each for each in facts if each)}",
+            values={name: value for name, value in values.items() if value},
+        )
+        source = f"table:{self.work.caller.person.id}:{action_change(planned).digest}"
+        is_known = actions.by_source(self.work.session, self.work.sig.id, source)
+        if is_known or source in self.seen:
+            raise InvalidInputError({"row": THERE})
+        self.seen.add(source)
+        return planned
+
+    def _owner(self, row: Reader) -> tuple[str | None, str]:
+        """Return the owner's key and name; whoever else the cell names is kept."""
+        written, directory = row["owner"], self._directory
+        if written not in self._owners:
+            self._owners[written] = self._match(written)
+        keys = self._owners[written]
+        if len(keys) != 1 or keys[0] is None:
+            is_first = keys and keys[0]
+            why = "names several owners" if is_first else "is nobody I can identify"
+            row.keep("owner", why)
+        if not keys or keys[0] is None:
+            return None, "no owner yet"
+        person_id = directory.find(keys[0])[0]
+        person = next(
+            (e.person for e in self._roster if e.person.id == person_id), None
+        )
+        return keys[0], (person and person.display_name) or directory.names[keys[0]]
+
+    def _match(self, written: str) -> list[str | None]:
+        directory = self._directory
+
+        def key_of(owner: Owner | None) -> str | None:
+            if owner is None or owner.person:
+                return directory.key_of(
+                    owner and owner.person and owner.person.id, None
+                )
+            return directory.key_of(None, owner.cluster and owner.cluster.id)
+
+        exact = [
+            key
+            for key, name in directory.names.items()
+            if names.are_same(name, written)
+            or written == key
+            or (written.startswith("@") and key.endswith(f".{written[1:]}"))
+        ]
+        if len(exact) == 1:
+            return [*exact]
+        return [key_of(each.owner) for each in self._index.resolve_each(written)]
+
+    def _member(self, row: Reader, planned: PlannedRow) -> PlannedRow:
+        name, facts = row.label("cluster"), []
+        row.require_member()
+        cluster = self._cluster(name)
+        values: dict[str, object] = {"name": cluster.name if cluster else name}
+        is_new = cluster is None and self.new_clusters.isdisjoint(names.keys(name))
+        contact = self._contact(row)
+        if is_new:
+            values["cluster"] = typed = self._new_cluster(row, name)
+            place = ", ".join(filter(None, (typed["city"], typed["country"])))
+            facts += [f"a new cluster ({place})", typed["website"]]
+        elif not contact:
+            raise InvalidInputError({"cluster": THERE})
+        elif row["country"] or row["city"] or row["website"]:
+            row.doubts.append(
+                "the cluster exists already; its details stay as they are"
+            )
+        if contact:
+            values["contact"] = contact
+            who = f"{contact['name']} ({contact['email']})"
+            facts.append(f"{who} will be invited to take part by e-mail")
+        summary = f"{values['name']}: {'; '.join(filter(None, facts))}"
+        return replace(planned, summary=summary, values=values)
+
+    def _new_cluster(self, row: Reader, name: str) -> dict[str, str]:
+        country = row.country("country", "city") or ""
+        typed = {"name": name, "country": country, "city": row["city"]}
+        typed["website"] = row.address("website")
+        form = Typed(typed)
+        cluster_rules.read_basics(form, cluster_rules.BLANK)
+        if former := names.same_as(name, ((e.name, e) for e in self._all_clusters)):
+            form.complain("name", f"{former.name} is a former cluster of the group.")
+        form.require()
+        if row["website"] and not typed["website"]:
+            row.doubt("website", "is not a web address, and is left out")
+        if row["country"] and not row.country("country"):
+            row.doubt("country", "is not a country; the city decides")
+        self.new_clusters.update(names.keys(name))
+        return typed
+
+    def _contact(self, row: Reader) -> dict[str, str] | None:
+        addresses = ADDRESS.findall(row["email"])
+        if addresses and self.has_mail:
+            with suppress(InvalidInputError):
+                name = shortened(row["person"], NAME_LIMIT) or "Contact"
+                contact = {"name": name, "email": read_address(addresses[0])}
+                if addresses[1:]:
+                    row.doubt("email", "has several addresses; the first is invited")
+                return contact
+        if row["email"] or row["person"]:
+            why = "has no e-mail address" if self.has_mail else "needs e-mail set up"
+            row.doubts.append(f"the contact is left out, as it {why}")
+        return None
+
+    def _meeting(self, row: Reader, planned: PlannedRow) -> PlannedRow:
+        zone = self.work.sig.zone
+        typed = {**self.defaults, **meeting_rows.read(row, zone=zone), "zone": zone}
+        form = Typed(typed)
+        meeting = read_meeting(form, now=self.work.now).meeting
+        form.require()
+        if meeting.starts_at in self._starts:
+            raise InvalidInputError({"day": SAME_TIME})
+        self._starts.add(meeting.starts_at)
+        facts = (
+            f"{meeting.starts_local:%-d %B %Y, %H:%M} {zones.in_words(zone)}",
+            f"{meeting.duration_minutes} minutes",
+            _MODES[Mode(meeting.mode)],
+            meeting.place,
+            meeting.join_url,
+        )
+        summary = f"{meeting.title}: {', '.join(filter(None, facts))}"
+        return replace(planned, summary=summary, values=typed_of_meeting(meeting))
+
+    def _cluster(self, name: str) -> Cluster | None:
+        found = {e.id: e for key in names.keys(name) for e in self._named.get(key, ())}
+        return found.popitem()[1] if len(found) == 1 else None
+
+    @cached_property
+    def _named(self) -> Mapping[str, list[Cluster]]:
+        found: dict[str, list[Cluster]] = {}
+        for cluster in self.work.active_clusters():
+            for key in {key for name in cluster.called for key in names.keys(name)}:
+                found.setdefault(key, []).append(cluster)
+        return found
+
+    @cached_property
+    def _index(self) -> OwnerIndex:
+        return OwnerIndex(self._roster, self.work.active_clusters())
+
+    @cached_property
+    def _starts(self) -> set[datetime]:
+        known = meetings.all_meetings(self.work.session, self.work.sig.id)
+        return {each.starts_at for each in known if each.status in COMING}
+
+
+def _facts(content: PracticeContent) -> list[str]:
+    """Return the values of a practice that were converted, for a check by eye."""
+    funding = content.funding
+    amount = funding and funding.total and f"{funding.total:,} {funding.currency}"
+    dates = (
+        content.start and f"from {content.start}",
+        content.end and f"to {content.end}",
+    )
+    return [each for each in (content.country, *dates, amount) if each]
