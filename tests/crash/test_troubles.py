@@ -4,32 +4,16 @@ import sys
 from datetime import timedelta
 
 import pytest
-from troubles import CHANNEL, a_site, is_ready
+from troubles import CHANNEL, is_ready
 from who_may.scene import Scene
 from who_may.series_doings import typed
 
 from bot.domain.clock import system_clock
 from bot.services import members
 from bot.services.meetings import scheduling
-from storage.statements import update_rows
-from storage.tables import OutboxRow
 
-import postgres
 from groups import TEAM
 from processes import ROOT, wait_for
-
-TOLD = "SELECT thread_ts FROM outbox WHERE kind = 'draft_interrupted' AND ts > ''"
-
-
-@pytest.fixture
-def site(request, tmp_path):
-    if getattr(request, "param", "") == "sqlite":
-        with a_site(f"sqlite:///{tmp_path}/convenor.db", tmp_path) as made:
-            yield made
-        return
-    server = request.getfixturevalue("postgresql_server")
-    with postgres.new_database(server) as url, a_site(url, tmp_path) as made:
-        yield made
 
 
 def test_a_rolling_update(site, request):
@@ -101,29 +85,3 @@ def test_stopped_during_an_upload_the_file_comes_once(site):
 
     wait_for(lambda: site.ask("SELECT ts FROM outbox WHERE kind = 'meeting_file'")[0])
     assert sum(len(e.files) for e in slack.person("UCHAIR").messages(CHANNEL)) == 1
-
-
-def test_stopped_during_the_papers_upload_the_channel_hears_what_to_do(site):
-    bot, slack, chair = site.start(), site.slack, site.slack.person("UCHAIR")
-    chair.command("/whitepaper", "draft", channel=CHANNEL)
-    wait_for(lambda: site.ask("SELECT id FROM outbox WHERE reason = 'it has ended'"))
-    slack.faults.latency(12, method="files.getUploadURLExternal")
-    chair.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: saying(chair, "uploading the files"))
-    (begun,) = saying(chair, "uploading the files")
-
-    bot.terminate()
-    assert bot.wait() == 0
-    with site.database.begin() as session:
-        now = {"due_at": system_clock()}
-        update_rows(session, OutboxRow, now, kind="draft_interrupted")
-    site.start()
-
-    wait_for(lambda: site.ask(TOLD))
-    assert site.ask(TOLD) == [begun.ts]
-    assert slack.said("I was interrupted")
-    assert len(site.ask("SELECT id FROM edition")) == 1
-
-
-def saying(person, words):
-    return [each for each in person.messages(CHANNEL) if words in each.text]

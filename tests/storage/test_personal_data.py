@@ -31,6 +31,7 @@ from bot.services import (
 from bot.services.upkeep import Upkeep
 from storage import archives, members, sigs
 from storage.database import open_database
+from storage.practices.indexing import reindex
 from storage.privacy import erasing, register
 from storage.privacy.finding import TEXTS
 from storage.statements import update_rows
@@ -373,6 +374,28 @@ class Watched:
     def begin(self):
         self._before()
         return self._database.begin()
+
+
+def test_externals_do_not_learn_the_cluster_of_an_anonymous_practice(scene):
+    known = next(e for e in scene.do(practices.listed, "external") if e.is_printable)
+    with scene.database.begin() as session:
+        run = session.connection().execute
+        run(sa.update(TEXTS).values(attribution="anonymous", organisation="A clinic"))
+        run(sa.text("UPDATE organisation SET name = 'Quayside ' || id"))
+        reindex(session, scene.sig.id)
+
+    def seen_by(who):
+        found = (
+            scene.do(practices.find, who, number=known.number),
+            *scene.do(practices.chosen, who, filters="").practices,
+            *scene.do(practices.export, who).practices,
+        )
+        own = scene.callers[who].person.id
+        return {(e.cluster_key, e.cluster_name) for e in found if e.author_id != own}
+
+    assert seen_by("external") == {(None, None)}
+    assert "Quayside" in str(seen_by("member"))
+    assert not scene.do(practices.search, "external", words="Quayside").hits
 
 
 def test_no_role_and_no_part_of_a_word_is_taken_for_a_name():

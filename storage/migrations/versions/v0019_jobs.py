@@ -1,6 +1,7 @@
 """Long-running jobs, and how the last nightly backup went."""
 
 import sqlalchemy as sa
+from alembic import op
 
 from storage.migrations import growing
 from storage.migrations.growing import MOMENT
@@ -22,6 +23,12 @@ def upgrade() -> None:
     with growing.more("pulse") as table:
         table.empty(MOMENT, "backup_at")
         table.empty(sa.String(), "backup_error")
+    # These are indexed again afterwards, without the name of their cluster.
+    op.execute(
+        "DELETE FROM practice_search WHERE practice_id IN ("
+        "SELECT practice_id FROM practice_revision WHERE attribution = 'anonymous' "
+        "UNION SELECT practice_id FROM consent WHERE attribution = 'anonymous')"
+    )
 
 
 def downgrade() -> None:

@@ -1,0 +1,17 @@
+"""A Slack and a database of their own for bots that run as processes."""
+
+import pytest
+from troubles import a_site
+
+import postgres
+
+
+@pytest.fixture
+def site(request, tmp_path):
+    if getattr(request, "param", "") == "sqlite":
+        with a_site(f"sqlite:///{tmp_path}/convenor.db", tmp_path) as made:
+            yield made
+        return
+    server = request.getfixturevalue("postgresql_server")
+    with postgres.new_database(server) as url, a_site(url, tmp_path) as made:
+        yield made

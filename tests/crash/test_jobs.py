@@ -1,0 +1,203 @@
+"""Kills during long work: nothing is lost, doubled or left without an answer."""
+
+import os
+import signal
+from collections import Counter
+
+import pytest
+from troubles import CHANNEL, WRITERS
+
+from bot.cli.demo_group import SAMPLE
+from bot.domain.clock import system_clock
+from bot.domain.jobs import MAX_ATTEMPTS
+from bot.services import exchange
+from storage import archives, migrate
+from storage.statements import insert_all_new
+from storage.tables import InboundRow
+from templates.spreadsheets import TAKE
+
+from groups import onboard
+from processes import environment_of, nursery, wait_for
+
+pytestmark = [
+    pytest.mark.timeout(900),
+    pytest.mark.parametrize("site", ["sqlite", "postgresql"], indirect=True),
+]
+LEASE_SECONDS = 6
+ROWS = 200
+
+
+@pytest.fixture
+def chair(site):
+    return site.slack.person("UCHAIR")
+
+
+@pytest.fixture
+def rounds(kills):
+    return range(max(1, kills // 10))
+
+
+@pytest.fixture
+def bots(site):
+    """Two bots that compete for jobs; call it to kill both and start two more."""
+    migrate.upgrade(site.url)
+    exchange.import_file(site.database, system_clock, SAMPLE)
+    environment = environment_of(site.slack, site.url, channel=CHANNEL)
+    with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
+        running = [bear(), bear()]
+
+        def kill():
+            for pid in running:
+                os.kill(pid, signal.SIGKILL)
+            running[:] = bear(), bear()
+
+        site.slack.wait_for_bot()
+        wait_for(lambda: site.ask("SELECT id FROM sig WHERE channel_id > ''"))
+        onboard(site.database, CHANNEL, *WRITERS)
+        yield kill
+
+
+def kill_at_each_step(site, kill, progress, start):
+    """Start a job, kill it whenever it has got further, and then let it finish."""
+    wait_for(lambda: site.slack.sockets.count)
+    before, kills = progress(), 0
+    start()
+    wait_for(lambda: jobs(site) or progress() != before)
+    while kills < MAX_ATTEMPTS - 1 and jobs(site):
+        wait_for(lambda: progress() != before or not jobs(site))  # noqa: B023
+        if jobs(site):
+            kill()
+            kills, before = kills + 1, progress()
+    wait_for(lambda: not jobs(site))
+    assert kills
+    print(f"{kills} kills")  # noqa: T201
+
+
+def jobs(site):
+    return site.ask("SELECT attempts FROM job")
+
+
+def contents(messages):
+    """Return the texts and file names that everybody in a conversation can see."""
+    seen = [each for each in messages if not each.ephemeral]
+    files = Counter(file.name for each in seen for file in each.files)
+    return [each.text for each in seen], files
+
+
+def test_a_draft_arrives_once(site, bots, chair, rounds):
+    site.slack.faults.latency(0.2)
+
+    def progress():
+        return contents(chair.messages(CHANNEL))
+
+    def start():
+        chair.command("/whitepaper", "draft", channel=CHANNEL)
+
+    for done in rounds:
+        kill_at_each_step(site, bots, progress, start)
+
+        texts, files = progress()
+        assert sum("*Edition 0.1* of the white" in each for each in texts) == done + 1
+        assert not [each for each in texts if "Assembling" in each]
+        assert {"pdf", "docx", "md"} <= {name.rpartition(".")[2] for name in files}
+        assert set(files.values()) == {done + 1}
+    assert len(site.ask("SELECT id FROM edition")) == 1
+
+
+def test_an_export_arrives_once(site, bots, chair, rounds):
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    wait_for(lambda: site.ask("SELECT id FROM edition") and not jobs(site))
+    site.slack.faults.latency(0.2)
+
+    def progress():
+        return contents(chair.direct_messages())
+
+    def start():
+        chair.command("/whitepaper", "export pdf", channel=CHANNEL)
+
+    for done in rounds:
+        kill_at_each_step(site, bots, progress, start)
+
+        texts, files = progress()
+        about_it = [each for each in texts if "0.1" in each]
+        assert files == {"white-paper-0.1.pdf": done + 1}
+        assert ["for you alone" in each for each in about_it] == [True] * (done + 1)
+
+
+def preview_table(site, chair, name):
+    """Send a table of practices, and return the message with its Save button."""
+    rows = (f"{name} row {number},Finland,A summary." for number in range(ROWS))
+    table = "\n".join(["Title,Country,Summary", *rows]).encode()
+    chair.upload(chair.user_id, "practices.csv", table)
+
+    def previews():
+        return [e for e in chair.direct_messages() if TAKE in str(e.blocks)]
+
+    site.slack.wait_until(previews)
+    return previews()[-1]
+
+
+def saved_rows(site, name):
+    titles = site.ask("SELECT title FROM practice_revision")
+    return Counter(each for each in titles if each.startswith(f"{name} row"))
+
+
+def assert_imported(site, chair, name):
+    assert list(saved_rows(site, name).values()) == [1] * ROWS
+    texts, _ = contents(chair.direct_messages())
+    assert f"Saved: {ROWS} rows." in texts[-1]
+
+
+def test_a_table_is_imported_once(site, bots, chair, rounds):
+    for name in (f"Table {number}" for number in rounds):
+        preview = preview_table(site, chair, name)
+
+        kill_at_each_step(
+            site,
+            bots,
+            progress=lambda name=name: len(saved_rows(site, name)) // 20,
+            start=lambda preview=preview: chair.press(preview, TAKE),
+        )
+
+        assert_imported(site, chair, name)
+
+
+def test_after_a_clean_stop_the_next_process_goes_on_at_once(site, chair):
+    bot = site.start()
+    preview = preview_table(site, chair, "Table")
+    site.slack.faults.latency(8, method="response_url")
+    chair.press(preview, TAKE)
+    wait_for(lambda: jobs(site))
+
+    bot.terminate()
+
+    assert bot.wait() == 0
+    assert site.ask("SELECT claimed_by FROM job") == [None]
+    site.slack.faults.clear()
+    site.start()
+    wait_for(lambda: not jobs(site))
+    assert_imported(site, chair, "Table")
+
+
+def test_a_killed_backup_leaves_nothing_and_is_made_again(site, rounds):
+    migrate.upgrade(site.url)
+    with site.database.begin() as session:
+        now = system_clock()
+        rows = [{"key": f"row:{each}", "received_at": now} for each in range(50_000)]
+        insert_all_new(session, InboundRow, rows)
+    folder, seen = site.folder / "backups", set()
+    environment = environment_of(site.slack, site.url, channel=CHANNEL)
+    with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
+        for _ in [*rounds, *rounds]:
+            pid = bear()
+            wait_for(lambda: {*folder.glob(".*")} - seen)
+            os.kill(pid, signal.SIGKILL)
+            seen |= {*folder.glob(".*")}
+            assert not [*folder.glob("*.zip")]
+
+        bear()
+        wait_for(lambda: [*folder.glob("*.zip")])
+
+    (backup,) = folder.iterdir()
+    archives.load(f"sqlite:///{site.folder}/restored.db", backup)
+    assert archives.about(backup).rows["inbound"] >= len(rows)
