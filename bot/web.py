@@ -136,6 +136,10 @@ async def _page(service: Service, request: Request) -> Response:
     if body is None:
         return PlainTextResponse("That is too long. Go back and shorten it.", 413)
     typed = dict(parse_qsl(body.decode(errors="replace")))
+    # A mail program's unsubscribe button may post its field as multipart (RFC 8058).
+    if request.headers.get("content-type", "").startswith("multipart/form-data"):
+        is_one_click = b"List-Unsubscribe" in body and b"One-Click" in body
+        typed = {"List-Unsubscribe": "One-Click"} if is_one_click else {}
     page = await run_in_threadpool(service.page, request.path_params["token"], typed)
     if page.file:
         saved = {"Content-Disposition": 'attachment; filename="my-data.json"'}

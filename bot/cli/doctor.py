@@ -105,8 +105,9 @@ def _mail(settings: Settings) -> Iterator[Finding]:
         with connected(settings.mail_server, seconds=_MAIL_SECONDS):
             yield Finding(name)
     except NotSentError as error:
-        advice = f"{error}. Check CONVENOR_SMTP_URL: host, port, user and password."
-        yield Finding(name, advice)
+        check = " Check CONVENOR_SMTP_URL: host, port, user and password."
+        is_explained = "Microsoft 365" in str(error)
+        yield Finding(name, f"{str(error).rstrip('.')}.{'' if is_explained else check}")
 
 
 def _address(settings: Settings) -> Iterator[Finding]:

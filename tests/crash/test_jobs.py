@@ -59,7 +59,7 @@ def bots(site):
 
 def kill_at_each_step(site, kill, progress, start):
     """Start a job, kill it whenever it has got further, and then let it finish."""
-    wait_for(lambda: site.slack.sockets.count)
+    site.slack.wait_for_bot()
     before, kills = progress(), 0
     start()
     wait_for(lambda: jobs(site) or progress() != before)
@@ -128,7 +128,9 @@ def preview_table(site, chair, name):
     """Send a table of practices, and return the message with its Save button."""
     rows = (f"{name} row {number},Finland,A summary." for number in range(ROWS))
     table = "\n".join(["Title,Country,Summary", *rows]).encode()
-    chair.upload(chair.user_id, "practices.csv", table)
+    chair.upload(
+        site.slack.workspace.direct_channel(chair.id).id, "practices.csv", table
+    )
 
     def previews():
         return [e for e in chair.direct_messages() if TAKE in str(e.blocks)]
@@ -164,10 +166,9 @@ def test_a_table_is_imported_once(site, bots, chair, rounds):
 
 def test_after_a_clean_stop_the_next_process_goes_on_at_once(site, chair):
     bot = site.start()
-    preview = preview_table(site, chair, "Table")
-    site.slack.faults.latency(8, method="response_url")
-    chair.press(preview, TAKE)
-    wait_for(lambda: jobs(site))
+    site.slack.faults.latency(9, method="files.getUploadURLExternal")
+    chair.command("/whitepaper", "draft", channel=CHANNEL)
+    wait_for(lambda: site.ask("SELECT key FROM job WHERE is_uploading"))
 
     bot.terminate()
 
@@ -176,7 +177,9 @@ def test_after_a_clean_stop_the_next_process_goes_on_at_once(site, chair):
     site.slack.faults.clear()
     site.start()
     wait_for(lambda: not jobs(site))
-    assert_imported(site, chair, "Table")
+    texts, files = contents(chair.messages(CHANNEL))
+    assert set(files.values()) == {1}
+    assert sum("*Edition 0.1* of the white" in each for each in texts) == 1
 
 
 def test_a_killed_backup_leaves_nothing_and_is_made_again(site, rounds):
@@ -190,7 +193,7 @@ def test_a_killed_backup_leaves_nothing_and_is_made_again(site, rounds):
     with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
         for _ in [*rounds, *rounds]:
             pid = bear()
-            wait_for(lambda: {*folder.glob(".*")} - seen)
+            wait_for(lambda: {*folder.glob(".*")} - seen)  # noqa: B023
             os.kill(pid, signal.SIGKILL)
             seen |= {*folder.glob(".*")}
             assert not [*folder.glob("*.zip")]

@@ -114,7 +114,7 @@ def test_a_job_waits_for_its_lease_and_then_runs(
 
 @pytest.mark.parametrize("is_recorded", [True, False])
 def test_the_progress_message_is_reused(
-    convenor, dead, my_data, clock, member, is_recorded
+    convenor, dead, my_data, clock, member, *, is_recorded
 ):
     progress(convenor, dead, dead.add(TEAM, my_data), is_recorded=is_recorded)
 
@@ -124,7 +124,7 @@ def test_the_progress_message_is_reused(
 
 
 def test_files_come_once_when_slack_misses_the_last_word(
-    slack, convenor, dead, my_data, clock, member
+    slack, convenor, dead, my_data, clock, *, member
 ):
     dead.add(TEAM, my_data)
     slack.faults.server_error(method="chat.update")
@@ -142,7 +142,7 @@ def test_files_come_once_when_slack_misses_the_last_word(
 
 @pytest.mark.parametrize("why", ["keeps crashing", "is too old", "was a form"])
 def test_what_cannot_be_resumed_ends_in_the_reason(
-    convenor, dead, my_data, clock, member, why
+    convenor, dead, my_data, clock, member, *, why
 ):
     job = dead.add(TEAM, ORIGIN if why == "was a form" else my_data)
     progress(convenor, dead, job)
