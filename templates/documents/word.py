@@ -6,9 +6,11 @@ are Word's own, so that its navigation and screen readers know them.
 
 import re
 import zipfile
+import zlib
 from collections.abc import Sequence
 from importlib.util import find_spec
 from io import BytesIO
+from xml.parsers.expat import ExpatError
 
 from bot.domain.errors import ConvenorError, NotInstalledError
 from bot.domain.pictures import Picture
@@ -16,6 +18,12 @@ from bot.domain.whitepaper.markers import rejected
 from templates.documents.pages import Written, render_content
 
 MAIN = "word/document.xml"
+_MAIN = re.compile(r"word/document\d*\.xml")  # Word for the web numbers it
+# What zipfile, lxml and mammoth raise for a file that is not as the standard says.
+DAMAGE = (
+    *(zipfile.BadZipFile, zlib.error, EOFError, OSError, SyntaxError, ExpatError),
+    *(LookupError, ValueError, TypeError, AttributeError, RuntimeError),
+)
 # 1,000 practices have 6 MB of text, and each takes 25 MB of memory to read.
 _LARGEST = 30_000_000
 PASSWORD = b"\xd0\xcf\x11\xe0"
@@ -36,8 +44,9 @@ def snapshot_of(data: bytes) -> str:
     try:
         with zipfile.ZipFile(BytesIO(data)) as file:
             require_readable(file)
-            found = _MARK.search(file.read(MAIN))
-    except (zipfile.BadZipFile, KeyError, OSError, ValueError, ConvenorError):
+            main = next(filter(_MAIN.fullmatch, file.namelist()), MAIN)
+            found = _MARK.search(file.read(main))
+    except (*DAMAGE, ConvenorError):
         return ""  # whoever reads it says why
     return found["snapshot"].decode() if found else ""
 

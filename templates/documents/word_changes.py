@@ -1,35 +1,45 @@
-"""A Word file that comes back: what it says, and what was tracked in it.
+"""Reads a Word file: its text, its tracked changes and comments, and what is lost.
 
 mammoth reads the file, whichever program wrote it. A file with tracked changes says two
-things: what it says when all of them are declined, and when all are accepted.
+things: what it says when all of them are rejected, and when all are accepted.
 """
 
-import zipfile
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from functools import partial
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from importlib import import_module
 from io import BytesIO
+from itertools import groupby, islice
 from typing import Any
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.pictures import PASTED, Picture, pasted_name
+from bot.domain.text import clean
 from bot.domain.whitepaper.editions import OWN_PICTURES
+from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import rejected
 from templates.documents.pages import read_tree
 from templates.documents.photos import made_small
-from templates.documents.word import MAIN, PASSWORD, require_available, require_readable
-from templates.documents.word_pieces import Reading, WordText, letters
+from templates.documents.word import DAMAGE, PASSWORD, require_available
+from templates.documents.word_numbering import ITEM, write_labels
+from templates.documents.word_package import (
+    Package,
+    W,
+    Xml,
+    replace_by,
+    text_of,
+    value,
+)
+from templates.documents.word_pieces import RESERVED, Reading, Remark, WordText, letters
+from templates.documents.word_source import DELETED, INSERTED, simplify
 
-_REMARKS = "word/comments.xml"
 _LOCKED = (
     "It has a password, or it is an old .doc file. Save it as .docx without a password."
 )
-_OTHER = "It is no .docx file. Open it, save it as .docx, and send that one."
 _BROKEN = "It is damaged. Save it once more as .docx, and send that file."
 _STYLES = """
-p[style-name^='toc'] => !
-p[style-name^='TOC'] => !
+p[style-name='Title'] => p.title:fresh
+p[style-name='Subtitle'] => p.subtitle:fresh
 p[style-name='Quote'] => blockquote > p:fresh
 p[style-name='Intense Quote'] => blockquote > p:fresh
 p[style-name='Listing'] => pre:separator('\\n')
@@ -37,16 +47,15 @@ r[style-name='Code'] => code
 comment-reference => sup
 """
 _FIXED_WIDTH = {"Consolas", "Courier New", "Liberation Mono", "Menlo"}
-_W = "{http://schemas.openxmlformats.org/wordprocessingml/2006/main}"
-# Declining a change is accepting its opposite.
-_OPPOSITE = {
-    f"{_W}ins": f"{_W}del",
-    f"{_W}del": f"{_W}ins",
-    f"{_W}moveTo": f"{_W}del",
-    f"{_W}moveFrom": f"{_W}ins",
-    f"{_W}delText": f"{_W}t",
-}
-_TRACKED = {f"{_W}ins", f"{_W}del", f"{_W}moveTo", f"{_W}moveFrom"}
+_CONTENTS = re.compile(r"toc|contents (?:\d|heading)|table of figures", re.IGNORECASE)
+# mammoth's warnings about looks, about markup without content, and about drawings,
+# which are reported by name elsewhere.
+_HARMLESS = re.compile(
+    r"style|complex field|Image of type"
+    r"|ignored: (?:\{|v:|office-word:"
+    r"|w:(?:perm|customXml|\w+Pr(?:Ex)?$|\w*[sS]eparator))"
+)
+_MOST_UNREAD = 50
 # The smallest picture there is: that one stands there matters, not what is on it.
 _DOT = bytes.fromhex(
     "89504e470d0a1a0a0000000d49484452000000010000000108060000001f15c4890000000d49444154"
@@ -59,12 +68,18 @@ _MOST_NEW = 30
 class WordFile:
     """An edited file: as it is without its tracked changes, and with them.
 
-    ``tracked`` is who put in or took out which letters.
+    ``tracked`` is who put in or took out which letters; ``remarks`` are all comments.
     """
 
     plain: WordText
     accepted: WordText
     tracked: Sequence[tuple[str, str]] = ()
+    remarks: Sequence[Remark] = ()
+
+    @property
+    def losses(self) -> Sequence[Loss]:
+        """What could not be carried over as it is, each once."""
+        return [*dict.fromkeys((*self.plain.losses, *self.accepted.losses))]
 
 
 @dataclass(slots=True)
@@ -78,6 +93,7 @@ class Album:
     drawn: dict[str, str] = field(default_factory=dict)
     new: dict[str, Picture] = field(default_factory=dict)
     seen: dict[bytes, str] = field(default_factory=dict)
+    losses: list[Loss] = field(default_factory=list)
 
     def dots(self) -> Sequence[Picture]:
         """Return what stands for each picture of the edition, to write it again."""
@@ -88,22 +104,29 @@ class Album:
     def __call__(self, image: Any) -> Mapping[str, str]:
         """Tell mammoth the name of a picture; none for what cannot be printed."""
         alt = image.alt_text or ""
-        with image.open() as file:
-            data = file.read()
+        try:
+            with image.open() as file:
+                data = file.read()
+        except KeyError:  # it is only linked
+            data = b""
         if data not in self.seen:
-            self.seen[data] = self.drawn.get(letters(alt)) or self._pasted(data, alt)
+            self.seen[data] = self.drawn.get(letters(alt)) or self.add(data, alt)
         if self.seen[data] in OWN_PICTURES:
             self.drawn[letters(alt)] = self.seen[data]
         return {"src": self.seen[data]}
 
-    def _pasted(self, data: bytes, alt: str) -> str:
+    def add(self, data: bytes, alt: str) -> str:
+        """Keep a picture and return its name; none for one that is left out."""
         if pasted_name(data) in self.markdown:
             return pasted_name(data)
+        place = alt or f"picture {len(self.new) + len(self.losses) + 1}"
         if len(self.new) >= _MOST_NEW:
+            self.losses.append(Loss(LossKind.MANY_PICTURES, place))
             return ""
         try:
             small = made_small(data)
         except InvalidInputError:
+            self.losses.append(Loss(LossKind.PICTURE, place))
             return ""
         name = pasted_name(small)
         self.new[name] = Picture(name=name, alt=alt, content=small)
@@ -120,54 +143,100 @@ def read_word(data: bytes, album: Album | None = None) -> WordFile:
     require_available()
     if data.startswith(PASSWORD):
         raise rejected(_LOCKED)
-    etree = import_module("lxml.etree")
-    parser = etree.XMLParser(resolve_entities=False, no_network=True, huge_tree=True)
+    album = album or Album()
     try:
-        with zipfile.ZipFile(BytesIO(data)) as file:
-            require_readable(file)
-            if MAIN not in file.namelist():
-                raise rejected(_OTHER)
-            tree = etree.fromstring(file.read(MAIN), parser)
-            remarks = file.read(_REMARKS) if _REMARKS in file.namelist() else b"<none/>"
-        comments = etree.fromstring(remarks, parser).iter(f"{_W}comment")
-        authors = {e.get(f"{_W}id", ""): e.get(f"{_W}author", "") for e in comments}
-        tracked = [*map(_tracked, tree.iter(*_TRACKED))]
-        text = partial(_text, authors=authors, album=album or Album())
-        accepted = text(data)
-        plain = text(_declined(data, tree, etree)) if tracked else accepted
-    except (zipfile.BadZipFile, KeyError, etree.XMLSyntaxError, OSError, ValueError):
+        package = Package(data)
+        remarks = {
+            each.get(f"{W}id", ""): _remark(each)
+            for part in package.parts("comments")
+            for each in part
+        }
+        changes = (
+            e for each in package.stories for e in each.iter(*INSERTED, *DELETED)
+        )
+        tracked = [(e.get(f"{W}author", ""), letters(text_of(e))) for e in changes]
+        accepted = plain = _text(package, remarks, album, accept=True)
+        if tracked:
+            plain = _text(Package(data), remarks, album, accept=False)
+    except DAMAGE:
         raise rejected(_BROKEN) from None
-    return WordFile(plain=plain, accepted=accepted, tracked=tracked)
+    return WordFile(
+        plain=plain, accepted=accepted, tracked=tracked, remarks=[*remarks.values()]
+    )
 
 
-def _declined(data: bytes, tree: Any, etree: Any) -> bytes:
-    """Return the same file with every tracked change turned into its opposite."""
-    for each in tree.iter(*_OPPOSITE):
-        each.tag = _OPPOSITE[each.tag]
-    made = BytesIO()
-    with zipfile.ZipFile(BytesIO(data)) as before, zipfile.ZipFile(made, "w") as after:
-        for name in before.namelist():
-            content = etree.tostring(tree) if name == MAIN else before.read(name)
-            after.writestr(name, content)
-    return made.getvalue()
+def _remark(comment: Xml) -> Remark:
+    lines = filter(None, map(text_of, comment.iter(f"{W}p")))
+    return Remark(by=comment.get(f"{W}author", ""), text="\n".join(lines))
 
 
-def _text(data: bytes, authors: Mapping[str, str], album: Album) -> WordText:
+def _text(
+    package: Package, remarks: Mapping[str, Remark], album: Album, *, accept: bool
+) -> WordText:
+    losses = [*simplify(package, accept=accept), *_remove_furniture(package)]
+    for each in (e for story in package.stories for e in story.iter(f"{W}t")):
+        if RESERVED.search(each.text or ""):
+            each.text = RESERVED.sub("\ufffd", each.text)
+    losses += write_labels(package)
     mammoth = import_module("mammoth")
     read = mammoth.convert_to_html(
-        BytesIO(data),
+        BytesIO(package.packed()),
         style_map=_STYLES,
         transform_document=mammoth.transforms.run(_with_code),
         convert_image=mammoth.images.img_element(album),
         include_embedded_style_map=False,
     )
-    return Reading(read_tree(read.value), authors).text()
+    text = Reading(read_tree(read.value), remarks).text()
+    losses += [*text.losses, *album.losses, *_warned(read.messages)]
+    losses += islice(_unread(package, text), _MOST_UNREAD)
+    return replace(text, losses=tuple(losses))
 
 
 def _with_code(run: Any) -> Any:
     return run.copy(style_name="Code") if run.font in _FIXED_WIDTH else run
 
 
-def _tracked(change: Any) -> tuple[str, str]:
-    texts = (each.text or "" for each in change.iter(f"{_W}t", f"{_W}delText"))
-    return change.get(f"{_W}author", ""), letters("".join(texts))
+def _remove_furniture(package: Package) -> Iterator[Loss]:
+    """Take out the table of contents; report it, and page headers and footers."""
+    for style in [*package.document.iter(f"{W}pStyle")]:
+        names = (value(each, "name") for each in package.styles(value(style))[:1])
+        if _CONTENTS.match(next(names, None) or ""):
+            paragraph = style.getparent().getparent()
+            yield Loss(LossKind.CONTENTS, text_of(paragraph))
+            for each in [*paragraph.iter(f"{W}t")]:
+                replace_by(each)
+    for part in (*package.parts("header"), *package.parts("footer")):
+        yield Loss(LossKind.MARGIN, text_of(part))
+
+
+def _warned(messages: Sequence[Any]) -> Iterator[Loss]:
+    for text in (each.message for each in messages):
+        if "image" in text.casefold() and not _HARMLESS.search(text):
+            yield Loss(LossKind.PICTURE, "a linked or missing picture")
+        elif not _HARMLESS.search(text):
+            yield Loss(LossKind.UNREAD, text.rpartition("ignored: ")[2])
+
+
+def _unread(package: Package, text: WordText) -> Iterator[Loss]:
+    """Report the file's visible text that is not in what was read from it."""
+    read, at = letters(clean("\n".join(each.text for each in text.pieces))), 0
+    cited = {
+        (each.tag.removesuffix("Reference"), each.get(f"{W}id"))
+        for story in package.stories
+        for each in story.iter(f"{W}footnoteReference", f"{W}endnoteReference")
+    }
+    notes = (e for part in package.stories[1:] for e in part)
+    parts = [package.document, *(e for e in notes if (e.tag, e.get(f"{W}id")) in cited)]
+    texts = (each for part in parts for each in part.iter(f"{W}t"))
+    for _, group in groupby(
+        texts, lambda each: next(each.iterancestors(f"{W}p"), None)
+    ):
+        missing = list[str]()
+        for run in (ITEM.sub("", each.text or "") for each in group):
+            wanted = letters(clean(run))
+            found = read.find(wanted, at)  # it is nearly always the next thing
+            found = read.find(wanted) if found < 0 else found
+            at = found + len(wanted) if found >= 0 else at
+            missing += [run] if found < 0 else []
+        if missing:
+            yield Loss(LossKind.UNREAD, " … ".join(missing))

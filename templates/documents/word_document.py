@@ -5,6 +5,7 @@ import zipfile
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
 from importlib import import_module
+from itertools import count
 from typing import Any
 
 from docx import Document
@@ -67,6 +68,7 @@ class Paper:
         self.document: Any = Document()
         self.facts = facts
         self.pictures = {each.name: each for each in pictures}
+        self._picture_ids = count(1)
         self.writer = WordWriter(self._draw, snapshot=facts.snapshot)
 
     def write(self, content: Content) -> None:
@@ -126,7 +128,11 @@ class Paper:
         picture = self.document.part.new_pic_inline(
             io.BytesIO(found.content), shown, round(shown * height / max(width, 1))
         )
-        picture.docPr.set("descr", alt)
+        # python-docx numbers it by the pictures in the document, which is still empty.
+        number = next(self._picture_ids)
+        picture.docPr.attrib.update(
+            {"id": str(number), "name": f"Picture {number}", "descr": alt}
+        )
         return f"<w:r><w:drawing>{_markup(picture)}</w:drawing></w:r>"
 
     def _head_and_foot(self) -> None:

@@ -4,34 +4,41 @@ Read from the HTML that mammoth makes of it.
 """
 
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
-from typing import Any
+from itertools import chain
+from typing import Any, NamedTuple
 
 from bot.domain.rich_text import Block, BlockKind, Span, tidy, to_markdown
+from bot.domain.whitepaper.losses import Loss, LossKind
 from templates.documents.pages import Element
 from templates.documents.word import END, OWN
+from templates.documents.word_numbering import ITEM
 from templates.text import markdown_inline
 
 _EDGE = re.compile(rf"(?P<kind>{OWN}|{END})_(?P<snapshot>[0-9a-f]*)_\d+")
 _MARKED = re.compile(r"\d+|\[.*\]")
 _NO_LETTER = re.compile(r"[\W_]+")
 _SLASH = re.compile(r"/(?=>\))")
+_CITES = re.compile(r"#((?:foot|end)note-\d+)")
+_LEADS_BACK = re.compile(r"#(?:foot|end)note-ref-\d+")
+_NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
 # Stand for what light formatting has no span for, until the Markdown is written.
+RESERVED = re.compile("[\U000f0000-\U000f000f]")
 _SUP, _SUB, _NOTE = "\U000f0000\U000f0001", "\U000f0002\U000f0003", "\U000f0004"
 _END_OF_NOTE = "\U000f0005"
 _RECORD = "\U000f0006\U000f0007"
 _REFERENCE = re.compile(f"{_RECORD[0]}([PRDM]-[0-9]+){_RECORD[1]}")
 _SHOWN = "\U000f0008"
 _SHOWN_AT = re.compile(f"{_SHOWN}([0-9]+){_SHOWN}")
-_BACK = "↑"
-_PICTURE = "(a picture in the Word file)"
 _HTML = str.maketrans(
     {_SUP[0]: "<sup>", _SUP[1]: "</sup>", _SUB[0]: "<sub>", _SUB[1]: "</sub>"}
 )
 NOTE = re.compile(f"{_NOTE}([^{_END_OF_NOTE}]*){_END_OF_NOTE}")
 _LEFT = dict.fromkeys(map(ord, _RECORD))
+_STYLES = {"strong": "bold", "em": "italic", "s": "strike", "code": "code"}
+_DEEPEST_HEADING = 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,11 +54,13 @@ class Piece:
     """What stands for itself in the text; ``words`` are its letters alone.
 
     A note stands in ``text`` where it is cited (`NOTE`); ``level`` is a heading's.
+    ``role`` is "title" or "subtitle" for paragraphs in those styles.
     """
 
     text: str
     words: str
     level: int = 0
+    role: str = ""
     remarks: tuple[Remark, ...] = ()
 
     @property
@@ -66,6 +75,7 @@ class WordText:
 
     pieces: tuple[Piece, ...]
     own: tuple[tuple[int, int], ...]
+    losses: tuple[Loss, ...] = ()
 
 
 def letters(text: str) -> str:
@@ -73,165 +83,242 @@ def letters(text: str) -> str:
     return _NO_LETTER.sub("", text).casefold()
 
 
+class _Item(NamedTuple):
+    """A list item's place: ``label`` is "2." or "b)", and empty for a bullet."""
+
+    level: int
+    label: str
+
+    @property
+    def number(self) -> int | None:
+        match = _NUMBER.fullmatch(self.label)
+        return int(match[1]) if match else None
+
+
 @dataclass(slots=True)
 class Reading:
-    """The HTML of a file, with who wrote each comment in it, by its number."""
+    """The HTML of a file, with its comments by their number."""
 
     root: Element
-    authors: Mapping[str, str]
+    remarks: Mapping[str, Remark]
     notes: dict[str, str] = field(default_factory=dict)
-    remarks: dict[str, Remark] = field(default_factory=dict)
     cited: dict[str, str] = field(default_factory=dict)
     pictures: list[str] = field(default_factory=list)
+    losses: list[Loss] = field(default_factory=list)
 
     def text(self) -> WordText:
-        """Return what the file says, without its notes and comments at the end."""
+        """Return what the file says, with each note where it is cited."""
+        for note in self.root.find("li"):
+            self.notes[note.anchor] = " ".join(self._lines(note)).replace("\\\n", " ")
+            if note.anchor.startswith("endnote"):
+                self.losses.append(Loss(LossKind.ENDNOTE, _said(note)))
         pieces: list[Piece] = []
         begun, own = 0, []
-        blocks = [each for each in self.root.elements() if not self._aside(each)]
-        for block in blocks:
-            for edge in filter(None, map(_edge, block.find("a"))):
+        for blocks in _grouped(self.root):
+            for edge in filter(None, map(_edge, _links(blocks))):
                 if edge == OWN:
                     begun = len(pieces)
                 else:
                     own.append((begun, len(pieces)))
-            if piece := self._piece(block):
+            if piece := self._piece(blocks):
                 pieces.append(piece)
-        return WordText(pieces=tuple(pieces), own=tuple(own))
+        return WordText(pieces=tuple(pieces), own=tuple(own), losses=tuple(self.losses))
 
-    def _aside(self, block: Element) -> bool:
-        """Keep notes and comments, which stand at the end."""
-        if block.tag == "dl":
-            names = [each.anchor.removeprefix("comment-") for each in block.find("dt")]
-            for name, said in zip(names, block.find("dd"), strict=True):
-                by = self.authors.get(name, "")
-                text = "\n".join(filter(None, map(_said, said.elements())))
-                self.remarks[name] = Remark(by=by, text=text)
-            return True
-        items = list(block.elements())
-        if block.tag != "ol" or not items or not _is_note(items[0]):
-            return False
-        for item in items:
-            texts = (_inline(self._spans(each)) for each in item.elements())
-            self.notes[item.anchor] = " ".join(texts).removesuffix(_BACK).rstrip()
-        return True
-
-    def _piece(self, block: Element) -> Piece | None:
-        level = int(block.tag[1]) if re.fullmatch("h[1-6]", block.tag) else 0
-        if block.tag == "table":
-            text = self._table(block)
-        else:
+    def _piece(self, blocks: Sequence[Element]) -> Piece | None:
+        first = blocks[0]
+        level = int(first.tag[1]) if re.fullmatch("h[1-6]", first.tag) else 0
+        if first.tag == "table":
+            text = self._table(first)
+        elif level:
             # A section's heading has level two, and is Word's first.
-            sign = f"{'#' * (level + 1)} " if level else ""
-            written = _written(tuple(self._blocks(block)))
-            text = sign + written if written else ""
+            line = _inline(_unbold(self._spans(first))).replace("\\\n", " ")
+            text = f"{'#' * min(level + 1, _DEEPEST_HEADING)} {line}" if line else ""
+        else:
+            found = self._list(blocks) if _item(first) else self._blocks(first)
+            text = _written(tuple(found))
         if not text:
             return None
-        names = [_target(each, "comment-") for each in block.find("a")]
-        text = NOTE.sub(lambda match: self._note(match[1]), text.translate(_HTML))
+        struck = (each.text() for block in blocks for each in block.find("s"))
+        if "~~" not in text and (words := " ".join(struck).strip()):
+            self.losses.append(Loss(LossKind.STRUCK, words))
+        text = NOTE.sub(self._note, text).translate(_HTML)
         text = _SHOWN_AT.sub(lambda match: self.pictures[int(match[1])], text)
+        names = [_comment(each) for each in _links(blocks)]
         return Piece(
             text=_REFERENCE.sub(_referred, text).translate(_LEFT),
-            words=letters("".join(_words(block))),
+            words=letters("".join(chain.from_iterable(map(_words, blocks)))),
             level=level,
+            role=first.kind,
             remarks=tuple(self.remarks[each] for each in names if each in self.remarks),
         )
 
-    def _note(self, name: str) -> str:
-        return f"{_NOTE}{self.notes.get(f'footnote-{name}', '')}{_END_OF_NOTE}"
+    def _note(self, match: re.Match[str]) -> str:
+        return f"{_NOTE}{NOTE.sub('', self.notes.get(match[1], ''))}{_END_OF_NOTE}"
 
-    def _blocks(self, block: Element, depth: int = -1) -> Iterator[Block]:
-        if block.tag in {"ul", "ol"}:
-            for number, item in enumerate(block.elements(), start=1):
-                yield from self._item(
-                    item, depth + 1, number if block.tag == "ol" else None
-                )
-        elif block.tag == "blockquote":
+    def _blocks(self, block: Element) -> Iterator[Block]:
+        if block.tag == "blockquote":
             for each in block.elements():
                 yield Block(kind=BlockKind.QUOTE, spans=tuple(self._spans(each)))
         elif block.tag == "pre":
-            yield Block(kind=BlockKind.CODE, spans=(Span(_said(block)),))
+            yield Block(kind=BlockKind.CODE, spans=(Span(block.text().strip()),))
         else:
             yield Block(spans=tuple(self._spans(block)))
 
-    def _item(self, item: Element, depth: int, number: int | None) -> Iterator[Block]:
-        inside = [
-            each
-            for each in item.children
-            if not isinstance(each, Element) or each.tag not in {"ul", "ol"}
-        ]
-        spans = tuple(self._spans(Element("p", children=inside)))
-        yield Block(kind=BlockKind.ITEM, spans=spans, level=depth, number=number)
-        for each in item.elements():
-            if each.tag in {"ul", "ol"}:
-                yield from self._blocks(each, depth)
+    def _list(self, paragraphs: Sequence[Element]) -> list[Block]:
+        """Return list items; a label that Markdown would not count is kept as text."""
+        made, last = list[Block](), dict[int, int | None]()
+        for paragraph in paragraphs:
+            item, spans = _item(paragraph) or _Item(0, ""), (*self._spans(paragraph),)
+            last = {at: number for at, number in last.items() if at <= item.level}
+            level = sum(at < item.level for at in last)
+            before = last.get(item.level)
+            is_counted = item.number and before in {None, item.number - 1}
+            if not "".join(each.text for each in spans).strip():
+                continue
+            if is_counted or not item.label:
+                last[item.level] = number = item.number
+                kind = BlockKind.ITEM
+                made.append(Block(kind=kind, spans=spans, level=level, number=number))
+            elif level:
+                more = (Span(f"\n{item.label} "), *spans)
+                made[-1] = replace(made[-1], spans=made[-1].spans + more)
+            else:
+                made.append(Block(spans=(Span(f"{item.label} "), *spans)))
+                last.clear()
+        return made
 
     def _table(self, table: Element) -> str:
-        rows = [
-            [self._cell(cell, is_head=at == 0) for cell in row.elements()]
-            for at, row in enumerate(table.find("tr"))
+        grid = _grid(table)
+        columns = sorted({column for row in grid for column in row})
+        cells = [cell for row in grid for cell in row.values()]
+        if merged := [each for each in cells if each.attributes and _said(each)]:
+            self.losses.append(Loss(LossKind.MERGED, _said(merged[0])))
+        # A heading row is printed as plain text, again on every page.
+        first = [*grid[0].values()] if grid else []
+        if any(_cites(e) or e.tag == "img" for cell in first for e in cell.walk()):
+            grid.insert(0, {})
+        lines = [
+            f"| {' | '.join(self._cell(row.get(e), is_head=not at) for e in columns)} |"
+            for at, row in enumerate(grid)
         ]
-        count = max(map(len, rows), default=0)
-        if not count:
-            return ""
-        lines = [f"| {' | '.join(row + [''] * (count - len(row)))} |" for row in rows]
-        lines.insert(1, "|" + "---|" * count)
-        return "\n".join(lines)
+        lines.insert(1, "|" + "---|" * len(columns))
+        return "\n".join(lines) if columns else ""
 
-    def _cell(self, cell: Element, *, is_head: bool) -> str:
-        spans = [list(self._spans(each)) for each in cell.elements()]
-        if is_head:  # they are bold without a sign
-            spans = [[replace(each, bold=False) for each in line] for line in spans]
-        lines = [_inline(line) for line in spans]
-        text = "<br>".join(filter(None, lines)).replace("\\\n", "<br>")
-        return text.replace("|", "\\|")
+    def _cell(self, cell: Element | None, *, is_head: bool) -> str:
+        lines = self._lines(cell, is_head=is_head) if cell else ()
+        return "<br>".join(lines).replace("\\\n", "<br>").replace("|", "\\|")
+
+    def _lines(self, parent: Element, *, is_head: bool = False) -> Iterator[str]:
+        """Yield the paragraphs of a cell or a note, which can hold no blocks."""
+        for block in parent.elements():
+            if block.tag == "table":
+                self.losses.append(Loss(LossKind.NESTED, _said(block)))
+                for row in _grid(block):
+                    cells = (row.get(at) for at in range(max(row, default=-1) + 1))
+                    yield "; ".join(
+                        " ".join(self._lines(e)) if e else "" for e in cells
+                    )
+            elif block.tag == "blockquote":
+                yield from self._lines(block)
+            elif line := _inline((_unbold if is_head else iter)(self._spans(block))):
+                label = (item.label or "•") if (item := _item(block)) else ""
+                yield f"{_inline([Span(label)])} {line}".lstrip()
 
     def _spans(self, element: Element, **styles: Any) -> Iterator[Span]:
-        note = ""
         for child in element.children:
             if isinstance(child, str):
-                yield Span(child.replace(_SHOWN, ""), **styles)
-                continue
-            anchor = next(child.find("a"), child)
-            target = anchor.attributes.get("href", "")
-            if note and anchor.anchor:  # where it is cited again leads here
-                self.cited[f"#{anchor.anchor}"] = note
-            note = _target(anchor, "footnote-")
-            if note:  # some programs lose the place, but not the number
-                self.cited[anchor.text().strip("[]")] = note
-            elif anchor.tag == "a" and anchor.text().isdigit():
-                note = self.cited.get(target) or self.cited.get(anchor.text(), "")
-            if note:
+                yield Span(ITEM.sub("", child), **styles)
+            elif child.tag == "a" and (note := self._cited(child)):
                 yield Span(f"{_NOTE}{note}{_END_OF_NOTE}")
             elif child.tag == "br":
                 yield Span("\n")
             elif child.tag == "img":
-                yield Span(self._picture(child))
-            elif not _target(anchor, "comment-"):
+                yield Span(self._picture(child), url=styles.get("url"))
+            elif child.tag == "input":
+                yield Span("☑" if "checked" in child.attributes else "☐")
+            elif not _is_ours(child):
                 yield from self._styled(child, styles)
+
+    def _cited(self, element: Element) -> str:
+        """Return the note that a mark cites, for the first time or again."""
+        target = element.attributes.get("href", "")
+        if note := _cites(element):
+            self.cited[element.text().strip("[]")] = note
+        elif target.startswith("#") and any(element.find("sup")):
+            # Some programs lose where a second citation leads, but not its number.
+            note = self.cited.get(element.text(), "")
+        return note
 
     def _picture(self, image: Element) -> str:
         name, alt = (image.attributes.get(each) for each in ("src", "alt"))
         if not name:
-            return _PICTURE
+            return ""
         self.pictures.append(f"![{markdown_inline(alt or 'Picture')}]({name})")
         return f"{_SHOWN}{len(self.pictures) - 1}{_SHOWN}"
 
     def _styled(self, child: Element, styles: dict[str, Any]) -> Iterator[Span]:
-        name = {"strong": "bold", "em": "italic", "s": "strike", "code": "code"}
-        signs = {"sup": _SUP, "sub": _SUB}.get(child.tag, "")
-        if child.attributes.get("href", "").startswith("#"):
-            signs = _RECORD
-        more: dict[str, Any] = {name[child.tag]: True} if child.tag in name else {}
+        more: dict[str, Any] = (
+            {_STYLES[child.tag]: True} if child.tag in _STYLES else {}
+        )
         address = child.attributes.get("href", "")
-        if child.tag == "a" and address and not address.startswith("#"):
+        if address and not address.startswith("#"):
             # Some programs end an address with a stroke that nobody wrote.
             shown = child.text()
             is_same = address.removesuffix("/") == shown.removesuffix("/")
-            more["url"] = shown if is_same else address
-        yield Span(signs[:1])
-        yield from self._spans(child, **styles | more)
-        yield Span(signs[1:])
+            more["url"] = shown if is_same else address.replace(" ", "%20")
+        signs = _RECORD if address[:1] == "#" else ""
+        signs = {"sup": _SUP, "sub": _SUB}.get(child.tag, signs)
+        spans = [*self._spans(child, **styles | more)]
+        if not NOTE.sub("", "".join(each.text for each in spans)).strip():
+            signs = ""  # the mark of a note is raised anyway
+        yield from (Span(signs[:1]), *spans, Span(signs[1:]))
+
+
+def _grouped(root: Element) -> Iterator[list[Element]]:
+    """Yield each block of the text by itself, and the items of a list together."""
+    group, first = list[Element](), None
+    for block in root.elements():
+        if block.tag in {"ol", "dl"}:  # the notes and the comments
+            continue
+        item = _item(block)
+        is_same_list = item is not None and first is not None
+        if item and first and item.level <= first.level:
+            is_same_list = bool(item.label) == bool(first.label)
+        if group and not is_same_list:
+            yield group
+            group = []
+        first = first if group else item
+        group.append(block)
+    if group:
+        yield group
+
+
+def _item(block: Element) -> _Item | None:
+    start = block.children[0] if block.children and block.tag == "p" else None
+    match = ITEM.match(start) if isinstance(start, str) else None
+    return _Item(int(match["level"]), match["label"]) if match else None
+
+
+def _grid(table: Element) -> list[dict[int, Element]]:
+    """Return the cells of each row by the column in which they begin."""
+    grid, covered_until = list[dict[int, Element]](), dict[int, int]()
+    for at, row in enumerate(each for each in table.elements() if each.tag == "tr"):
+        grid.append({})
+        column = 0
+        for cell in row.elements():
+            while covered_until.get(column, 0) > at:
+                column += 1
+            grid[-1][column] = cell
+            high, wide = (
+                int(cell.attributes.get(e, 1)) for e in ("rowspan", "colspan")
+            )
+            covered_until |= dict.fromkeys(range(column, column + wide), at + high)
+            column += wide
+    return grid
+
+
+def _links(blocks: Iterable[Element]) -> Iterator[Element]:
+    return chain.from_iterable(each.find("a") for each in blocks)
 
 
 def _edge(anchor: Element) -> str:
@@ -239,22 +326,33 @@ def _edge(anchor: Element) -> str:
     return match["kind"] if match else ""
 
 
-def _is_note(item: Element) -> bool:
-    return item.anchor.startswith("footnote-")
+def _cites(element: Element) -> str:
+    match = _CITES.fullmatch(element.attributes.get("href", ""))
+    return match[1] if match else ""
 
 
-def _target(anchor: Element, kind: str) -> str:
-    """Return which note or comment a link leads to."""
-    name = anchor.attributes.get("href", "").removeprefix(f"#{kind}")
+def _comment(anchor: Element) -> str:
+    name = anchor.attributes.get("href", "").removeprefix("#comment-")
     return name if name.isdigit() else ""
+
+
+def _is_ours(element: Element) -> bool:
+    """Whether mammoth added it: the mark of a comment, or the arrow after a note."""
+    target = element.attributes.get("href", "")
+    return bool(_comment(element) or _LEADS_BACK.fullmatch(target))
 
 
 def _referred(match: re.Match[str]) -> str:
     return f"[{match[1]}](#{match[1].lower()})"
 
 
+def _unbold(spans: Iterable[Span]) -> Iterator[Span]:
+    """Headings of sections and columns are bold without a sign."""
+    return (replace(each, bold=False) for each in spans)
+
+
 def _inline(spans: Iterable[Span]) -> str:
-    return _written((Block(spans=tuple(spans)),))
+    return _written((Block(spans=tuple(spans)),)).replace("\n\n", "\\\n")
 
 
 @lru_cache(maxsize=10_000)
@@ -264,13 +362,16 @@ def _written(blocks: tuple[Block, ...]) -> str:
 
 
 def _said(element: Element) -> str:
-    return element.text().strip().removesuffix(_BACK).rstrip()
+    texts = ("".join(_words(each)) for each in element.find("p", "pre"))
+    return " ".join(" ".join(texts).split())
 
 
 def _words(element: Element) -> Iterator[str]:
-    """Yield the text without the signs of notes and comments."""
+    """Yield the text without list labels and the signs of notes and comments."""
     for child in element.children:
         if isinstance(child, str):
-            yield child
-        elif not (child.tag == "sup" and _MARKED.fullmatch(child.text())):
+            yield ITEM.sub("", child)
+        elif child.tag == "sup" and _MARKED.fullmatch(child.text()):
+            continue
+        elif not _is_ours(child):
             yield from _words(child)

@@ -8,12 +8,14 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
+from itertools import count
 
 from markdown_it.token import Token
-from rapidfuzz.fuzz import ratio
 
 from bot.domain.pictures import Picture
-from bot.domain.whitepaper.aligning import Span, changed
+from bot.domain.text import shortened
+from bot.domain.whitepaper.aligning import Span, paired
+from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import Region, split, with_bodies
 from bot.domain.whitepaper.pasting import as_markdown
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
@@ -22,8 +24,6 @@ from templates.documents.word import render_docx
 from templates.documents.word_changes import Album, WordFile, read_word
 from templates.documents.word_pieces import NOTE, Piece, WordText, letters
 
-_ALIKE = 50  # of 100: less is another paragraph, not an edited one
-_MOST_COMPARED = 10_000
 _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
 _SOMEBODY = "Somebody"
 _CITED = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
@@ -31,6 +31,11 @@ _ASIDE = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
 _SIDES = re.compile(r"\|[ :|-]+\|")
 _PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
 _NEW_NOTE = "note"
+_NOTE_SIGNS = re.compile(r"[\s\\*_<>/]+")
+_DIGITS = re.compile(r"\d+")
+_EXCERPT = 60
+# An edition as Word showed it, and the names of its charts by their descriptions.
+Sent = tuple[WordText, Mapping[str, str]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -39,6 +44,7 @@ class Returned:
 
     markdown: str
     notes: tuple[GeneratedEdit, ...]
+    losses: tuple[Loss, ...]
     pictures: tuple[Picture, ...]
 
 
@@ -69,13 +75,15 @@ class Edits:
         return [each.text for each in (*found, *self.added.get(end, ()))]
 
 
-def returned(data: bytes, markdown: str) -> Returned:
+def returned(data: bytes, markdown: str, sent: Sent | None = None) -> Returned:
     """Put what was edited in a Word file into the edition that it was made from.
+
+    ``sent`` is ``went_out(markdown)``, if the caller has it.
 
     Raises:
         ImportRejectedError: the file cannot be read.
     """
-    base, drawn = _went_out(markdown)
+    base, drawn = sent or went_out(markdown)
     album = Album(markdown, dict(drawn))
     file, old = read_word(data, album), base.pieces
     spans, edits = [*_spans(old, file.plain.pieces)], Edits()
@@ -96,16 +104,18 @@ def returned(data: bytes, markdown: str) -> Returned:
         for at, new in sorted(edits.changed.items())
     ]
     # Nobody writes there, so it is kept as text that has no place yet.
-    rest = [each.text for _, new in sorted(edits.added.items()) for each in new]
+    rest = [_shown(new) for _, new in sorted(edits.added.items())]
+    moved = [places[_before(spans, at)] for at in range(len(file.plain.pieces) + 1)]
     return Returned(
         markdown="\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n",
-        notes=(*notes, *_proposals(file, spans, places)),
+        notes=(*notes, *suggestions(file, moved)),
+        losses=tuple(_new_losses(file, base)),
         pictures=tuple(album.new.values()),
     )
 
 
 @lru_cache(maxsize=1)
-def _went_out(markdown: str) -> tuple[WordText, Mapping[str, str]]:
+def went_out(markdown: str) -> Sent:
     """Read what went out; several people often bring the same edition back."""
     album = Album(markdown)
     written = render_docx(markdown, pictures=album.dots())
@@ -130,22 +140,58 @@ def _shown(pieces: Iterable[Piece]) -> str:
     return "\n\n".join(NOTE.sub(" (\\1)", each.text) for each in pieces)
 
 
-def _proposals(
-    file: WordFile, spans: Sequence[Span], places: Sequence[GeneratedEdit]
+def suggestions(
+    file: WordFile, places: Sequence[GeneratedEdit]
 ) -> Iterator[GeneratedEdit]:
-    """Yield what was tracked or commented, each with who did it."""
+    """Yield what was tracked or commented, each with who did it.
+
+    ``places`` says where each piece of the file stands, and what follows the last.
+    """
     plain, accepted = file.plain.pieces, file.accepted.pieces
-    tracked = _spans(plain, accepted) if file.tracked else ()
-    for start, end, new_start, new_end in tracked:
+    spans = [*_spans(plain, accepted)] if file.tracked else []
+    taken = {
+        _shown(plain[e.start : e.end]): e for e in spans if e.new_start == e.new_end
+    }
+    put = {_shown(accepted[e.new_start : e.new_end]) for e in spans if e.start == e.end}
+    for start, end, new_start, new_end in spans:
         old, new = plain[start:end], accepted[new_start:new_end]
-        words = "".join(each.words for each in (*old, *new))
+        words = letters("".join(each.text for each in (*old, *new)))
         people = {by for by, theirs in file.tracked if theirs and theirs in words}
-        place, by = places[_before(spans, start)], ", ".join(sorted(people))
-        yield replace(place, before=_shown(old), after=_shown(new), by=by or _SOMEBODY)
-    for at, piece in enumerate(plain):
-        for remark in piece.remarks:
-            place, by = places[_before(spans, at)], remark.by or _SOMEBODY
-            yield replace(place, before=_shown([piece]), said=remark.text, by=by)
+        people = people or {by for by, _ in file.tracked}
+        by, before, after = ", ".join(sorted(people)), _shown(old), _shown(new)
+        note = replace(places[start], before=before, after=after, by=by or _SOMEBODY)
+        if not old and after in taken:
+            where = f"after: {_excerpt(accepted[new_start - 1])}"
+            where = where if new_start else "to the beginning."
+            yield replace(note, before=after, after="", said=f"Move this {where}")
+        elif new or before not in put:
+            yield note
+    about = {e: (at, [piece]) for at, piece in enumerate(plain) for e in piece.remarks}
+    for start, _, new_start, new_end in spans:
+        for piece in accepted[new_start:new_end]:
+            about = dict.fromkeys(piece.remarks, (start, [piece])) | about
+    for remark in file.remarks:
+        (at, pieces), by = about.get(remark, (0, [])), remark.by or _SOMEBODY
+        if remark.text:
+            yield replace(places[at], before=_shown(pieces), said=remark.text, by=by)
+
+
+def _excerpt(piece: Piece) -> str:
+    return shortened(" ".join(_shown([piece]).lstrip("#").split()), _EXCERPT)
+
+
+def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
+    """Yield the file's losses, but not the contents and footers that we wrote."""
+
+    def words(text: str) -> str:
+        return _DIGITS.sub("", letters(text))  # they have page numbers
+
+    headings = (e.words for e in (*base.pieces, *file.plain.pieces) if e.level)
+    ours = {*map(words, (*headings, *(e.text for e in base.losses), "", "Contents"))}
+    for loss in file.losses:
+        is_furniture = loss.kind in {LossKind.CONTENTS, LossKind.MARGIN}
+        if words(loss.text) not in ours if is_furniture else loss not in base.losses:
+            yield loss
 
 
 def _before(spans: Sequence[Span], at: int) -> int:
@@ -162,34 +208,8 @@ def _before(spans: Sequence[Span], at: int) -> int:
 
 def _spans(old: Sequence[Piece], new: Sequence[Piece]) -> Iterator[Span]:
     """Yield which pieces became which, as small as they can be told apart."""
-    for span in changed([each.key for each in old], [each.key for each in new]):
-        if span.is_empty:
-            yield span
-        elif span.end - span.start == span.new_end - span.new_start:
-            for at in range(span.end - span.start):
-                here, there = span.start + at, span.new_start + at
-                yield Span(here, here + 1, there, there + 1)
-        else:
-            yield from _paired(old, new, span)
-
-
-def _paired(old: Sequence[Piece], new: Sequence[Piece], span: Span) -> Iterator[Span]:
-    at = span.new_start
-    for here in range(span.start, span.end):
-        last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
-        found = {
-            there: ratio(old[here].words, new[there].words) for there in range(at, last)
-        }
-        best = max(found, key=found.__getitem__, default=at)
-        if found.get(best, 0) < _ALIKE:
-            yield Span(here, here + 1, at, at)
-            continue
-        if best > at:
-            yield Span(here, here, at, best)
-        yield Span(here, here + 1, best, best + 1)
-        at = best + 1
-    if at < span.new_end:
-        yield Span(span.end, span.end, at, span.new_end)
+    words = [each.words for each in old], [each.words for each in new]
+    return paired([each.key for each in old], [each.key for each in new], words)
 
 
 # --- One hand-written text with its edits ---
@@ -206,7 +226,7 @@ def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
     body = _without_pictures(body, [pieces[at] for at in edits.changed])
     blocks = _found(body, pieces)
     if blocks is None:
-        return _with_notes("\n\n".join(edits.texts(0, len(pieces), pieces)), body)
+        return with_notes("\n\n".join(edits.texts(0, len(pieces), pieces)))
     lines, made, at, seen = body.split("\n"), list[str](), 0, 0
     for start, end, first, last in blocks:
         made += lines[at:start]
@@ -222,7 +242,7 @@ def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
         at, seen = end, last
     for text in edits.texts(seen, len(pieces)):
         made += ["", text]
-    return _with_notes("\n".join(made + lines[at:]), body)
+    return with_notes("\n".join(made + lines[at:]), body, pieces)
 
 
 def _without_pictures(body: str, changed: Sequence[Piece]) -> str:
@@ -249,7 +269,7 @@ def _found(body: str, pieces: Sequence[Piece]) -> list[Span] | None:
     read = as_markdown(body)
     if read.count("\n") != body.count("\n"):
         return None
-    found, at = list[Span](), 0
+    found, at, lines = list[Span](), 0, body.split("\n")
     for start, end, words in _blocks(read):
         while words and at < len(pieces) and not pieces[at].words:
             at += 1  # a picture
@@ -260,7 +280,9 @@ def _found(body: str, pieces: Sequence[Piece]) -> list[Span] | None:
         if left:
             return None
         if words:
-            found.append(Span(start, end, first, at))
+            # The empty line after a list is no part of it.
+            filled = "\n".join(lines[start:end]).rstrip().count("\n") + 1
+            found.append(Span(start, start + filled, first, at))
     # Notes that nobody cites stand at the end.
     notes = {letters(match["text"] or "") for match in NOTE_TEXT.finditer(body)}
     return found if all(each.words in {"", *notes} for each in pieces[at:]) else None
@@ -292,22 +314,23 @@ def _said(token: Token) -> Iterator[str]:
 # --- Notes: Word has them where they are cited, Markdown below ---
 
 
-def _with_notes(text: str, body: str) -> str:
-    """Give notes their labels, and drop those that nothing cites any more."""
+def with_notes(text: str, body: str = "", pieces: Sequence[Piece] = ()) -> str:
+    """Give notes their labels, and drop those that nothing cites any more.
+
+    ``body`` is the text before it was edited, and ``pieces`` what Word showed of it.
+    """
     there = {match["label"]: match for match in NOTE_TEXT.finditer(body)}
-    labels = {letters(match["text"]): label for label, match in there.items() if label}
+    by_words = {_note_words(e["text"]): label for label, e in there.items() if label}
+    shown = (words for each in pieces for words in NOTE.findall(each.text))
+    labels = {e: by_words[key] for e in shown if (key := _note_words(e)) in by_words}
+    free = (e for number in count(1) if (e := f"{_NEW_NOTE}{number}") not in there)
     new = dict[str, str]()
 
     def cited(match: re.Match[str]) -> str:
-        words = match[1].strip()
-        known = labels.get(letters(words))
-        if known is None:
-            number = len(new) + 1
-            while f"{_NEW_NOTE}{number}" in there:
-                number += 1
-            known = labels[letters(words)] = f"{_NEW_NOTE}{number}"
-            new[known] = words
-        return f"[^{known}]"
+        if match[1] not in labels:
+            labels[match[1]] = next(free)
+            new[labels[match[1]]] = match[1]
+        return f"[^{labels[match[1]]}]"
 
     text = NOTE.sub(cited, text)
     before = {match["label"] for match in _CITED.finditer(body)}
@@ -315,3 +338,7 @@ def _with_notes(text: str, body: str) -> str:
     text = NOTE_TEXT.sub(lambda match: "" if match["label"] in gone else match[0], text)
     notes = "\n".join(f"[^{label}]: {words}" for label, words in new.items())
     return f"{text.rstrip()}\n\n{notes}\n" if notes else text
+
+
+def _note_words(text: str) -> str:
+    return _NOTE_SIGNS.sub("", text)

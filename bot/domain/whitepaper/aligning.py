@@ -17,6 +17,8 @@ Items = Sequence[Hashable]
 # As many pairs are compared in well under a second; longer pieces without anything
 # that stands there once are told apart as a whole.
 _PAIRS = 100_000
+_ALIKE = 50  # of 100: less is another paragraph, not an edited one
+_MOST_COMPARED = 10_000
 
 
 class Span(NamedTuple):
@@ -41,6 +43,45 @@ def changed(old: Items, new: Items) -> Iterator[Span]:
         if (at, new_at) != (same.start, same.new_start):
             yield Span(at, same.start, new_at, same.new_start)
         at, new_at = same.end, same.new_end
+
+
+def paired(
+    old: Sequence[str],
+    new: Sequence[str],
+    words: tuple[Sequence[str], Sequence[str]] | None = None,
+) -> Iterator[Span]:
+    """Yield which paragraphs became which, as small as they can be told apart.
+
+    An edited paragraph is found by its likeness, or by that of its ``words``.
+    """
+    for span in changed(old, new):
+        if span.is_empty:
+            yield span
+        elif span.end - span.start == span.new_end - span.new_start:
+            for at in range(span.end - span.start):
+                here, there = span.start + at, span.new_start + at
+                yield Span(here, here + 1, there, there + 1)
+        else:
+            yield from _alike(*(words or (old, new)), span)
+
+
+def _alike(old: Sequence[str], new: Sequence[str], span: Span) -> Iterator[Span]:
+    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
+
+    at = span.new_start
+    for here in range(span.start, span.end):
+        last = min(span.new_end, at + _MOST_COMPARED // (span.end - span.start) + 1)
+        found = {there: ratio(old[here], new[there]) for there in range(at, last)}
+        best = max(found, key=found.__getitem__, default=at)
+        if found.get(best, 0) < _ALIKE:
+            yield Span(here, here + 1, at, at)
+            continue
+        if best > at:
+            yield Span(here, here, at, best)
+        yield Span(here, here + 1, best, best + 1)
+        at = best + 1
+    if at < span.new_end:
+        yield Span(span.end, span.end, at, span.new_end)
 
 
 def unchanged(old: Items, new: Items) -> list[Span]:

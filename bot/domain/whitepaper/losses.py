@@ -1,0 +1,39 @@
+"""What an imported file has that the paper cannot show as it is."""
+
+from enum import StrEnum
+from typing import NamedTuple
+
+
+class LossKind(StrEnum):
+    """What happens to it, as the preview says it; the most serious come first."""
+
+    UNREAD = "Left out, because I couldn't read it"
+    HIDDEN = "Hidden text is left out"
+    CHART = "Charts are left out (paste them as pictures to keep them)"
+    PICTURE = "Pictures are left out unless they are embedded JPEG, PNG, WebP or GIF"
+    MANY_PICTURES = "Only 30 new pictures are imported from one file. Left out"
+    PICTURE_LINKED = "Pictures that are not in the file become links"
+    SHAPE = "Drawn shapes are left out"
+    OBJECT = "The content of embedded files is left out"
+    CROPPED = "Cropped pictures are shown whole"
+    STRUCK = "Struck-out text loses its line"
+    DIAGRAM = "SmartArt becomes plain text"
+    EQUATION = "Equations become plain text"
+    MERGED = "Merged cells are split, with the text in the first cell"
+    NESTED = "A table inside a cell or a note becomes lines of text"
+    NUMBERING = "These list labels become numbers"
+    HEADING_NUMBER = "Headings lose their numbers"
+    LONG_TITLE = "Long titles are shortened"
+    TITLE = "The paper keeps its own title and subtitle instead of"
+    ENDNOTE = "Endnotes become footnotes"
+    MARGIN = "Page headers and footers are left out"
+    CONTENTS = "The table of contents is replaced by the paper's own"
+    HTML = "HTML tags are printed as text"
+    METADATA = "The front matter is left out"
+
+
+class Loss(NamedTuple):
+    """One thing that is left out or changed; ``text`` helps to find it in the file."""
+
+    kind: str
+    text: str = ""

@@ -1,0 +1,339 @@
+"""Rewrites what mammoth would drop or misread in a Word file into what it can read.
+
+Whatever has no plain equivalent is reported as a loss, for the preview of the import.
+"""
+
+import re
+from collections.abc import Iterator
+from copy import deepcopy
+from itertools import groupby
+
+from bot.domain.whitepaper.losses import Loss, LossKind
+from templates.documents.word_math import linear
+from templates.documents.word_package import (
+    VAL,
+    A,
+    M,
+    Package,
+    R,
+    W,
+    Xml,
+    add,
+    child,
+    is_on,
+    number,
+    replace_by,
+    run_of,
+    text_of,
+    value,
+)
+
+INSERTED, DELETED = (f"{W}ins", f"{W}moveTo"), (f"{W}del", f"{W}moveFrom")
+_MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
+_DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/"
+_PICTURE, _FRAME = f"{_DRAWING}picture}}pic", f"{_DRAWING}wordprocessingDrawing}}"
+_CHARTS = ("{*}chart", f"{_DRAWING}diagram}}relIds")
+_CONTENT = (f"{W}txbxContent", _PICTURE, *_CHARTS)
+_FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
+_SYMBOL_FONTS = {"Symbol", "Webdings", "Wingdings", "Wingdings 2", "Wingdings 3"}
+# Word adds a grid column wherever two rows' borders miss each other by a hair.
+_SLIVER_TWIPS = 200
+_MOST_COLUMNS = 63  # Word's own limit
+_CROPPED = 2000  # thousandths of a per cent
+
+
+def simplified(data: bytes) -> bytes:
+    """Return a Word file in which mammoth finds all visible text and nothing else."""
+    package = Package(data)
+    simplify(package, accept=True)
+    return package.packed()
+
+
+def simplify(package: Package, *, accept: bool) -> list[Loss]:
+    """Rewrite the text and the notes; tracked changes are accepted or rejected."""
+    losses = list[Loss]()
+    for story in package.stories:
+        _choose_alternatives(story)
+        _resolve_changes(story, accept=accept)
+        losses += _remove_hidden(story, package)
+        losses += _flatten_drawings(story, package)
+        losses += _write_equations(story)
+        _rewrite_fields(story)
+        _rewrite_runs(story, package)
+        _join_drop_caps(story)
+        _square_tables(story)
+    return losses
+
+
+def _choose_alternatives(story: Xml) -> None:
+    """Keep one of the forms in which Word stores a thing for old and new readers."""
+    for each in reversed([*story.iter(f"{_MC}AlternateContent")]):
+        new, old = each.find(f"{_MC}Choice"), each.find(f"{_MC}Fallback")
+        has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
+        chosen = new if has_content or old is None else old
+        replace_by(each, *(() if chosen is None else chosen))
+
+
+def _resolve_changes(story: Xml, *, accept: bool) -> None:
+    gone, cell = (DELETED, "cellDel") if accept else (INSERTED, "cellIns")
+    for each in [*story.iter(f"{W}rPrChange", f"{W}pPrChange")]:
+        now = each.getparent()
+        marks = [*now.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
+        before = [old for properties in each for old in properties]
+        now[:] = [e for e in now if e is not each] if accept else [*before, *marks]
+    for each in [*story.iter(*INSERTED, *DELETED, W + cell)]:
+        parent = each.getparent()
+        if each.tag not in {*gone, W + cell}:
+            replace_by(each, *each)
+        elif parent.tag in {f"{W}trPr", f"{W}tcPr"}:
+            replace_by(parent.getparent())
+        else:
+            replace_by(each)
+            if parent.tag == f"{W}rPr" and parent.getparent().tag == f"{W}pPr":
+                _join_next(parent.getparent().getparent())
+    for old, new in (("delText", "t"), ("delInstrText", "instrText")):
+        for each in [*story.iter(W + old)]:
+            each.tag = W + new
+
+
+def _join_next(paragraph: Xml) -> None:
+    """Move a paragraph's content to the start of the paragraph after it."""
+    blocks = paragraph.itersiblings(f"{W}p", f"{W}tbl", f"{W}sdt")
+    following = next(blocks, None)
+    if following is not None and following.tag == f"{W}p":
+        at = int(child(following, "pPr") is not None)
+        following[at:at] = [each for each in paragraph if each.tag != f"{W}pPr"]
+        replace_by(paragraph)
+
+
+def _property(run: Xml, name: str, package: Package, style: str | None = None) -> Xml:
+    """Return a run's property: its own, its style's or its paragraph style's."""
+    places = (run, *package.styles(value(run, "rPr", "rStyle")), *package.styles(style))
+    found = (child(each, "rPr", name) for each in places)
+    return next((each for each in found if each is not None), None)
+
+
+def _remove_hidden(story: Xml, package: Package) -> Iterator[Loss]:
+    def is_hidden(run: Xml) -> bool:
+        style = value(next(run.iterancestors(f"{W}p"), None), "pPr", "pStyle")
+        return is_on(_property(run, "vanish", package, style))
+
+    parts = (story, *package.parts("styles"))
+    if all(next(each.iter(f"{W}vanish"), None) is None for each in parts):
+        return
+    runs = [(run.getparent(), is_hidden(run), run) for run in story.iter(f"{W}r")]
+    for (_, hidden), group in groupby(runs, lambda each: each[:2]):
+        if hidden:
+            taken = story.makeelement(f"{W}p")
+            for *_, run in group:
+                # A field that is only partly hidden still has to begin and end.
+                taken.extend([e for e in run if e.tag != f"{W}fldChar"])
+            kinds = (f"{W}drawing", f"{W}footnoteReference", f"{W}endnoteReference")
+            if text_of(taken) or next(taken.iter(*kinds), None) is not None:
+                yield Loss(LossKind.HIDDEN, text_of(taken))
+
+
+def _flatten_drawings(story: Xml, package: Package) -> Iterator[Loss]:
+    """Put the text of boxes and SmartArt below its paragraph; report charts."""
+    for drawing in reversed([*story.iter(f"{W}drawing", f"{W}pict", f"{W}object")]):
+        paragraph = next(drawing.iterancestors(f"{W}p"), drawing)
+        blocks = [e for box in drawing.iter(f"{W}txbxContent") for e in box]
+        for chart in drawing.iter(*_CHARTS):
+            part = package.part(chart.get(f"{R}id") or chart.get(f"{R}dm") or "none")
+            lines = [] if part is None else [*map(text_of, part.iter(f"{A}p"))]
+            if chart.get(f"{R}dm") and any(lines):
+                blocks += [_paragraph(story, line) for line in lines if line]
+                yield Loss(LossKind.DIAGRAM, next(filter(None, lines)))
+            else:
+                yield Loss(LossKind.CHART, next(filter(None, lines), _name(drawing)))
+        for block in reversed(blocks):
+            paragraph.addnext(block)
+        _ungroup_pictures(drawing)
+        if any(_is_cropped(each) for each in drawing.iter(f"{A}srcRect")):
+            yield Loss(LossKind.CROPPED, _name(drawing))
+        shown = (f"{A}blip", "{*}imagedata", *_CHARTS)
+        for empty in [e for e in drawing.iter("{*}imagedata") if not e.get(f"{R}id")]:
+            replace_by(empty)
+        is_rule = any(name.endswith("}hr") for e in drawing.iter() for name in e.attrib)
+        if not blocks and not is_rule and next(drawing.iter(*shown), None) is None:
+            art = (each.get("string", "") for each in drawing.iter("{*}textpath"))
+            yield Loss(LossKind.SHAPE, " ".join(art) or _name(drawing))
+        elif drawing.tag == f"{W}object":
+            yield Loss(LossKind.OBJECT, _name(drawing))
+        drawing.tag = f"{W}drawing"  # or mammoth moves it out of its paragraph
+
+
+def _is_cropped(margins: Xml) -> bool:
+    return any(number(each) > _CROPPED for each in margins.attrib.values())
+
+
+def _paragraph(beside: Xml, text: str) -> Xml:
+    made = beside.makeelement(f"{W}p")
+    made.append(run_of(beside, text))
+    return made
+
+
+def _name(drawing: Xml) -> str:
+    found = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
+    keys = ("title", "descr", "name", "ProgID")
+    return next((each.get(key) for each in found for key in keys if each.get(key)), "")
+
+
+def _ungroup_pictures(drawing: Xml) -> None:
+    """Bring the pictures of a group or a canvas up to where mammoth looks for them."""
+    for data in drawing.findall(f"*/{A}graphic/{A}graphicData"):
+        data[:] = [*data.iter(_PICTURE)] or [*data.iter(*_CHARTS)]
+
+
+def _write_equations(story: Xml) -> Iterator[Loss]:
+    for tag in ("oMathPara", "oMath"):
+        for each in [*story.iter(M + tag)]:
+            text = linear(each)
+            is_inline = next(each.iterancestors(f"{W}p"), None) is not None
+            replace_by(each, (run_of if is_inline else _paragraph)(story, text))
+            yield Loss(LossKind.EQUATION, text)
+
+
+def _rewrite_fields(story: Xml) -> None:
+    """Make every field a complex one, with a link's address in one piece."""
+    for simple in [*story.iter(f"{W}fldSimple")]:
+        begin, end = (story.makeelement(f"{W}r") for _ in range(2))
+        add(begin, "fldChar").set(f"{W}fldCharType", "begin")
+        add(begin, "instrText").text = simple.get(f"{W}instr")
+        add(begin, "fldChar").set(f"{W}fldCharType", "separate")
+        add(end, "fldChar").set(f"{W}fldCharType", "end")
+        replace_by(simple, begin, *simple, end)
+    marks = story.iter(f"{W}fldChar", f"{W}instrText")
+    for is_mark, group in groupby([*marks], lambda each: each.tag == f"{W}fldChar"):
+        first, *rest = group
+        instruction = "".join(each.text or "" for each in (first, *rest))
+        if not is_mark and (link := _hyperlink(instruction)):
+            first.text = link
+            for each in rest:
+                replace_by(each)
+    for choice in [*story.iter(f"{W}ddList")]:
+        entries = [each.get(VAL) for each in choice.iterchildren(f"{W}listEntry")]
+        chosen = entries[number(value(choice, "result")) :][:1]
+        for run in choice.iterancestors(f"{W}r"):
+            add(run, "t").text = "".join(filter(None, chosen))
+
+
+def _hyperlink(instruction: str) -> str:
+    """Return a HYPERLINK instruction with its anchor as part of the address."""
+    words = iter(a or b for a, b in _FIELD_WORD.findall(instruction))
+    if next(words, "").upper() != "HYPERLINK":
+        return ""
+    address = anchor = ""
+    for word in words:
+        if word == "\\l":
+            anchor = next(words, "")
+        elif word in {"\\o", "\\t", "\\*"}:
+            next(words, "")
+        elif not word.startswith("\\"):
+            address = address or word
+    if not address:
+        return f'HYPERLINK \\l "{anchor}"'
+    return f'HYPERLINK "{address}#{anchor}"' if anchor else f'HYPERLINK "{address}"'
+
+
+def _rewrite_runs(story: Xml, package: Package) -> None:
+    for each in [*story.iter(f"{W}dir", f"{W}bdo")]:
+        replace_by(each, *each)
+    for ruby in [*story.iter(f"{W}ruby")]:
+        base, above = (ruby.findall(W + name) for name in ("rubyBase", "rt"))
+        text = "".join(map(text_of, base)) + "".join(f"({text_of(e)})" for e in above)
+        replace_by(ruby, *run_of(story, text))
+    for each in [*story.iter(f"{W}cr", f"{W}ptab", f"{W}br")]:
+        # Without a space, the words on both sides of a page break would be joined.
+        is_space = each.tag == f"{W}ptab" or each.get(f"{W}type") in {"page", "column"}
+        each.tag = f"{W}tab" if is_space else f"{W}br"
+    for each in filter(is_on, [*story.iter(f"{W}dstrike")]):
+        each.getparent().insert(0, each.makeelement(f"{W}strike"))
+    for style in [*story.iter(f"{W}rStyle")]:
+        _apply_style(style.getparent(), package)
+    for fonts in [*story.iter(f"{W}rFonts")]:
+        if (font := fonts.get(f"{W}ascii")) in _SYMBOL_FONTS:
+            _write_symbols(fonts.getparent().getparent(), font)
+
+
+def _apply_style(properties: Xml, package: Package) -> None:
+    """Give a run the marks of its character style: a raised 2 is no plain 2."""
+    run = properties.getparent()
+    if child(run, "t") is not None:
+        for name in ("vertAlign", "strike", "b", "i"):
+            found = _property(run, name, package)
+            if found is not None and found.getparent() is not properties:
+                properties.append(deepcopy(found))
+
+
+def _write_symbols(run: Xml, font: str) -> None:
+    """In these fonts "m" is µ; mammoth knows that of ``w:sym`` only."""
+    for text in run.findall(f"{W}t"):
+        signs = list[Xml]()
+        for sign in text.text or "":
+            code = ord(sign) - 0xF000 if "\uf000" <= sign <= "\uf0ff" else ord(sign)
+            told = {f"{W}font": font, f"{W}char": f"{code:04X}"}
+            is_symbol = " " < chr(code) <= "\xff"
+            signs += [run.makeelement(f"{W}sym", told)] * is_symbol
+            signs += [] if is_symbol else run_of(run, chr(code))
+        replace_by(text, *signs)
+
+
+def _join_drop_caps(story: Xml) -> None:
+    for frame in [*story.iter(f"{W}framePr")]:
+        if frame.get(f"{W}dropCap") in {"drop", "margin"}:
+            for paragraph in [*frame.iterancestors(f"{W}p")][:1]:
+                _join_next(paragraph)
+
+
+def _square_tables(story: Xml) -> None:
+    """Fill the cells that rows skip, and unwrap tables that only frame a text."""
+    for table in reversed([*story.iter(f"{W}tbl")]):
+        rows = _direct(table, "tr")
+        grid = table.findall(f"{W}tblGrid/{W}gridCol")
+        widths = [number(each.get(f"{W}w"), _SLIVER_TWIPS) for each in grid]
+        table[:] = [*table.findall(f"{W}tblPr"), *rows]
+        above = set[tuple[int, int]]()
+        for row in rows:
+            above = _square_row(row, widths, above)
+        cells = [cell for row in rows for cell in row.iterchildren(f"{W}tc")]
+        if len(cells) <= 1:
+            inside = (e for cell in cells for e in cell if e.tag != f"{W}tcPr")
+            replace_by(table, *inside)
+
+
+def _direct(parent: Xml, name: str) -> list[Xml]:
+    """Return the rows of a table or the cells of a row, out of content controls."""
+    found = list[Xml]()
+    for each in parent:
+        if each.tag == W + name:
+            found.append(each)
+        elif each.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
+            found += _direct(each, name)
+    return found
+
+
+def _square_row(
+    row: Xml, widths: list[int], above: set[tuple[int, int]]
+) -> set[tuple[int, int]]:
+    """Mend a row and return where its cells begin and end, like ``above``."""
+
+    def columns(start: int, span: int) -> int:
+        return span - sum(0 < w < _SLIVER_TWIPS for w in widths[start : start + span])
+
+    at = min(number(value(row, "trPr", "gridBefore")), _MOST_COLUMNS)
+    cells = _direct(row, "tc")
+    row[:] = [row.makeelement(f"{W}tc") for _ in range(columns(0, at))] + cells
+    places = set[tuple[int, int]]()
+    for cell in cells:
+        merged = child(cell, "tcPr", "gridSpan")
+        span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MOST_COLUMNS)
+        if merged is not None:
+            merged.set(VAL, str(max(columns(at, span), 1)))
+        place, at = (at, at + span), at + span
+        places.add(place)
+        # mammoth drops a cell that continues the one above, whether or not it can.
+        down = child(cell, "tcPr", "vMerge")
+        if down is not None and (text_of(cell) or place not in above):
+            down.set(VAL, "restart")
+    return places
