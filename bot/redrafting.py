@@ -1,10 +1,16 @@
-"""Drafts that went out as files only: known again when they come back edited."""
+"""Reads a file for the paper: an edited draft, or a paper written elsewhere."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from pathlib import PurePath
 
+from bot import sandbox
 from bot.domain.errors import NotSavedError
-from bot.domain.whitepaper.markers import decoded, read, rejected
+from bot.domain.pictures import Picture
+from bot.domain.whitepaper import unmarked
+from bot.domain.whitepaper.conflicts import as_note
+from bot.domain.whitepaper.losses import Loss
+from bot.domain.whitepaper.markers import decoded, looks_like_a_draft, read
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
 from bot.services import pictures
 from bot.services.whitepaper import bases
@@ -14,32 +20,67 @@ from templates.documents.own_templates import NONE, Custom
 from templates.documents.pages import read_facts
 from templates.documents.word import is_packed, snapshot_of
 
-_NO_MARK = (
-    "This file does not say which draft it was made from. Export the newest one and "
-    "put your changes into it: /whitepaper export docx"
-)
+# The text to import, and what the file says beside it: suggestions and losses.
+Received = tuple[bytes, Sequence[GeneratedEdit]]
 
 
 def received(
-    db: Database, sig_id: int, data: bytes, custom: Custom = NONE
-) -> tuple[bytes, Sequence[GeneratedEdit]]:
-    """Return an edited draft as Markdown, and what a Word file says beside its text.
+    db: Database,
+    sig_id: int,
+    data: bytes,
+    custom: Custom = NONE,
+    *,
+    name: str = "",
+    beside: Mapping[str, bytes] | None = None,
+) -> Received:
+    """Return a file as the import takes it, and store its pictures.
+
+    ``beside`` are the picture files that a Markdown text names, by their address.
 
     Raises:
-        ImportRejectedError: the file is no draft of this group, or it is broken.
+        ImportRejectedError: it is a draft of another group, or cannot be read.
+        LimitExceededError: reading it takes too much time or memory.
     """
-    if not is_packed(data):
-        recall(db, sig_id, data, custom)
-        return data, ()
-    from templates.documents import word_changes, word_return  # noqa: PLC0415 - late
+    from templates.documents import manuscript  # noqa: PLC0415 - not at the start
 
-    snapshot = snapshot_of(data)
-    if not snapshot:
-        word_changes.read_word(data)  # says more, if it cannot be opened at all
-        raise rejected(_NO_MARK)
-    found = word_return.returned(data, bases.went_out(db, sig_id, snapshot))
-    pictures.keep_for(db, sig_id, found.pictures)
-    return found.markdown.encode(), found.notes
+    is_word = is_packed(data)
+    if snapshot := snapshot_of(data):
+        return _returned(db, sig_id, data, bases.went_out(db, sig_id, snapshot))
+    if not is_word and looks_like_a_draft(text := decoded(data).encode()):
+        recall(db, sig_id, text, custom)
+        return text, ()
+    if is_word:
+        source = sandbox.run(manuscript.from_word, data)
+    else:
+        source = sandbox.run(manuscript.from_markdown, decoded(data), beside or {})
+    draft = sandbox.run(unmarked.recognised, source.markdown, bases.drafts(db, sig_id))
+    if draft and is_word:
+        return _returned(db, sig_id, data, draft)
+    if draft:
+        return sandbox.run(unmarked.with_markers, decoded(data), draft).encode(), ()
+    found, losses = sandbox.run(manuscript.chapters_of, source, PurePath(name).stem)
+    return found.stored(), _kept(db, sig_id, source.pictures, source.notes, losses)
+
+
+def _returned(db: Database, sig_id: int, data: bytes, draft: str) -> Received:
+    from templates.documents import word_return  # noqa: PLC0415 - not at the start
+
+    # In two steps, so that each half of a very long paper has its own time limit.
+    base = sandbox.run(word_return.went_out, draft)
+    found = sandbox.run(word_return.returned, data, draft, base)
+    notes = _kept(db, sig_id, found.pictures, found.notes, found.losses)
+    return found.markdown.encode(), notes
+
+
+def _kept(
+    db: Database,
+    sig_id: int,
+    new: Sequence[Picture],
+    notes: Sequence[GeneratedEdit],
+    losses: Sequence[Loss],
+) -> Sequence[GeneratedEdit]:
+    pictures.keep_for(db, sig_id, new)
+    return [*notes, *map(as_note, losses)]
 
 
 def remember(db: Database, sig_id: int, markdown: str) -> None:

@@ -1,6 +1,7 @@
 """`convenor whitepaper`: the paper without Slack."""
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import date, datetime
 from enum import StrEnum
 from pathlib import Path
@@ -26,17 +27,17 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.editions import Format, Publication
-from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.domain.whitepaper.markers import MAX_BYTES, decoded
 from bot.services import pictures as brought
 from bot.services import whitepaper
 from bot.services.members import today
 from bot.services.whitepaper import importing
 from bot.settings import load_templates_folder
 from storage.database import Database
-from templates import documents
+from templates import documents, import_previews
 from templates.documents import own_templates, pictures, publications
 from templates.documents.photos import made_small
-from templates.whitepaper import imports as views
+from templates.documents.word import is_packed
 
 commands = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
 
@@ -52,6 +53,10 @@ class FileFormat(StrEnum):
 
 # Without being asked, it writes what needs nothing installed.
 _ALWAYS = [FileFormat.MARKDOWN, FileFormat.HTML]
+_NOT_STORED = (
+    "Suggestions and edits to generated text are not stored by this command. To keep "
+    "them, send the file to Convenor in Slack and choose “Keep as comments”."
+)
 
 
 @commands.command()
@@ -152,31 +157,53 @@ def picture(
 
 @commands.command("import")
 def import_draft(
-    file: Annotated[Path, typer.Argument(help="A draft that was edited (.md, .docx).")],
+    file: Annotated[Path, typer.Argument(help="An edited draft or your own paper.")],
     *,
     yes: Yes = False,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Take an edited draft back: show what would change, ask, then change it.
+    """Import an edited draft or your own paper (.docx, .md), after a preview.
 
-    Only what stands between the marks is taken, all of it or nothing. Where two people
-    changed the same lines both texts are kept; one is chosen in Slack.
+    A paper's chapters become sections. Where a section has other text already, both
+    texts are kept and one is chosen in Slack.
     """
     with group_in(database_url, sig) as (database, chosen):
-        data = read_up_to(file, MAX_BYTES)
-        custom = own_templates.load(load_templates_folder())
-        data, notes = redrafting.received(database, chosen.id, data, custom)
-        looked = importing.look_for(
-            database, chosen, file_name=file.name, data=data, notes=notes
-        )
-        typer.echo(views.plain_text(looked.name, looked.plan))
-        if looked.plan.changes_nothing:
-            typer.echo("There is nothing to import.")
-        elif yes or typer.confirm("Import?"):
-            typer.echo(_take(database, chosen, looked.import_id))
-        else:
-            typer.echo("Nothing was imported.")
+        import_paper(database, chosen, file, yes=yes)
+
+
+def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:
+    """Show what a file would change in the paper, ask, and import it."""
+    data = read_up_to(file, MAX_BYTES)
+    custom = own_templates.load(load_templates_folder())
+    data, notes = redrafting.received(
+        database, sig.id, data, custom, name=file.name, beside=_pictures(file, data)
+    )
+    looked = importing.look_for(
+        database, sig, file_name=file.name, data=data, notes=notes
+    )
+    typer.echo(import_previews.plain_text(looked.name, looked.plan))
+    if looked.plan.generated:
+        typer.echo(_NOT_STORED)
+    if looked.plan.changes_nothing:
+        typer.echo("There is nothing to import.")
+    elif yes or typer.confirm("Import?"):
+        typer.echo(_take(database, sig, looked.import_id))
+    else:
+        typer.echo("Nothing was imported.")
+
+
+def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
+    """Return the pictures that a Markdown file names, in its folder or below it."""
+    from templates.documents.manuscript import picture_addresses  # noqa: PLC0415 - late
+
+    folder, found = file.resolve().parent, dict[str, bytes]()
+    for address in [] if is_packed(data) else picture_addresses(decoded(data)):
+        with suppress(OSError, ValueError, ConvenorError):  # the preview names it
+            path = (folder / address).resolve()
+            if path.is_relative_to(folder) and path.is_file():
+                found[address] = read_up_to(path, PICTURE_BYTES)
+    return found
 
 
 def _take(database: Database, sig: Sig, import_id: int) -> str:

@@ -1,17 +1,18 @@
-"""`/whitepaper import`: an edited draft comes back, and texts are chosen."""
+"""`/whitepaper import`: an edited draft or the group's own paper; choosing a text."""
 
 from slack_sdk.models.views import View
 
 from bot import redrafting, slack_files
+from bot.domain.content import ContentKind
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.whitepaper.markers import looks_like_a_draft, require_size
+from bot.domain.whitepaper.markers import require_size
+from bot.jobs.job import Job
 from bot.services.whitepaper import importing
 from bot.services.whitepaper.importing import Looked
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
 from templates import uploads
-from templates.documents.word import snapshot_of
 from templates.messages import Post
 from templates.whitepaper import imports as views
 from templates.whitepaper.imports import Asked
@@ -23,11 +24,7 @@ def register(on: Asking) -> None:
     """Bind edited drafts, and the choice between two texts."""
     on.word(COMMAND, "import", then=_open)
     on.form(views.IMPORT, take=_take_file)
-    on.file(
-        f"{COMMAND} import",
-        is_it=lambda data: looks_like_a_draft(data) or bool(snapshot_of(data)),
-        then=_look,
-    )
+    on.content(ContentKind.PAPER, then=lambda ask, file, _: _look(ask, file))
     on.action(views.TAKE, then=_take)
     on.action(views.DISCARD, then=_discard)
     on.action(views.REMARK, then=_keep_as_comments)
@@ -45,23 +42,25 @@ def _take_file(ask: Ask) -> None:
     ask.require(Permission.IMPORT_WHITEPAPER)
     added = uploads.read(ask.view, views.FILE)
     if added is None:
-        raise InvalidInputError({views.FILE: "Please add the edited draft."})
+        raise InvalidInputError({views.FILE: "Please add a file."})
 
-    def fetch() -> None:
+    def fetch(_: Job) -> None:
         _look(ask, slack_files.fetch(ask.args.client, added.id, require=require_size))
 
     # A large draft takes a second to compare, which nobody else should wait for.
-    ask.later(fetch)
+    ask.run_job(fetch)
 
 
 def _look(ask: Ask, file: SharedFile) -> None:
-    """Show what an edited draft would change."""
+    """Show what an edited draft, or the group's own paper, would change."""
     ask.require(Permission.IMPORT_WHITEPAPER)
+    name = file.name or "Pasted text"
     data, notes = redrafting.received(
-        ask.deps.db, ask.who.sig.id, file.data, ask.deps.custom
+        ask.deps.db, ask.who.sig.id, file.data, ask.deps.custom, name=name
     )
-    looked = ask.read(importing.look, file_name=file.name, data=data, notes=notes)
-    is_as_it_was = looked.plan.changes_nothing and not looked.plan.generated
+    looked = ask.read(importing.look, file_name=name, data=data, notes=notes)
+    plan = looked.plan
+    is_as_it_was = plan.changes_nothing and not plan.generated and not plan.losses
     if is_as_it_was and "file_id" in ask.args.body and ask.channel:
         return  # somebody only shows it to the others
     ask.tell(_preview(ask, looked))

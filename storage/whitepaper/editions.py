@@ -133,6 +133,14 @@ def base(
     return (row.text, row.preview == _EXACT) if row else None
 
 
+def bases(session: Session, sig_id: int) -> list[str]:
+    """Return the texts of all drafts that went out as files only, oldest first."""
+    query = select(PaperImportRow.text).where(
+        PaperImportRow.sig_id == sig_id, PaperImportRow.preview == _EXACT
+    )
+    return [*session.exec(query.order_by(col(PaperImportRow.id)))]
+
+
 def change(session: Session, kept: PaperImport, **values: str) -> None:
     """Store where an edited draft stands, or what its sender was shown."""
     update_rows(session, PaperImportRow, values, id=kept.id)

@@ -1,4 +1,4 @@
-"""Taking an edited draft back: the form, what would change, which text to choose."""
+"""Importing into the paper in Slack: the form, the preview, which text to choose."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -9,14 +9,15 @@ from slack_sdk.models.views import View
 from bot.domain.whitepaper.aligning import changed
 from bot.domain.whitepaper.conflicts import Choice, Chosen, Conflict, Pick
 from bot.domain.whitepaper.markers import MAX_BYTES
-from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
+from bot.domain.whitepaper.roundtrip import Fate, Plan
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms, uploads
+from templates import import_previews as previews
 from templates.documents.words import count
 from templates.forms import About
-from templates.messages import Content, Post, button, paragraph, read_value
+from templates.home import buttons
+from templates.messages import Content, Post, button, packed, paragraph, read_value
 from templates.text import cut, mrkdwn
-from templates.whitepaper.drafting import bullets
 
 IMPORT = "whitepaper_import"
 TAKE = "whitepaper_import_take"
@@ -35,36 +36,15 @@ _SHOWN = 8
 _EXCERPT = 120
 _LONGEST = 2600
 _HOW = (
-    "Add the Word file of a draft after you edited it, with comments and tracked "
-    "changes if you like, or its Markdown. You see first what would change."
+    "Add a draft that you have edited, with comments and tracked changes if you like, "
+    "or a paper that your group has already begun. You'll see a preview first."
 )
-_FATES = {
-    Fate.CHANGED: "changes",
-    Fate.MERGED: "changes, together with what was written in Slack meanwhile",
-    Fate.CONFLICT: ":warning: was changed in Slack too, in the same lines",
-    Fate.LOCKED: ":lock: is locked",
-    Fate.GONE: ":warning: is out of the paper by now",
-}
-# What is edited instead of words that are assembled, by the id of the heading above.
-_INSTEAD = {
-    "p": "`/practice edit {ref}`",
-    "r": "`/whitepaper recommend {ref}`",
-    "d": "`/decision show {ref}`",
-    "m": "`/meeting minutes {ref}`",
-    "cluster": "`/sig clusters`",
-    "theme": "`/sig themes`",
-    "overview": "`/sig themes`",
-}
-_BY_SECTION = {
-    "networks": "`/sig networks`",
-    "annex_contributors": "`/sig members`",
-}
 _AS_COMMENTS = "Keep as comments"
 _NOT_TAKEN = (
-    "Suggestions and edits in assembled parts were not taken. You can keep them as "
-    "comments on their sections, so that nobody has to remember them."
+    "Suggestions and edits to generated text haven't been imported. You can keep them "
+    "as comments on their sections."
 )
-_OTHERWISE = "the group's records; title and order: `/whitepaper outline`"
+_MOST_SECTIONS = 20  # of a message
 
 
 class Asked(NamedTuple):
@@ -78,28 +58,24 @@ def view(*, channel: str | None, sig_id: int) -> View:
     """Explain how it goes and ask for the file."""
     hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
     endings = ("docx", "md", "markdown", "txt")
-    file = uploads.ask(FILE, "The edited draft", endings, hint=hint, required=True)
+    file = uploads.ask(FILE, "File", endings, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}
-    return forms.modal(IMPORT, meta, _HOW, file, title="Edited draft", submit="Read it")
+    return forms.modal(IMPORT, meta, _HOW, file, title="Import text", submit="Preview")
 
 
 def preview(name: str, plan: Plan, asked: Asked, *, is_again: bool = False) -> Post:
-    """Show what an edited draft would change, and let it be taken."""
-    head = f"*{mrkdwn(cut(name, _EXCERPT))}*{_from(plan)}: "
-    lines = [head + f"{counted(plan)}."]
+    """Show what a file would change, with the buttons to import or discard it."""
+    head = f"*{mrkdwn(cut(name, _EXCERPT))}*{previews.summary(plan)}."
     if is_again:
-        lines.insert(0, "The paper was changed meanwhile, so look at it once more.")
-    lines += bullets(
-        [f"{mrkdwn(e.title)} {_FATES[e.fate]}: {_first_change(e)}" for e in plan.bodies]
-    )
-    if plan.unplaced:
-        lines.append(f"• kept as unplaced text: _{mrkdwn(_excerpt(plan.unplaced))}_")
-    lines += bullets([*map(_generated, plan.generated)])
+        head = f"The paper has changed in the meantime. Please check again.\n{head}"
+    lines = [mrkdwn(each) for each in previews.lines(plan, most=_SHOWN)]
     if plan.changes_nothing:
-        lines.append("There is nothing to take.")
+        lines.append("There is nothing to import.")
     if plan.conflicts:
-        lines.append("_Of conflicts both texts are kept; you choose after the import._")
-    return paragraph(cut("\n".join(lines), _LONGEST), *_steps(plan, asked))
+        lines.append("_Nothing is overwritten: you choose the text after the import._")
+    text = cut("\n".join([head, *lines]), _LONGEST)
+    content = packed(lines)[:_MOST_SECTIONS]
+    return Post.of(head, content, _steps(plan, asked), text=text)
 
 
 def _steps(plan: Plan, asked: Asked) -> Iterator[ButtonElement]:
@@ -113,22 +89,25 @@ def _steps(plan: Plan, asked: Asked) -> Iterator[ButtonElement]:
 
 def taken(plan: Plan, conflicts: Sequence[Conflict], asked: Asked) -> Post:
     """Say what was imported, and let texts be chosen."""
-    text = f"*Imported:* {counted(plan)}."
-    if plan.taken or plan.unplaced:
-        text += " The next draft has it: `/whitepaper draft`."
+    text = f"*Imported:* {previews.counted(plan)}."
+    steps = []
     if plan.unplaced:
         text += (
-            " What stood outside of the marks is in the section *Unplaced text* now; "
-            "move it where it belongs: `/whitepaper edit unplaced`."
+            " Text that belongs to no section is in *Unplaced text*. Move or delete it "
+            "before you publish."
         )
+        steps.append(_command("Edit unplaced text", "edit unplaced", 1, asked))
+    if plan.taken or plan.unplaced or plan.title:
+        text += " It will be in the next draft."
+        steps.insert(0, _command("Make a draft", "draft", 0, asked))
     keep = (_NOT_TAKEN, _button(_AS_COMMENTS, REMARK, asked)) if plan.generated else ()
-    return Post.of(text, keep, _choices(conflicts, asked.sig_id))
+    return Post.of(text, steps, keep, _choices(conflicts, asked.sig_id))
 
 
 def remarked(titles: Sequence[str], left: int) -> Post:
     """Say which sections have comments now."""
     if not titles:
-        return paragraph("No edit in an assembled part is left to keep.")
+        return paragraph("There are no suggestions left to keep.")
     shown = ", ".join(mrkdwn(cut(title, _EXCERPT)) for title in titles[:_SHOWN])
     if len(titles) > _SHOWN:
         shown += f" and {len(titles) - _SHOWN} more"
@@ -208,78 +187,6 @@ def read_asked(value: str) -> Asked:
     return Asked(int(said.get("i", 0)), int(said.get("g", 0)))
 
 
-def plain_text(name: str, plan: Plan) -> str:
-    """Return the preview for a terminal."""
-    lines = [f"{name}{_from(plan)}: {counted(plan)}"]
-    lines += [f"  {each.title}: {each.fate}" for each in plan.bodies]
-    for each in plan.generated:
-        where = f"line {each.line}: " if each.line else ""
-        head = (
-            f"{each.by} suggests" if each.by else f"{where}not taken, it is assembled"
-        )
-        lines.append(f"  {head}: {_excerpt(each.said or each.after)}")
-    if plan.unplaced:
-        lines.append(f"  kept as unplaced text: {_excerpt(plan.unplaced)}")
-    return "\n".join(lines)
-
-
-def counted(plan: Plan) -> str:
-    """Say in words how much an import changes."""
-    taken = len(plan.taken)
-    parts = [count(taken, "section changes", "sections change")] if taken else []
-    if plan.conflicts:
-        parts.append(count(len(plan.conflicts), "conflict"))
-    if plan.unplaced:
-        parts.append("1 new piece of text")
-    if plan.generated:
-        said = [each for each in plan.generated if each.by]
-        if found := len(plan.generated) - len(said):
-            edits = count(found, "edit")
-            parts.append(f"{edits} in assembled parts, not taken")
-        if said:
-            parts.append(count(len(said), "suggestion"))
-    is_without = plan.changes_nothing
-    return ", ".join(["no section changes", *parts] if is_without else parts)
-
-
-def _from(plan: Plan) -> str:
-    # The file of one section has no edition.
-    return f", edited from edition {plan.version}" if plan.version else ""
-
-
-def _first_change(edit: BodyEdit) -> str:
-    """Show the first line that reads differently."""
-    new = [line for line in edit.edited.split("\n") if line.strip()]
-    old = {line.strip() for line in edit.base.split("\n")}
-    for line in new:
-        if line.strip() not in old:
-            return f"_{mrkdwn(cut(line.strip(), _EXCERPT))}_"
-    return "_something was taken out_"
-
-
-def _generated(edit: GeneratedEdit) -> str:
-    what = f"“{_excerpt(edit.after)}”" if edit.after else "something was taken out"
-    if edit.by:
-        said = f"“{_excerpt(edit.said)}”" if edit.said else what
-        section = edit.section.replace("_", " ")
-        return (
-            f"{mrkdwn(cut(edit.by, _EXCERPT))} suggests in _{section}_: {mrkdwn(said)}"
-        )
-    where = f"line {edit.line}: " if edit.line else ""
-    return (
-        f"{where}{mrkdwn(what)} stands in an assembled part and is not "
-        f"taken. Edit instead: {_instead(edit.anchor)}"
-    )
-
-
-def _instead(anchor: str) -> str:
-    kind, _, name = anchor.partition("-")
-    if kind == "sec":
-        return _BY_SECTION.get(name, _OTHERWISE)
-    known = _INSTEAD.get(kind)
-    return known.format(ref=anchor.upper()) if known else _OTHERWISE
-
-
 def _why(conflict: Conflict, *, is_there: bool) -> str:
     title = f"*{mrkdwn(conflict.title)}*"
     if not is_there:
@@ -292,6 +199,8 @@ def _why(conflict: Conflict, *, is_there: bool) -> str:
             f"{title} was locked when the edited draft came. To take its text, ask "
             "your chair to unlock the section first."
         )
+    if not conflict.base:
+        return f"{title} already has a text, and the file has another. Which one stays?"
     return (
         f"{title} was changed in Slack and in the file, in the same lines. Nothing was "
         "overwritten: choose one of both, or put them together."
@@ -311,10 +220,15 @@ def _difference(current: str, edited: str) -> str:
 
 def _choices(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Content]:
     for conflict in conflicts[:_SHOWN]:
-        yield f"*{mrkdwn(conflict.title)}* {_FATES[conflict.fate]}."
+        yield f"*{mrkdwn(conflict.title)}* {previews.FATES[conflict.fate]}."
         yield _button("Choose a text", SETTLE, Asked(conflict.id, sig_id))
     if len(conflicts) > _SHOWN:
         yield f"and {len(conflicts) - _SHOWN} more: `/whitepaper conflicts`"
+
+
+def _command(text: str, words: str, place: int, asked: Asked) -> ButtonElement:
+    about = f"/whitepaper {words}"
+    return buttons.button(text, buttons.WISHES[place], asked.sig_id, about=about)
 
 
 def _button(
@@ -322,7 +236,3 @@ def _button(
 ) -> ButtonElement:
     value = forms.packed({"i": asked.id, "g": asked.sig_id})
     return button(text, action_id, value, style=style)
-
-
-def _excerpt(text: str) -> str:
-    return cut(" ".join(text.split()), _EXCERPT)

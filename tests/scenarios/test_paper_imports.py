@@ -135,8 +135,8 @@ def test_a_file_with_broken_marks_is_refused_in_private_with_its_lines(
 
     add(slack, chair, paper.replace("<!-- sig:end introduction -->\n", ""))
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "cannot be read as an edited draft"))
-    (post,) = seen(chair, CHANNEL, "cannot be read as an edited draft")
+    slack.wait_until(lambda: seen(chair, CHANNEL, "import this file into the paper"))
+    (post,) = seen(chair, CHANNEL, "import this file into the paper")
     assert "Line " in post.text
     assert introduction(convenor).body == INTRODUCTION
 
@@ -197,10 +197,10 @@ def test_a_draft_in_the_channel_is_previewed_for_whoever_may_take_it(slack, pape
     assert preview.ephemeral
     assert "(1)" in preview.text
     assert seen(member, CHANNEL, "1 section changes") == []
-    assert seen(chair, CHANNEL, "There is nothing to take") == []
+    assert seen(chair, CHANNEL, "There is nothing to import") == []
 
 
-def test_a_word_file_of_something_else_is_refused_with_what_to_do(slack, convenor):
+def test_an_empty_word_file_is_refused(slack, convenor):
     chair = slack.person("UCHAIR")
     made = BytesIO()
     docx.Document().save(made)
@@ -210,7 +210,7 @@ def test_a_word_file_of_something_else_is_refused_with_what_to_do(slack, conveno
     chair.fill({"file": [chair.new_file("notes.docx", made.getvalue())]})
     chair.submit()
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "/whitepaper export docx"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "It has no text."))
 
 
 def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
@@ -218,8 +218,8 @@ def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
     before, after = "The group has not met yet.", "We met twice."
 
     add(slack, chair, paper.replace(before, after, 1))
-    slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to take"))
-    preview = seen(chair, CHANNEL, "There is nothing to take")[0]
+    slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to import"))
+    preview = seen(chair, CHANNEL, "There is nothing to import")[0]
     chair.press(preview, "Keep as comments")
     slack.wait_until(lambda: seen(chair, CHANNEL, "Kept as comments on: How this"))
 

@@ -116,7 +116,7 @@ def test_old_records_are_no_new_text(desk, draft, bring):
     said = bring(file, ("Our method.", "Our way."))
 
     assert "Our way." in desk.body("introduction")
-    assert "not taken, it is assembled" in said
+    assert "edits to generated text, not imported" in said
     assert UNPLACED not in desk.bodies()
 
 
@@ -126,5 +126,5 @@ def test_a_draft_of_another_group_is_refused(desk, draft, bring):
 
     said = bring(file, ("introduction rev=2", "introduction rev=9"))
 
-    assert "cannot be read as an edited draft" in said
+    assert "import this file into the paper" in said
     assert desk.body("introduction") == INTRODUCTION

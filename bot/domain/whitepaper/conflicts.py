@@ -1,6 +1,7 @@
 """What an edited draft leaves over: a wait for a yes, two texts, remarks."""
 
 import re
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Annotated
@@ -9,6 +10,7 @@ from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.records import Column, Records
 from bot.domain.text import digest, normalise
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
+from bot.domain.whitepaper.losses import Loss
 from bot.domain.whitepaper.roundtrip import Fate, GeneratedEdit, Plan
 from bot.domain.whitepaper.sections import Kept
 
@@ -39,7 +41,7 @@ class PaperImport:
     """An edited draft as it came, with what its sender was shown of it.
 
     ``notes`` are what a Word file says beside its text: edits in assembled parts,
-    tracked changes and comments.
+    tracked changes and comments. Its losses are stored among them (``as_note``).
     """
 
     id: int = 0
@@ -49,6 +51,17 @@ class PaperImport:
     preview: str
     state: ImportState = ImportState.PENDING
     notes: Annotated[tuple[GeneratedEdit, ...], Records(GeneratedEdit)] = ()
+
+
+def as_note(loss: Loss) -> GeneratedEdit:
+    """Return a loss as it is stored: as a note that belongs to no section."""
+    return GeneratedEdit(section="", said=loss.kind, before=loss.text)
+
+
+def parted(notes: Sequence[GeneratedEdit]) -> tuple[list[GeneratedEdit], list[Loss]]:
+    """Return the stored notes that are about sections, and those that are losses."""
+    losses = [Loss(each.said, each.before) for each in notes if not each.section]
+    return [each for each in notes if each.section], losses
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -143,7 +156,9 @@ def preview_of(plan: Plan) -> str:
         f"{edit.key} {edit.fate} {len(edit.result)} {edit.result} {edit.edited}"
         for edit in plan.bodies
     ]
-    text = "\0".join([plan.version, *said, plan.unplaced])
+    outline = [plan.title, plan.subtitle, *plan.order]
+    outline += [edit.title for edit in plan.bodies if edit.chapter]
+    text = "\0".join([plan.version, *said, plan.unplaced, *filter(None, outline)])
     return digest(text)
 
 

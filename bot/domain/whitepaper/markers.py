@@ -46,6 +46,12 @@ class Region:
     body: str
     line: int = 0
 
+    @property
+    def marked(self) -> str:
+        """The body between its markers."""
+        begin = f"sig:begin {self.key} rev={self.revision} sha={self.sha}"
+        return f"<!-- {begin} -->\n{self.body}\n<!-- sig:end {self.key} -->"
+
 
 def short_sha(body: str) -> str:
     """Return the beginning of the SHA-256 of a body, as the marker shows it."""
@@ -55,8 +61,8 @@ def short_sha(body: str) -> str:
 def protect(section: Section) -> str:
     """Return the section's body between its markers."""
     body = section.body or ""
-    begin = f"sig:begin {section.key} rev={section.revision} sha={short_sha(body)}"
-    return f"<!-- {begin} -->\n{body}\n<!-- sig:end {section.key} -->"
+    key, revision = section.key, section.revision
+    return Region(key=key, revision=revision, sha=short_sha(body), body=body).marked
 
 
 def holds_marker(body: str) -> bool:
@@ -99,7 +105,7 @@ def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
 
 # The sample paper of 21 practices has 70 kB; some two thousand practices fit.
 MAX_BYTES = 8_000_000
-_REFUSED = "This file cannot be read as an edited draft. Nothing was changed."
+_REFUSED = "I can't import this file into the paper. Nothing was changed."
 _MOST_PROBLEMS = 20
 # A marker that an editor broke has two or three lines; what is longer is no marker.
 _ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<said>.{0,300}?)-->", re.DOTALL)
@@ -149,7 +155,9 @@ def decoded(data: bytes) -> str:
     except InvalidInputError as error:
         raise rejected(str(error)) from None
     if "\0" in text:
-        raise rejected("It is no text. Save it as Markdown.")
+        raise rejected(
+            "It has no text. Please send a Word (.docx) or Markdown (.md) file."
+        )
     return text
 
 

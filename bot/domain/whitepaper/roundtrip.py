@@ -12,6 +12,7 @@ from itertools import groupby
 from typing import Self
 
 from bot.domain.whitepaper.aligning import changed, merge, unchanged
+from bot.domain.whitepaper.losses import Loss
 from bot.domain.whitepaper.markers import Incoming, Region, Text, rejected, split
 from bot.domain.whitepaper.values import TITLE_PAGE, Edition, Section
 
@@ -47,7 +48,8 @@ class BodyEdit:
     """One edited body: ``base`` as exported, ``current`` as stored, ``edited``.
 
     ``result`` is what the section says afterwards; ``revision`` is the one that
-    ``current`` has.
+    ``current`` has. ``chapter`` is its heading in a paper that the group wrote
+    elsewhere; ``is_new`` if the outline has no such section yet.
     """
 
     key: str
@@ -58,6 +60,8 @@ class BodyEdit:
     edited: str
     result: str
     revision: int
+    chapter: str = ""
+    is_new: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,12 +93,21 @@ class GeneratedEdit:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """What an import does; ``unplaced`` is text that stood outside of all regions."""
+    """What an import does; ``unplaced`` is text that stood outside of all regions.
+
+    A paper that the group wrote elsewhere may also give the paper its ``title`` and
+    ``subtitle``, add ``sections`` or make them writable, and change their ``order``.
+    """
 
     version: str
     bodies: tuple[BodyEdit, ...] = ()
     generated: tuple[GeneratedEdit, ...] = ()
     unplaced: str = ""
+    losses: tuple[Loss, ...] = ()
+    title: str = ""
+    subtitle: str = ""
+    sections: tuple[Section, ...] = ()
+    order: tuple[str, ...] = ()
 
     @property
     def taken(self) -> tuple[BodyEdit, ...]:
@@ -109,7 +122,7 @@ class Plan:
     @property
     def changes_nothing(self) -> bool:
         """Whether the import would leave everything as it is."""
-        return not self.bodies and not self.unplaced
+        return not (self.bodies or self.unplaced or self.title or self.subtitle)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

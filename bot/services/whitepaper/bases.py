@@ -12,6 +12,7 @@ from storage import whitepaper as papers
 from storage.database import Database
 from storage.whitepaper import editions, sections
 
+_RECENT = 30
 _UNKNOWN = (
     "It is a draft of another group, or of an edition that this group does not have. "
     "Export the newest one and put your changes into it: /whitepaper export md"
@@ -44,6 +45,13 @@ def went_out(db: Database, sig_id: int, snapshot: str) -> str:
         if found := _known(session, sig_id, snapshot):
             return found[0].markdown
     raise rejected(_UNKNOWN)
+
+
+def drafts(db: Database, sig_id: int) -> list[str]:
+    """Return the recent drafts that may have gone out as files, oldest first."""
+    with db.read() as session:
+        stored = [each.markdown for each in editions.all_editions(session, sig_id)]
+        return stored[-_RECENT:] + editions.bases(session, sig_id)[-_RECENT:]
 
 
 def keep(

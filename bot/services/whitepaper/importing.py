@@ -1,4 +1,4 @@
-"""Taking an edited draft back: looked at first, then all of it or nothing."""
+"""Importing an edited draft or a group's own paper: preview, then all or nothing."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
@@ -20,10 +20,13 @@ from bot.domain.whitepaper.conflicts import (
     ImportState,
     PaperImport,
     nonce,
+    parted,
     preview_of,
     remark,
 )
+from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decoded, read
+from bot.domain.whitepaper.outline import first_paper
 from bot.domain.whitepaper.roundtrip import UNPLACED, GeneratedEdit, Plan, plan
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
 from bot.domain.whitepaper.values import TITLE_PAGE
@@ -32,6 +35,8 @@ from bot.services.whitepaper import bases, windows
 from bot.services.whitepaper.commenting import say
 from bot.services.whitepaper.common import ensure, listed, write
 from bot.services.work import Asked, Work, reads, saves
+from storage import sigs
+from storage import whitepaper as papers
 from storage.database import Database
 from storage.whitepaper import editions as rows
 from storage.whitepaper import sections
@@ -159,11 +164,18 @@ def planned(
     Raises:
         ImportRejectedError: it is no draft of this group, or its markers are broken.
     """
+    notes, losses = parted(notes)
+    if manuscript := Manuscript.from_stored(data):
+        default = first_paper(sigs.get(session, sig_id))
+        paper = papers.paper(session, sig_id, with_removed=True) or default
+        has_title = paper.title != default.title
+        found = plan_chapters(manuscript, paper, notes, has_title=has_title)
+        return replace(found, losses=(*losses, *found.losses))
     incoming = read(data)
     current = [kept.section for kept in sections.listed(session, sig_id)]
     edition, is_exact = bases.find(session, sig_id, incoming)
     found = plan(incoming, edition, current, is_exact=is_exact)
-    return replace(found, generated=(*found.generated, *notes))
+    return replace(found, generated=(*found.generated, *notes), losses=tuple(losses))
 
 
 def kept_file(work: Work, import_id: int) -> tuple[PaperImport, Plan]:
@@ -193,11 +205,16 @@ def _take(work: Work, import_id: int) -> Looked:
 
 def _store(work: Work, kept: PaperImport, found: Plan) -> None:
     paper_id = ensure(work.session, work.sig)
+    _change_outline(work, paper_id, found)
     there = {each.section.key: each for each in listed(work)}
-    reason = f"Edited draft {found.version}: {kept.name}"[:REASON_LIMIT]
+    source = f"Edited draft {found.version}:" if found.version else "Imported from"
+    reason = f"{source} {kept.name}"[:REASON_LIMIT]
     for edit in found.taken:
         write(work, there[edit.key], edit.result, edit.revision, reason)
+    waiting = rows.conflicts(work.session, work.sig.id) if found.conflicts else ()
     for edit in found.conflicts:
+        if any((e.key, e.edited) == (edit.key, edit.edited) for e in waiting):
+            continue  # the same file once more
         section_id = there[edit.key].id if edit.key in there else None
         rows.add_conflict(work.session, work.sig.id, kept.id, edit, section_id)
     if found.unplaced:
@@ -206,6 +223,27 @@ def _store(work: Work, kept: PaperImport, found: Plan) -> None:
         write(work, room, text, room.section.revision, reason)
     rows.change(work.session, kept, state=ImportState.TAKEN)
     work.log("imported", "paper_import", kept.id)
+
+
+def _change_outline(work: Work, paper_id: int, found: Plan) -> None:
+    """Make room for the chapters of a paper that the group wrote elsewhere."""
+    if (found.title or found.subtitle) and (
+        paper := papers.paper(work.session, work.sig.id)
+    ):
+        title, subtitle = found.title or paper.title, found.subtitle or paper.subtitle
+        named = replace(paper, title=title, subtitle=subtitle, sections=())
+        papers.update_paper(work.session, work.sig.id, named)
+    if not found.sections:
+        return
+    held = {e.section.key: e for e in listed(work) + listed(work, is_removed=True)}
+    ids = {key: each.id for key, each in held.items()}
+    for new in found.sections:
+        if (old := held.get(new.key)) is None:
+            ids[new.key] = sections.add(work.session, paper_id, new)
+        elif old.section.is_removed or old.section.mode is not new.mode:
+            values = {"title": new.title, "mode": new.mode, "removed_at": None}
+            sections.change(work.session, old, **values)
+    sections.reorder(work.session, [ids[key] for key in found.order])
 
 
 def _make_room(work: Work, paper_id: int) -> Kept:

@@ -1,0 +1,244 @@
+"""A paper that the group wrote elsewhere, and where its chapters go in the outline."""
+
+import json
+import re
+from collections.abc import Mapping, Sequence
+from dataclasses import asdict, dataclass, replace
+from itertools import islice, pairwise
+from typing import Self
+
+from bot.domain import names
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.outline import KNOWN, new_key
+from bot.domain.whitepaper.roundtrip import (
+    UNPLACED,
+    BodyEdit,
+    Fate,
+    GeneratedEdit,
+    Plan,
+)
+from bot.domain.whitepaper.sections import TITLE_LIMIT
+from bot.domain.whitepaper.values import TITLE_PAGE, Paper, Section, SectionMode
+
+_STORED = '{"chapters": '
+_ANNEX = re.compile(
+    r"(?:annex|appendix)\s+\w{1,4}\b[\s:.\u2013-]*(?=\w)", re.IGNORECASE
+)
+_DEFINED = re.compile(r"^ {0,3}\[([^\[\]\n]+)\]:", re.MULTILINE)
+_SAME_PHRASES = 0.3  # of the pairs of words in the shorter text
+# Other usual titles of the standard sections, by key.
+_SYNONYMS = {
+    "foreword": "Preface, Vorwort, Avant-propos, Préface, Prefazione, Prólogo",
+    "executive_summary": "Executive summary, Summary, Abstract, Management summary, "
+    "Zusammenfassung, Résumé, Resumen, Sintesi, Samenvatting",
+    "introduction": "Introduction, Einleitung, Introducción, Introduzione, Inleiding",
+    "practices": "Practices, Best practices, Good practices",
+    "recommendations": "Recommendations, Policy recommendations, Our recommendations, "
+    "Empfehlungen, Recommandations, Recomendaciones, Raccomandazioni, Aanbevelingen",
+    "outlook": "Outlook, Ausblick",
+    "annex_glossary": "Glossary, Glossar, Glossaire, Glosario",
+    "annex_references": "References, Bibliography, Sources, Literatur, Références",
+}
+_HEADING = re.compile(r"^#{1,3} [\d. ]{0,8}(?P<title>.{1,60})$", re.MULTILINE)
+# A project's description has a summary and an introduction too, but not these.
+_TELLING = {"foreword", "recommendations", "outlook", "annex_glossary"}
+# A first chapter without a counterpart goes after these.
+_OPENING = {TITLE_PAGE, "colophon", "foreword", "executive_summary"}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Chapter:
+    """A chapter as Markdown with its own notes; it begins in ``line`` of the file."""
+
+    title: str
+    body: str
+    line: int = 0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Manuscript:
+    """A paper that Convenor did not write; ``preamble`` precedes its chapters."""
+
+    chapters: tuple[Chapter, ...]
+    title: str = ""
+    subtitle: str = ""
+    preamble: str = ""
+
+    def stored(self) -> bytes:
+        """Return it in the form in which it waits for somebody's confirmation."""
+        return json.dumps(asdict(self), ensure_ascii=False).encode()
+
+    @classmethod
+    def from_stored(cls, data: bytes) -> Self | None:
+        """Return what ``stored`` wrote, or None if this is an edited draft."""
+        if not data.startswith(_STORED.encode()):
+            return None
+        fields = json.loads(data)
+        chapters = tuple(Chapter(**each) for each in fields.pop("chapters"))
+        return cls(chapters=chapters, **fields)
+
+
+def looks_like_a_paper(text: str) -> bool:
+    """Whether a text has the chapters of a paper; its headings begin with "#"."""
+    titles = (each["title"] for each in islice(_HEADING.finditer(text), 200))
+    keys = {_standard_key(each) for each in titles} - {None}
+    return len(keys) > 1 + ("recommendations" not in keys) and bool(keys & _TELLING)
+
+
+def plan_chapters(
+    manuscript: Manuscript,
+    paper: Paper,
+    notes: Sequence[GeneratedEdit] = (),
+    *,
+    has_title: bool,
+) -> Plan:
+    """Return what importing a manuscript would change; no text is overwritten.
+
+    ``paper`` includes its removed sections. ``has_title``: somebody chose its title.
+    """
+    held = {each.key: each for each in paper.sections}
+    present = [each for each in paper.sections if not each.is_removed]
+    chapters = [_beside_locked(each, present) for each in manuscript.chapters]
+    placed = _matches(chapters, present)
+    for at, chapter in enumerate(chapters):
+        if at not in placed:
+            placed[at] = _new_section(chapter, held, [e.key for e in placed.values()])
+    edits = [_edit(chapter, placed[at], present) for at, chapter in enumerate(chapters)]
+    bodies = tuple(e for e in edits if e.is_new or not _has(e.current, e.edited))
+    filled = {each.key for each in bodies if each.fate.is_clean}
+    waiting = held[UNPLACED].body or "" if UNPLACED in held else ""
+    title = "" if has_title or manuscript.title == paper.title else manuscript.title
+    subtitle = "" if paper.subtitle else manuscript.subtitle
+    used = {paper.title, paper.subtitle, title, subtitle}
+    unused = [e for e in (manuscript.title, manuscript.subtitle) if e not in used]
+    return Plan(
+        version="",
+        bodies=bodies,
+        generated=tuple(_placed_note(each, chapters, placed) for each in notes),
+        unplaced="" if manuscript.preamble in waiting else manuscript.preamble,
+        losses=tuple(Loss(LossKind.TITLE, each) for each in unused if each),
+        title=title,
+        subtitle=subtitle,
+        sections=tuple(
+            replace(each, mode=each.mode if each.is_protected else SectionMode.MIXED)
+            for each in placed.values()
+            if each.key in {edit.key for edit in bodies} and not each.locked
+        ),
+        order=_order([e.key for e in present], [e.key for e in edits], filled),
+    )
+
+
+def _has(text: str, chapter: str) -> bool:
+    """Whether a section's text is the chapter, or had it added at its end."""
+    return not chapter or f"\n\n{text.strip()}".endswith(f"\n\n{chapter.strip()}")
+
+
+def _beside_locked(chapter: Chapter, sections: Sequence[Section]) -> Chapter:
+    """Give a chapter another title if its section is locked, so it gets its own."""
+    section = _matches([chapter], sections).get(0)
+    if section is None or not section.locked or _has(section.body or "", chapter.body):
+        return chapter
+    return replace(chapter, title=f"{chapter.title} (imported)"[:TITLE_LIMIT])
+
+
+def _matches(
+    chapters: Sequence[Chapter], sections: Sequence[Section]
+) -> dict[int, Section]:
+    """Return the section of each chapter that has one; the same title comes first."""
+    free = {
+        each.key: each for each in sections if each.key not in {TITLE_PAGE, UNPLACED}
+    }
+    found = dict[int, Section]()
+    for key_of in (
+        lambda title: next((k for k, e in free.items() if e.title == title), None),
+        lambda title: names.same_as(
+            _bare(title), ((_bare(e.title), e.key) for e in free.values())
+        ),
+        _standard_key,
+    ):
+        for at, chapter in enumerate(chapters):
+            if at not in found and (key := key_of(chapter.title)) in free:
+                found[at] = free.pop(key)
+    return found
+
+
+def _bare(title: str) -> str:
+    return title[match.end() :] if (match := _ANNEX.match(title)) else title
+
+
+def _standard_key(title: str) -> str | None:
+    known = [
+        (each, key) for key, all_ in _SYNONYMS.items() for each in all_.split(", ")
+    ]
+    known += [(section.title, key) for key, section in KNOWN.items()]
+    return names.same_as(_bare(title), known)
+
+
+def _new_section(
+    chapter: Chapter, held: Mapping[str, Section], taken: Sequence[str]
+) -> Section:
+    """Return a hand-written section, under its standard key if that is free."""
+    key = _standard_key(chapter.title) or ""
+    old = held.get(key)
+    is_used = key in taken or (old and (old.has_words or old.locked))
+    if key not in KNOWN or not KNOWN[key].is_protected or is_used:
+        key, old = new_key(chapter.title, [*held, *KNOWN, *taken, UNPLACED]), None
+    new = Section(
+        key=key, title=chapter.title, position=0, mode=SectionMode.HANDWRITTEN
+    )
+    return replace(new, revision=old.revision) if old else new
+
+
+def _edit(chapter: Chapter, section: Section, present: Sequence[Section]) -> BodyEdit:
+    """Add a chapter to its section; between two versions of it somebody must choose."""
+    current = section.body or ""
+    fate = Fate.CHANGED if _can_follow(current, chapter.body) else Fate.CONFLICT
+    fate = Fate.LOCKED if section.locked else fate
+    both = (
+        f"{current.rstrip()}\n\n{chapter.body}" if section.has_words else chapter.body
+    )
+    return BodyEdit(
+        key=section.key,
+        title=section.title,
+        fate=fate,
+        base="",
+        current=current,
+        edited=chapter.body,
+        result=both if fate.is_clean else current,
+        revision=section.revision,
+        chapter=chapter.title,
+        is_new=section not in present,
+    )
+
+
+def _can_follow(text: str, chapter: str) -> bool:
+    """Whether two texts are not versions of each other, and share no note's label."""
+    old, new = ({*pairwise(each.casefold().split())} for each in (text, chapter))
+    is_version = len(old & new) > _SAME_PHRASES * min(len(old), len(new))
+    return not is_version and not {*_DEFINED.findall(text)} & {
+        *_DEFINED.findall(chapter)
+    }
+
+
+def _order(
+    outline: Sequence[str], chapters: Sequence[str], filled: set[str]
+) -> tuple[str, ...]:
+    """Return the outline with the filled and the new sections in the file's order."""
+    moving = iter([key for key in chapters if key in filled and key in outline])
+    order = [next(moving) if key in filled else key for key in outline]
+    stays = (
+        at for at, key in enumerate(order) if key in chapters or key not in _OPENING
+    )
+    at = next(stays, len(order))
+    for key in chapters:
+        if key not in order:
+            order.insert(at, key)
+        at = order.index(key) + 1
+    return () if order == [*outline] else tuple(order)
+
+
+def _placed_note(
+    note: GeneratedEdit, chapters: Sequence[Chapter], placed: Mapping[int, Section]
+) -> GeneratedEdit:
+    above = [at for at, each in enumerate(chapters) if each.line <= note.line]
+    return replace(note, line=0, section=placed[above[-1]].key if above else TITLE_PAGE)

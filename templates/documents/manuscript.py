@@ -1,0 +1,326 @@
+"""Reads a paper that Convenor did not write: title, chapters, notes and pictures."""
+
+import base64
+import binascii
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from itertools import accumulate, pairwise
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from markdown_it.token import Token
+
+from bot.domain import names
+from bot.domain.pictures import PASTED, Picture
+from bot.domain.text import normalise_line, shortened
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
+from bot.domain.whitepaper.markers import FRONT_MATTER, rejected
+from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.domain.whitepaper.sections import TITLE_LIMIT
+from templates.documents.handwritten import NOTE_TEXT, reader
+from templates.documents.pages import read_facts
+from templates.documents.word_changes import Album, read_word
+from templates.documents.word_pieces import NOTE, Piece
+from templates.documents.word_return import suggestions, with_notes
+from templates.text import markdown_inline
+
+MOST_CHAPTERS = 60
+_TOO_MANY = (
+    "It has {} chapters, and I can import up to {}. Make the less important headings "
+    "subheadings and send it again."
+)
+_NO_TEXT = "It has no text."
+_CITED = re.compile(r"\[\^([^\[\]\s]+)\]")
+_BRACKETS = re.compile(r"\[([^\[\]]+)\]")
+_IMAGE = re.compile(
+    r"(?<!\\)!\[(?P<alt>(?:\\.|[^\[\]\\])*)\]"
+    r"(?:\((?P<address><[^<>\n]*>|[^()\s]*)(?:\s+\"[^\"\n]*\")?\)|\[(?P<label>[^\[\]]*)\])"
+)
+_ADDRESS = re.compile(r"[/.#:@]")
+_NUMBERED = re.compile(
+    r"(?:\d{1,2}(?:\.0)?[.)]|[IVX]{1,4}[.)]|\d(?= [^\Wa-z\d]))\s+(?=\S)"
+)
+_ATTRIBUTES = re.compile(r"\{[#.][^{}]*\}$")
+_BOLD_LINE = re.compile(r"\*\*([^*\n]{1,99}[^*\n.:,;])\*\*")
+_KNOWN_TAG = re.compile(r"</?(?:br|sub|sup)\s*/?>|<!--", re.IGNORECASE)
+_CONTENTS = (
+    "Contents",
+    "Table of contents",
+    "Inhalt",
+    "Inhaltsverzeichnis",
+    "Sommaire",
+)
+_SUBHEADING, _DEEPEST = 3, 6
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Source:
+    """A file as one Markdown text, and what it has beside its text."""
+
+    markdown: str
+    title: str = ""
+    subtitle: str = ""
+    notes: Sequence[GeneratedEdit] = ()
+    losses: Sequence[Loss] = ()
+    pictures: Sequence[Picture] = ()
+
+
+class _Heading(NamedTuple):
+    start: int
+    end: int
+    level: int
+    markdown: str
+
+
+def from_word(data: bytes) -> Source:
+    """Return a Word file as Markdown; tracked changes are suggestions, not text.
+
+    Raises:
+        ImportRejectedError: it cannot be read.
+    """
+    album = Album()
+    file = read_word(data, album)
+    cover = dict[str, Piece]()
+    for piece in file.plain.pieces:
+        if piece.level:
+            break
+        if piece.role and not NOTE.search(piece.text) and "](" not in piece.text:
+            cover.setdefault(piece.role, piece)
+    texts = ["" if e is cover.get(e.role) else e.text for e in file.plain.pieces]
+    lines = accumulate((each.count("\n") + 2 for each in texts), initial=0)
+    title, subtitle = (cover.get(each) for each in ("title", "subtitle"))
+    return Source(
+        markdown=with_notes("\n\n".join(texts)),
+        title=_plain(title.text) if title else "",
+        subtitle=_plain(subtitle.text) if subtitle else "",
+        notes=[*suggestions(file, [GeneratedEdit(line=each) for each in lines])],
+        losses=file.losses,
+        pictures=[*album.new.values()],
+    )
+
+
+def picture_addresses(markdown: str) -> list[str]:
+    """Return where the pictures of a Markdown text are said to be."""
+    links = _link_targets(markdown)
+    return [_address(each, links) for each in _IMAGE.finditer(markdown)]
+
+
+def from_markdown(text: str, files: Mapping[str, bytes]) -> Source:
+    """Return a Markdown file with its pictures; ``files`` are those found beside it."""
+    front, album, losses = FRONT_MATTER.match(text), Album(), list[Loss]()
+    facts, text = read_facts(text)
+    said = front["facts"].split("\n") if front else []
+    if rest := [e for e in said if not e.startswith(("title:", "subtitle:"))]:
+        losses.append(Loss(LossKind.METADATA, " ".join(rest)))
+    links = _link_targets(text)
+
+    def embedded(match: re.Match[str]) -> str:
+        address, alt = _address(match, links), match["alt"]
+        if (content := files.get(address) or _inline_data(address)) is None:
+            if not PASTED.fullmatch(address):
+                losses.append(Loss(LossKind.PICTURE_LINKED, alt or address))
+            return match[0]
+        name = album.add(content, alt)
+        return f"![{alt or 'Picture'}]({name})" if name else ""
+
+    text = _IMAGE.sub(embedded, text)
+    inline = (child for token in reader().parse(text) for child in token.children or ())
+    tags = (each.content for each in inline if each.type == "html_inline")
+    losses += [Loss(LossKind.HTML, each) for each in tags if not _KNOWN_TAG.match(each)]
+    return Source(
+        markdown=text,
+        title=facts.title.strip("'"),
+        subtitle=facts.subtitle.strip("'"),
+        losses=[*losses, *album.losses],
+        pictures=[*album.new.values()],
+    )
+
+
+def _link_targets(text: str) -> dict[str, dict[str, Any]]:
+    """Return the link definitions, ``[label]: address``, by label in upper case."""
+    found: dict[str, Any] = {}
+    reader().parse(text, found)
+    known = found.get("references", {}).items()
+    return {k: e for k, e in known if k[0] != "^" and _ADDRESS.search(e["href"])}
+
+
+def _address(image: re.Match[str], links: Mapping[str, dict[str, Any]]) -> str:
+    linked = links.get((image["label"] or image["alt"]).upper(), {})
+    return unquote((image["address"] or linked.get("href", "")).strip("<>"))
+
+
+def _inline_data(address: str) -> bytes | None:
+    try:
+        is_data = address.startswith("data:image/")
+        return base64.b64decode(address.partition(",")[2]) if is_data else None
+    except (binascii.Error, ValueError):
+        return b""
+
+
+def chapters_of(source: Source, name: str) -> tuple[Manuscript, list[Loss]]:
+    """Part a text at its highest headings; without any it is one chapter, ``name``.
+
+    Raises:
+        ImportRejectedError: it has no text, or too many chapters.
+    """
+    text = _Text(source.markdown)
+    title, headings, losses = source.title, text.headings(), [*source.losses]
+    if not title and _is_title(headings, text.lines):
+        title = text.take_title(headings.pop(0))
+    top = min((each.level for each in headings), default=0)
+    starts = [each for each in headings if each.level == top]
+    if len(starts) > MOST_CHAPTERS:
+        raise rejected(_TOO_MANY.format(len(starts), MOST_CHAPTERS))
+    if not starts:
+        starts = [_Heading(0, 0, 0, markdown_inline(title or name))]
+    text.demote(
+        [each for each in headings if each.level > top], by=_SUBHEADING - top - 1
+    )
+    chapters = list[Chapter]()
+    ends = [*(each.start for each in starts[1:]), None]
+    for heading, end in zip(starts, ends, strict=True):
+        body = text.between(heading.end, end)
+        shown = _chapter_title(heading, [e.title for e in chapters], losses)
+        if names.same_as(shown, ((e, e) for e in _CONTENTS)) and _is_list(body):
+            losses.append(Loss(LossKind.CONTENTS, shown))
+            continue
+        body = text.with_definitions("\n\n".join([*_beside_words(heading), body]))
+        chapters.append(Chapter(title=shown, body=body, line=heading.start))
+    preamble = text.with_definitions(text.between(0, starts[0].start))
+    if not any(each.body for each in chapters) and len(chapters) <= 1 and not preamble:
+        raise rejected(_NO_TEXT)
+    if chapters and (uncited := text.uncited()):
+        chapters[-1] = replace(chapters[-1], body=f"{chapters[-1].body}\n\n{uncited}")
+    found = Manuscript(
+        chapters=tuple(chapters),
+        title=_fitting(title, losses),
+        subtitle=_fitting(source.subtitle, losses),
+        preamble=preamble,
+    )
+    return found, losses
+
+
+class _Text:
+    """The lines of a text, with the definitions of its notes and links set aside."""
+
+    def __init__(self, markdown: str) -> None:
+        self.notes, self.cited = dict[str, str](), set[str]()
+        self.lines = NOTE_TEXT.sub(self._set_aside, markdown).split("\n")
+        self.links = dict[str, str]()
+        for label, link in _link_targets("\n".join(self.lines)).items():
+            start, end = link["map"]
+            if not link["href"].startswith("data:"):
+                self.links[label] = "\n".join(self.lines[start:end])
+            self.lines[start:end] = [""] * (end - start)
+
+    def _set_aside(self, match: re.Match[str]) -> str:
+        if match["label"] is None or match["label"] in self.notes:
+            return match[0]
+        self.notes[match["label"]] = match[0].strip()
+        return "\n" * match[0].count("\n")
+
+    def headings(self) -> list[_Heading]:
+        """Return the headings; in a text with hardly any, bold lines are too."""
+        real, bold = list[_Heading](), list[_Heading]()
+        for token, line in pairwise(reader().parse("\n".join(self.lines))):
+            if token.level or not token.map:
+                continue
+            start, end = token.map
+            if token.type == "heading_open":
+                real.append(_Heading(start, end, int(token.tag[1]), line.content))
+            elif token.type == "paragraph_open" and _BOLD_LINE.fullmatch(line.content):
+                bold.append(_Heading(start, end, _DEEPEST, line.content))
+        is_styled = len(real) > 1 or not 1 < len(bold) <= MOST_CHAPTERS
+        return real if is_styled else sorted(real + bold)
+
+    def take_title(self, heading: _Heading) -> str:
+        self.lines[heading.start : heading.end] = [""] * (heading.end - heading.start)
+        self.lines[heading.start] = " ".join(_beside_words(heading))
+        return _plain(heading.markdown)
+
+    def demote(self, headings: Sequence[_Heading], *, by: int) -> None:
+        """Put subheadings below the level of a section's heading."""
+        for start, end, level, markdown in headings:
+            line = f"{'#' * min(level + by, _DEEPEST)} {' '.join(markdown.split())}"
+            self.lines[start:end] = [line, *[""] * (end - start - 1)]
+
+    def between(self, start: int, end: int | None) -> str:
+        return "\n".join(self.lines[start:end]).strip("\n").rstrip()
+
+    def with_definitions(self, body: str) -> str:
+        """Return a part of the text with the notes and the links that it uses."""
+        labels = [*dict.fromkeys(_CITED.findall(body))]
+        for label in labels:  # a note may cite another
+            labels += {*_CITED.findall(self.notes.get(label, ""))} - {*labels}
+        self.cited.update(labels)
+        parts = [body.strip("\n"), *(self.notes[e] for e in labels if e in self.notes)]
+        used = dict.fromkeys(e.upper() for e in _BRACKETS.findall("\n".join(parts)))
+        parts += [self.links[each] for each in used if each in self.links]
+        return "\n\n".join(filter(None, parts))
+
+    def uncited(self) -> str:
+        return "\n\n".join(
+            e for label, e in self.notes.items() if label not in self.cited
+        )
+
+
+def _is_title(headings: Sequence[_Heading], lines: Sequence[str]) -> bool:
+    """Whether the first heading is above all others, or has no text of its own."""
+    if len(headings) <= 1 or any(lines[: headings[0].start]):
+        return False
+    first, second, *_ = headings
+    is_bare = not any(lines[first.end : second.start]) and second.level == first.level
+    has_text = any(lines[second.end : headings[2].start if headings[2:] else None])
+    is_alone = all(each.level > first.level for each in headings[1:])
+    return is_alone or (is_bare and has_text)
+
+
+def _is_list(body: str) -> bool:
+    """Whether a text has nothing but links and lines that end in a page number."""
+    lines = filter(None, map(str.strip, body.split("\n")))
+    return all("](#" in each or each[-1].isdigit() for each in lines)
+
+
+def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) -> str:
+    title = _plain(heading.markdown) or "Untitled"
+    if numbered := _NUMBERED.match(title):
+        losses.append(Loss(LossKind.HEADING_NUMBER, title))
+        title = title[numbered.end() :]
+    title = _fitting(title, losses)
+    others = (f"{title} ({number})" for number in range(2, MOST_CHAPTERS + 2))
+    known = [(each, each) for each in taken]
+    return next(
+        e for e in (title, *others) if e not in taken and not names.same_as(e, known)
+    )
+
+
+def _fitting(title: str, losses: list[Loss]) -> str:
+    title, room = normalise_line(title), TITLE_LIMIT - len(" (60)")
+    if len(title) > room:
+        losses.append(Loss(LossKind.LONG_TITLE, title))
+    return shortened(title, room)
+
+
+def _inline(markdown: str) -> Sequence[Token]:
+    return reader().parseInline(markdown)[0].children or ()
+
+
+def _plain(markdown: str) -> str:
+    """Return the words of a heading, without its notes and pictures."""
+    text = _ATTRIBUTES.sub("", _CITED.sub("", markdown).rstrip())
+    words = {"text", "code_inline"}
+    found = (
+        e.content if e.type in words else " " * ("break" in e.type)
+        for e in _inline(text)
+    )
+    return normalise_line("".join(found))
+
+
+def _beside_words(heading: _Heading) -> Iterator[str]:
+    """Yield what a title cannot hold: the heading's pictures, links and notes."""
+    yield from (each[0] for each in _IMAGE.finditer(heading.markdown))
+    addresses = (str(each.attrGet("href") or "") for each in _inline(heading.markdown))
+    yield from (f"<{each}>" for each in addresses if ":" in each)
+    yield from (each[0] for each in _CITED.finditer(heading.markdown))

@@ -1,0 +1,149 @@
+"""What an import would change in the paper, as plain text for Slack and a terminal."""
+
+from collections.abc import Iterator, Sequence
+
+from bot.domain.pictures import PASTED
+from bot.domain.whitepaper.losses import Loss, LossKind
+from bot.domain.whitepaper.roundtrip import BodyEdit, Fate, GeneratedEdit, Plan
+from templates.documents.words import count
+from templates.messages import some
+from templates.text import cut
+
+_EXCERPT = 120
+FATES = {
+    Fate.CHANGED: "changes",
+    Fate.MERGED: "changes, merged with what was written in Slack meanwhile",
+    Fate.CONFLICT: "has a different text in Slack",
+    Fate.LOCKED: "is locked",
+    Fate.GONE: "is no longer in the paper",
+}
+# What to edit instead of generated text, by the id of the heading above it.
+_INSTEAD = {
+    "p": "`/practice edit {ref}`",
+    "r": "`/whitepaper recommend {ref}`",
+    "d": "`/decision show {ref}`",
+    "m": "`/meeting minutes {ref}`",
+    "cluster": "`/sig clusters`",
+    "theme": "`/sig themes`",
+    "overview": "`/sig themes`",
+}
+_BY_SECTION = {"networks": "`/sig networks`", "annex_contributors": "`/sig members`"}
+_OTHERWISE = "the group's records, or titles and order in `/whitepaper outline`"
+
+
+def plain_text(name: str, plan: Plan) -> str:
+    """Return the whole preview for a terminal."""
+    return "\n  ".join([f"{name}{summary(plan)}", *lines(plan)])
+
+
+def summary(plan: Plan) -> str:
+    """Return what follows the file's name in the first line."""
+    source = f", edited from edition {plan.version}" if plan.version else ""
+    return f"{source}: {counted(plan)}"
+
+
+def counted(plan: Plan) -> str:
+    """Say how much an import changes."""
+    new = sum(each.is_new for each in plan.bodies)
+    suggested = sum(bool(each.by) for each in plan.generated)
+    counts = (
+        (new, "new section", "new sections"),
+        (len(plan.taken) - new, "section changes", "sections change"),
+        (len(plan.conflicts), "conflict", "conflicts"),
+        (bool(plan.title or plan.subtitle), "new title", ""),
+        (bool(plan.unplaced), "piece of unplaced text", ""),
+        (
+            len(plan.generated) - suggested,
+            "edit to generated text, not imported",
+            "edits to generated text, not imported",
+        ),
+        (suggested, "suggestion", "suggestions"),
+    )
+    parts = [count(int(number), one, many) for number, one, many in counts if number]
+    return ", ".join(["no section changes", *parts] if plan.changes_nothing else parts)
+
+
+def lines(plan: Plan, *, most: int | None = None) -> Iterator[str]:
+    """Yield every change and every loss; of many of one kind, only ``most``."""
+    for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
+        yield from [f"• {label}: “{text}”"] if text else []
+    yield from (f"• {_section(each)}" for each in plan.bodies)
+    if plan.order and sum(bool(each.chapter) for each in plan.taken) > 1:
+        yield "• These sections will be in the same order as in the file."
+    if plan.unplaced:
+        yield f"• Kept as unplaced text: {_quoted(plan.unplaced)}"
+    notes = [*map(_generated, plan.generated)]
+    yield from (f"• {each}" for each in some(notes, most or len(notes)))
+    if plan.losses:
+        yield "Not carried over as it is:"
+    for kind in LossKind:
+        if found := [each for each in plan.losses if each.kind == kind]:
+            yield f"• {_losses(found, most or len(found))}"
+
+
+def _section(edit: BodyEdit) -> str:
+    if not edit.chapter:
+        return f"{edit.title} {FATES[edit.fate]}: {_first_change(edit)}"
+    if edit.is_new:
+        return f"New section “{edit.title}” ({_size(edit.edited)})"
+    if edit.fate.is_clean:
+        place = "is added below the text of" if edit.current.strip() else "goes into"
+        return f"“{edit.chapter}” {place} {edit.title} ({_size(edit.edited)})"
+    return (
+        f"“{edit.chapter}” is kept for you to choose: {edit.title} {FATES[edit.fate]}"
+    )
+
+
+def _size(text: str) -> str:
+    rows = text.split("\n")
+    counts = {
+        "word": sum(any(map(str.isalnum, each)) for each in text.split()),
+        "table": sum("|" in e and "-" in e and not e.strip("|-: ") for e in rows),
+        "footnote": sum(e.startswith("[^") and "]:" in e for e in rows),
+        "picture": len(PASTED.findall(text)),
+    }
+    return ", ".join(count(n, what) for what, n in counts.items() if n) or "no text yet"
+
+
+def _first_change(edit: BodyEdit) -> str:
+    """Show the first line that reads differently, and how many others do."""
+    old, new = ([*map(str.strip, e.split("\n"))] for e in (edit.base, edit.edited))
+    before, after = {*old, ""}, {*new, ""}
+    added = [each for each in new if each not in before]
+    gone = [each for each in old if each not in after]
+    if not added:
+        return f"deleted {_quoted(gone[0])}" if gone else "lines were moved"
+    others = max(len(added), len(gone)) - 1
+    return _quoted(added[0]) + (f" and {count(others, 'more line')}" if others else "")
+
+
+def _generated(edit: GeneratedEdit) -> str:
+    what = _quoted(edit.after) if edit.after else f"deleting {_quoted(edit.before)}"
+    if edit.by:
+        about = f" about {_quoted(edit.before)}" if edit.before else ""
+        said = _quoted(edit.said) + about if edit.said else what
+        section = edit.section.replace("_", " ")
+        return f"{cut(edit.by, _EXCERPT)} suggests in {section}: {said}"
+    where = f" in line {edit.line}" if edit.line else ""
+    return (
+        f"Not imported, because the text{where} is generated: {what}. "
+        f"Edit instead: {_instead(edit.anchor)}"
+    )
+
+
+def _instead(anchor: str) -> str:
+    kind, _, name = anchor.partition("-")
+    if kind == "sec":
+        return _BY_SECTION.get(name, _OTHERWISE)
+    known = _INSTEAD.get(kind)
+    return known.format(ref=anchor.upper()) if known else _OTHERWISE
+
+
+def _losses(losses: Sequence[Loss], most: int) -> str:
+    texts = [*dict.fromkeys(_quoted(each.text) for each in losses if each.text)]
+    shown = ", ".join(some(texts, most))
+    return f"{losses[0].kind}: {shown}" if shown else f"{losses[0].kind}."
+
+
+def _quoted(text: str) -> str:
+    return f"“{cut(' '.join(text.split()), _EXCERPT)}”"
