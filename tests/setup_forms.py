@@ -37,15 +37,10 @@ def change(slack, person, part):
     slack.wait_until(lambda: "Save" in str(person.view.get("submit")))
 
 
-def set_up(slack, person, channel, *, chairs_channel=None, **typed):
+def set_up(slack, person, channel, **typed):
     """Set a group up in a channel; ``typed`` replaces the usual answers."""
     open_setup(slack, person, channel)
     assert fill(person, GROUP | typed).errors == {}
-    if chairs_channel:
-        open_setup(slack, person, channel)
-        change(slack, person, 4)
-        assert fill(person, {"chairs_channel_id": chairs_channel}).errors == {}
-        person.close_view()
 
 
 def texts(person, channel):

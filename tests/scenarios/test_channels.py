@@ -15,7 +15,7 @@ from storage import sigs as rows
 from storage.tables import OutboxRow
 
 from scenarios_forms import seen
-from setup_forms import STEPS, an_admin, set_up, subscribe, texts, told
+from setup_forms import an_admin, set_up, subscribe, texts, told
 
 HOME, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
 
@@ -204,9 +204,7 @@ def test_a_channel_shared_from_the_start_is_said_in_the_form(slack, convenor, ad
     slack.wait_until(lambda: admin.view is None)
     admin.command("/sig", "setup", channel="CSIG")
     slack.wait_until(lambda: admin.view is not None)
-    for step in ({"name": "Shared SIG"}, *STEPS[1:3]):
-        admin.fill(step)
-        admin.submit()
+    admin.fill({"name": "Shared SIG"})
 
     assert "shared with another workspace" in str(admin.view)
     admin.submit()
