@@ -3,14 +3,18 @@
 from bot import workbooks
 from bot.documents import read_text
 from bot.domain import returned
-from bot.domain.content import Classification, ContentKind, kind_of_prose
+from bot.domain.content import NOTES, Classification, ContentKind, kind_of_prose
 from bot.domain.errors import InvalidInputError
 from bot.domain.notes import looks_like_notes
+from bot.domain.practices import outside
+from bot.domain.registers.themes import DEFAULT_THEMES
+from bot.domain.whitepaper.manuscripts import looks_like_a_paper
 from bot.domain.whitepaper.markers import looks_like_a_draft
 from bot.sandbox import isolated
 from templates.actions import files as action_files
 from templates.documents.word import snapshot_of
 from templates.practices import files as practice_files
+from templates.practices import forms_outside
 
 # Only attendance reports and transcripts score this much, and they can be tables too.
 _CERTAINLY_NOTES = 1.0
@@ -27,7 +31,7 @@ def classify(name: str, data: bytes) -> Classification:
         return Classification(kind=ContentKind.PAPER)
     if name and _is_export(data):
         return Classification(kind=ContentKind.EXPORT)
-    if name and workbooks.is_form(data):
+    if name and (workbooks.is_form(data) or _is_partial_form(name, data)):
         return Classification(kind=ContentKind.FORM)
     is_table = workbooks.is_table(data)
     try:
@@ -37,6 +41,8 @@ def classify(name: str, data: bytes) -> Classification:
             return Classification(kind=ContentKind.TABLE)
         raise
     score = looks_like_notes(text)
+    if name and score < NOTES and looks_like_a_paper(text):
+        return Classification(kind=ContentKind.PAPER, text=text)
     if is_table and score < _CERTAINLY_NOTES:
         return Classification(kind=ContentKind.TABLE)
     return Classification(kind=kind_of_prose(name, text, notes=score), text=text)
@@ -54,3 +60,14 @@ def _is_export(data: bytes) -> bool:
         or practice_files.is_exchange(data)
         or practice_files.is_text(data)
     )
+
+
+def _is_partial_form(name: str, data: bytes) -> bool:
+    """Whether a text has nothing but answers to some of the form's questions."""
+    if not name.lower().endswith((".md", ".markdown", ".txt")):
+        return False
+    try:
+        reading = outside.read(name, data, forms_outside.questions(DEFAULT_THEMES))
+    except InvalidInputError:
+        return False
+    return not reading.problems and any(e.content.title for e in reading.practices)

@@ -131,7 +131,7 @@ def poll(sheet: Sheet) -> Page:
 
 
 def call(found: Standing) -> Page:
-    """Ask the question of the group, or the three about a practice."""
+    """Ask the question of the group, or the short form of a practice."""
     until = f"Please answer until {long_date(found.last_day)}. The group reads it."
     buttons = {SEND: "Send", NOTHING: "We have nothing this time"}
     if not found.call.is_for_practices:
@@ -139,9 +139,10 @@ def call(found: Standing) -> Page:
         asked = [Input("text", "Your cluster's answer")]
         return Page(found.call.text, [until], buttons, asked, typed=before)
     asked = [
+        Input("title", "Title", rows=1),
         Input("what", "What do you do?"),
         Input("where", "Where?", rows=1),
-        Input("result", "What came of it?"),
+        Input("result", "What was the result?"),
     ]
     lines = [until, "Please write nothing about patients who could be recognised."]
     return Page(f"Practices about {found.call.text}", lines, buttons, asked)

@@ -8,7 +8,7 @@ from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.extraction import extract_practice
 
 # Scores of ``looks_like_notes``: probably notes, and possibly.
-_NOTES, _MAYBE_NOTES = 0.5, 0.3
+NOTES, _MAYBE_NOTES = 0.5, 0.3
 # Words from which a text is more than a search, a request, or even a long request.
 _DESCRIPTION, _PASTED, _LONG = 6, 18, 60
 _PASTED_LINES = 3
@@ -92,7 +92,7 @@ def kind_of_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
 
     ``notes`` is how much it looks like meeting notes, from 0 to 1.
     """
-    if notes >= _NOTES:
+    if notes >= NOTES:
         return ContentKind.NOTES
     if name and _PAPER.search(f"{name} {text[:_HEAD]}"):
         return ContentKind.PAPER

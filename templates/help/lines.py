@@ -162,6 +162,11 @@ MEETING = (
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
+        "/meeting link M-4",
+        "set the link to join, for the whole series",
+        Permission.SCHEDULE_MEETINGS,
+    ),
+    Line(
         "/meeting cancel M-4",
         "call one off, and say why",
         Permission.SCHEDULE_MEETINGS,
@@ -194,7 +199,7 @@ MEETING = (
     Line("/meeting poll 3", "one of them", Permission.READ_RSVP),
     Line(
         "/meeting start",
-        "begin a meeting; its thread opens in the channel (chair, secretariat)",
+        "optional: open a thread for notes during the meeting (chair, secretariat)",
         Permission.RUN_MEETING,
     ),
     Line(
@@ -204,12 +209,12 @@ MEETING = (
     ),
     Line(
         "/meeting end",
-        "end it; the skeleton of the minutes is posted (chair, secretariat)",
+        "optional: close that thread (chair, secretariat)",
         Permission.RUN_MEETING,
     ),
     Line(
         "/meeting minutes M-4",
-        "read the minutes; edit, circulate, correct, approve",
+        "add notes (pasted or a file) and post the minutes, or read them",
         Permission.READ_MINUTES,
     ),
     Line(
@@ -254,7 +259,7 @@ ACTION = (
     Line(
         "/action",
         "record who does what until when: a form, or all at once, like `/action "
-        "@somebody send the list by 3 December`; you see what I understood first",
+        "Anna to send the slides by 26 January`; you see what I understood first",
         Permission.RECORD_ACTION,
     ),
     Line(

@@ -99,7 +99,9 @@ class Day:
 
     def share_file(self, person, name, data, title):
         person.upload(self.direct(person), name, data)
-        person.press(self.told(person, "looks like a practice", title), "Check and share")
+        person.press(
+            self.told(person, "looks like a practice", title), "Check and share"
+        )
         self.submit(person, "practice_idea", PRINT)
 
     def share(self, person, title):
@@ -111,7 +113,9 @@ class Day:
         def found():
             files = (f for m in self.chair.messages(CHANNEL) for f in m.files)
             texts = (self.chair.download(f) for f in files if f.name.endswith(".md"))
-            return [e for e in map(bytes.decode, texts) if all(p in e for p in passages)]
+            return [
+                e for e in map(bytes.decode, texts) if all(p in e for p in passages)
+            ]
 
         return self.slack.wait_until(found)[-1]
 
@@ -162,7 +166,12 @@ def test_five_practices_in_five_ways_are_in_the_first_draft(empty):
     form = day.form(day.bruno, "practice_idea")
     assert asked_in(form) == ["title", "what", "where", "result", "publish"]
     assert not form["state"]["values"]["publish"]["value"]["selected_options"]
-    said = {"title": typed, "what": "We call.", "where": places[typed], "result": "Good"}
+    said = {
+        "title": typed,
+        "what": "We call.",
+        "where": places[typed],
+        "result": "Good",
+    }
     day.submit(day.bruno, "practice_idea", said | PRINT)
     lines = (pasted, f"Location: {places[pasted]}", *map("\n".join, SECTIONS))
     day.clara.say(day.direct(day.clara), "\n".join(lines))

@@ -283,6 +283,12 @@ class Practice:
         return label(Kind.PRACTICE, self.number) if self.number else "draft"
 
     @property
+    def is_anonymous(self) -> bool:
+        """Whether its author wants it credited to nobody."""
+        agreed = self.consent.attribution if self.consent else None
+        return Attribution.ANONYMOUS in {self.content.attribution, agreed}
+
+    @property
     def is_printable(self) -> bool:
         """Whether the white paper may contain it."""
         return (

@@ -250,7 +250,8 @@ def passages(practice: Practice, labels: Labels) -> Iterator[tuple[str, str]]:
     money = content.funding
     others = {
         "themes": ", ".join(labels.themes.get(e, e) for e in content.themes),
-        "cluster": practice.cluster_name,
+        # Externals search too, and a hit would tell them whose it is.
+        "cluster": None if practice.is_anonymous else practice.cluster_name,
         "country": COUNTRIES.get(content.country or "", content.country),
         "networks": ", ".join(labels.networks.get(e, e) for e in content.networks),
         "funding": f"{money.programme or ''} {money.grant or ''}" if money else None,

@@ -1,7 +1,7 @@
 """Reading practices: who may see which, found by words or by likeness, and compared."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import product
 from typing import NamedTuple
 
@@ -87,6 +87,17 @@ def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
     return practice.sig_id == caller.sig.id and practice in reach_of(clock, caller)
 
 
+def _shown(work: Asked, practice: Practice) -> Practice:
+    """Hide from externals where an anonymous practice comes from."""
+    is_own = practice.author_id == work.caller.person.id
+    if is_own or not practice.is_anonymous or work.may(Permission.READ_PRACTICES):
+        return practice
+    hidden = replace(practice, author_name=None, author_user_id=None)
+    if practice.content.organisation == practice.cluster_name:  # the form's default
+        hidden = replace(hidden, content=replace(practice.content, organisation=""))
+    return replace(hidden, cluster_id=None, cluster_key=None, cluster_name=None)
+
+
 def _readable(work: Asked, practice: Practice) -> Practice:
     """Return the text of a practice that the caller may read.
 
@@ -96,9 +107,9 @@ def _readable(work: Asked, practice: Practice) -> Practice:
     """
     reach = reach_of(work.clock, work.caller)
     if of_group(work.caller, practice) in reach:
-        return practice
+        return _shown(work, practice)
     if (printed := rows.by_id(work.session, practice.id, printable=True)) in reach:
-        return printed
+        return _shown(work, printed)
     who = "Its author and the editors" if practice.number else "Its author"
     raise NotAllowedError(f"{who} can read {practice.ref} now, nobody else.")
 
@@ -138,7 +149,7 @@ def all_readable(work: Asked) -> tuple[Practice, ...]:
     """Return every practice that the caller may read, by number."""
     reach = reach_of(work.clock, work.caller)
     numbered = rows.numbered(work.session, work.sig.id)
-    return tuple(each for each in numbered if each in reach)
+    return tuple(_shown(work, each) for each in numbered if each in reach)
 
 
 def locked(work: Asked, practice_id: int) -> Practice:
@@ -336,7 +347,10 @@ def look_alikes(
     known = index.folded_gists(session, others)
     found = most_alike(folded(gist_of(content)), known)
     loaded = texts(session, [each.practice_id for each in found])
-    return tuple(LookAlike(loaded[e.practice_id, e.revision], e.score) for e in found)
+    return tuple(
+        LookAlike(_shown(work, loaded[e.practice_id, e.revision]), e.score)
+        for e in found
+    )
 
 
 def remember(db: Database) -> None:
