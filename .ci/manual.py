@@ -44,7 +44,7 @@ class Machine:
         self.folder = root / "srv" / "convenor"
         self.source = root / "source"
         self.environment = {"PATH": PATH, "HOME": str(root), "LANG": "C.UTF-8"}
-        self.service = None
+        self.service = self.slack = self.tokens = None
 
     def run(self, command, *, user=None, succeeds=True):
         """Run a line in Convenor's folder; return what it printed."""
@@ -73,6 +73,8 @@ class Machine:
             return
         if command == "make demo":
             self.run("make demo ARGS=--once")
+        elif command.endswith("convenor init"):
+            self.connect(command)
         elif words[0] == "systemctl":
             self.control("stop" if "stop" in words else "start")
         elif words[:2] == ["-u", USER]:
@@ -114,14 +116,21 @@ class Machine:
                 return
         raise SystemExit("The service did not become ready within a minute.")
 
-    def write_settings(self, values):
-        """Fill in .env, as the manual asks between two blocks."""
-        path = self.folder / ".env"
-        text = path.read_text()
-        for name, value in {**values, "PORT": PORT}.items():
-            text = re.sub(rf"^#?{name}=.*\n", "", text, flags=re.MULTILINE)
-            text += f"\n{name}={value}\n"
-        path.write_text(text)
+    def connect(self, command):
+        """Run `convenor init` with the local Slack's tokens, and choose a port."""
+        if self.slack is None:
+            self.slack = subprocess.Popen(
+                [self.folder / ".venv/bin/python", "-c", SLACK],
+                cwd=self.folder,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+            )
+            self.tokens = json.loads(self.slack.stdout.readline())
+        settings, usual = self.folder / ".env", self.environment
+        self.environment = usual | self.tokens | {"PORT": PORT}
+        self.run(f"{command} --yes" if settings.exists() else command)
+        self.environment = usual
+        settings.write_text(f"{settings.read_text()}PORT={PORT}\n")
 
 
 def commands(page):
@@ -134,21 +143,11 @@ def follow_all(machine):
     """Follow the pages from the first command to the update."""
     subprocess.run([*GIT, "clone", "-q", CHECKOUT, machine.source], check=True)
     subprocess.run([*GIT, "clone", "-q", machine.source, machine.folder], check=True)
-    slack = None
     try:
         for page in PAGES:
             for command in commands(page):
                 machine.follow(command)
-                if command.startswith("cp .env.example"):
-                    slack = subprocess.Popen(
-                        [machine.folder / ".venv/bin/python", "-c", SLACK],
-                        cwd=machine.folder,
-                        stdin=subprocess.PIPE,
-                        stdout=subprocess.PIPE,
-                    )
-                    machine.write_settings(json.loads(slack.stdout.readline()))
-                    machine.run(".venv/bin/convenor doctor")
-                elif "chmod 600" in command:
+                if "chmod 600" in command:
                     said = machine.run(
                         ".venv/bin/convenor doctor", user="nobody", succeeds=False
                     )
@@ -167,10 +166,10 @@ def follow_all(machine):
                     for path in machine.source.rglob("*"):
                         shutil.chown(path, USER, USER)
         machine.control("stop")
+        assert [*machine.folder.glob("backups/convenor-*.zip")], "no nightly backup"
     finally:
-        for process in filter(None, (machine.service, slack)):
-            if process.poll() is None:
-                process.kill()
+        if machine.service:
+            machine.service.kill()
 
 
 def try_package(machine):
@@ -184,6 +183,7 @@ def try_package(machine):
     machine.run("python3 -m venv environment")
     machine.run(f"environment/bin/pip install -q git+file://{CHECKOUT}")
     machine.run("environment/bin/convenor --version")
+    machine.connect("environment/bin/convenor init")
     machine.run("environment/bin/convenor demo --once")
     machine.run(f"environment/bin/convenor import {CHECKOUT}/bot/cli/sample_group.json")
     machine.run("environment/bin/convenor whitepaper draft")
@@ -201,11 +201,13 @@ def main():
         raise SystemExit(f"This needs root, and no user named {USER} yet.")
     with tempfile.TemporaryDirectory(prefix="manual-") as root:
         Path(root).chmod(0o755)
+        machine = Machine(Path(root))
         try:
-            machine = Machine(Path(root))
             follow_all(machine)
             try_package(machine)
         finally:
+            if machine.slack:
+                machine.slack.kill()
             subprocess.run(["userdel", USER], check=False)
     print("Every command of the manual works as written.")
 

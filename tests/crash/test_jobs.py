@@ -10,13 +10,13 @@ from troubles import CHANNEL, WRITERS
 from bot.cli.demo_group import SAMPLE
 from bot.domain.clock import system_clock
 from bot.domain.jobs import MAX_ATTEMPTS
-from bot.services import exchange
+from bot.services import exchange, sigs
 from storage import archives, migrate
 from storage.statements import insert_all_new
 from storage.tables import InboundRow
 from templates.spreadsheets import TAKE
 
-from groups import onboard
+from groups import TEAM, onboard
 from processes import environment_of, nursery, wait_for
 
 pytestmark = [
@@ -39,21 +39,22 @@ def rounds(kills):
 
 @pytest.fixture
 def bots(site):
-    """Two bots that compete for jobs; call it to kill both and start two more."""
+    """Call it to kill the bots and start new ones; on PostgreSQL two compete."""
     migrate.upgrade(site.url)
     exchange.import_file(site.database, system_clock, SAMPLE)
+    place = {"team_id": TEAM, "channel_id": CHANNEL, "zone": "UTC"}
+    sigs.set_up(site.database, **place, chairs=["UCHAIR"], name="Group")
+    onboard(site.database, CHANNEL, *WRITERS)
     environment = environment_of(site.slack, site.url, channel=CHANNEL)
     with nursery(environment, site.folder, lease=LEASE_SECONDS) as bear:
-        running = [bear(), bear()]
+        running = [bear() for _ in range(1 if site.database.is_sqlite else 2)]
 
         def kill():
             for pid in running:
                 os.kill(pid, signal.SIGKILL)
-            running[:] = bear(), bear()
+            running[:] = [bear() for _ in running]
 
         site.slack.wait_for_bot()
-        wait_for(lambda: site.ask("SELECT id FROM sig WHERE channel_id > ''"))
-        onboard(site.database, CHANNEL, *WRITERS)
         yield kill
 
 
