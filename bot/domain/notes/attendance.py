@@ -24,6 +24,7 @@ _TAG = re.compile(
     r"|minutes|notes|s?he/\w+|they/\w+|\d+ \w+)\)",
     re.IGNORECASE,
 )
+_INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
 _GROUP = re.compile(r"([^:,()]{2,50}): (.+)")
 Attendees = tuple[Attendee, ...]
 
@@ -92,6 +93,9 @@ def attendee(entry: str) -> Attendee | None:
 def _entries(line: Line) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
     text = line.text[:_LONGEST_LIST]
+    if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
+        yield from filter(None, [attendee(text[short.end() :])])
+        return
     if not line.label and (group := _GROUP.fullmatch(text)):
         names = _listed(group[2])
         if names[1:] or " " not in group[1] or group[2].count(" ") == 1:

@@ -25,7 +25,7 @@ from bot.domain.notes.sections import ATTENDANCE, Section
 from bot.domain.notes.vocabulary import fold, pattern
 from bot.domain.owners import means_everyone
 
-_LISTS = {Section.ACTIONS, Section.REVIEW, Section.DECISIONS, Section.MIXED}
+_LISTS = set(Section) - ATTENDANCE - {Section.OTHER}
 _MOST_GUESSES = 10
 _LONGEST_SUBJECT = 60
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
@@ -133,25 +133,29 @@ class ItemCollector:
         if (owners := self._subheading_owners(line)) is not None:
             self._subheading, self._item = (line, owners), None
             return
-        is_decisions = self._section is Section.DECISIONS
-        is_sentence = line.text.endswith(".") and not starts_with_verb(line.text)
-        is_prose = not line.is_bullet and (
-            self._has_bullets or (is_sentence and not is_decisions)
-        )
-        self._has_bullets |= line.is_bullet
-        action = self._reader.read(line.text)
-        if self._subheading and not action.owners:
+        section, action = self._section, self._reader.read(line.text)
+        is_task = bool(action.owners) or starts_with_verb(line.text)
+        if self._subheading and not action.owners and (line.is_bullet or is_task):
             action = replace(action, owners=self._subheading[1])
-        is_task = action.owners or starts_with_verb(line.text)
-        if is_prose and (is_decisions or not action.owners):
+        is_prose = self._has_bullets and not line.is_bullet
+        self._has_bullets |= line.is_bullet
+        if section is Section.LIKELY_ACTIONS:
+            is_prose = not starts_with_verb(action.text) and not any(
+                map(self._reader.people.is_known, action.owners)
+            )
+        if is_prose and (
+            section not in {Section.ACTIONS, Section.REVIEW} or not action.owners
+        ):
             self._guess(line)
-        elif is_decisions or (self._section is Section.MIXED and not is_task):
+        elif section is Section.DECISIONS or (section is Section.MIXED and not is_task):
             text = as_sentence(_DECISION_NUMBER.sub("", line.text))
             self._keep(ProposedDecision(text=text, selected=text[-1:] != "?"), line)
             self._item = line
         else:
-            is_question = line.text.endswith("?") and not is_task
-            is_new = self._section is not Section.REVIEW and not is_question
+            is_item = is_task or (line.is_bullet and not line.text.endswith("?"))
+            is_new = is_item and section is not Section.REVIEW
+            if self._subheading and is_done(self._subheading[0].text):  # "Completed"
+                action = replace(action, is_done=True)
             self._keep(replace(action, selected=is_new), line)
 
     def _subheading_owners(self, line: Line) -> tuple[str, ...] | None:
@@ -161,9 +165,12 @@ class ItemCollector:
         if people.is_person(line.text):
             return people.names(line.text)
         if may_head and (owners := people.names(line.text)):
-            return () if people.has_attendees else owners
+            return () if people.has_attendees or is_done(line.text) else owners
         is_task = people.leading(line.text)[0] or starts_with_verb(line.text)
-        is_title = line.level or (line.is_title and not is_task)
+        if self._section is Section.DECISIONS:
+            is_title = line.is_title or line.text.endswith(":")
+        else:
+            is_title = bool(line.level) or (line.is_title and not is_task)
         return () if is_title and line.checked is None else None
 
     def _add_row(self, line: Line) -> None:

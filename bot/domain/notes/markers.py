@@ -78,6 +78,8 @@ def _action(
         action = replace(action, number=int(number[1][:6]))
     if not action.owners and before.endswith((":", "-", "]")):  # "Anna: TODO: ask"
         return replace(action, owners=reader.people.names(before))
+    if marker.match["word"].startswith(("next", "follow", "task")):  # may be a remark
+        return replace(action, selected=bool(action.owners) or starts_with_verb(body))
     return action
 
 
@@ -92,7 +94,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     is_word = (
         (colon and colon["bracket"] and not match["open"])
         or (match["short"] and not (word.isupper() and starts_clause))
-        or (match["weak"] and not (colon and starts_clause))
+        or (match["weak"] and not (colon and starts_clause and not colon["bracket"]))
         or not (stands_out or (word[0].isupper() and not match["decision"]))
     )
     if is_word:
@@ -124,9 +126,9 @@ def _marks_alone(
     if match["decision"]:
         is_opening = not match.start() and word.istitle() and word.endswith("ed")
         return is_capitals or (is_opening and body.startswith(("that ", "to ")))
-    if match["short"] or word.endswith("s"):
-        return False
     name = re.split(r"[)\]]", body)[0]
+    if match["short"] or word.endswith("s"):
+        return bool(match["open"]) and reader.people.is_person(name)
     return bool(
         (is_capitals and (body[:1].isupper() or starts_with_verb(body)))
         or reader.people.is_person(name)

@@ -23,7 +23,8 @@ _AFTER_OWNER = (
     rf"| (?={words.WILL_IN_SENTENCE} )"
 )
 _WITHIN = re.compile(
-    r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?) (?:will|to) "
+    r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?)"
+    r" (?:will|to|va|vont|wird|werden|zal|zullen|gaat|gaan) "
 )
 _MOST_WORDS = 5
 
@@ -120,7 +121,9 @@ class People:
             return False
         if self.is_known(written):
             return True
-        if parts[-1] in words.TEAMS or (parts[0] == "All" and written.endswith("s")):
+        if parts[-1].rpartition("-")[2] in words.TEAMS or (
+            parts[0] == "All" and written.endswith("s")
+        ):
             return not words.FILLERS.intersection(parts[1:]) and parts[3:] == []
         if not parts[1:] and self._is_ordinary(parts[0]):
             return False
@@ -159,14 +162,19 @@ class People:
         for count in range(min(len(parts) - 1, 2 * _MOST_WORDS), 0, -1):
             head, verb = " ".join(parts[:count]), parts[count]
             is_mention = head.startswith("@")
-            if not (verb.islower() or is_mention or starts_with_verb(verb)):
+            is_report = verb == "also" or verb.endswith("ed")  # "Anna mentioned"
+            if is_report or not (
+                verb.islower() or is_mention or starts_with_verb(verb)
+            ):
                 continue
             owners, rest = self.names(head), text[len(head) :]
             if owners and all(o[0] == "@" or self.is_known(o) for o in owners):
                 return owners, task(rest) if is_mention or starts_with_verb(
                     verb
                 ) else text
-            if owners and verb in words.VERBS and head.istitle() and not self._names:
+            is_team = re.split("[ -]", head)[-1] in words.TEAMS
+            is_likely = is_team or (head.istitle() and not self._names)
+            if owners and verb in words.VERBS and is_likely:
                 return owners, task(rest)
         return (), text
 

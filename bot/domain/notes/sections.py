@@ -12,6 +12,7 @@ from bot.domain.notes.vocabulary import fold, pattern
 
 _LONGEST_HEADING = 90
 _MOST_HEADING_WORDS = 10
+_MOST_TOPIC_WORDS = 6
 _ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
@@ -20,7 +21,11 @@ _APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? fro
 
 
 class Section(Enum):
-    """What the lines under a heading are. MIXED is "Decisions and actions"."""
+    """What the lines under a heading are.
+
+    MIXED is "Decisions and actions". LIKELY_ACTIONS has other words in its heading, as
+    in "Next steps for the survey", so it may as well be a topic.
+    """
 
     OTHER = auto()
     PRESENT = auto()
@@ -29,6 +34,7 @@ class Section(Enum):
     REVIEW = auto()
     DECISIONS = auto()
     MIXED = auto()
+    LIKELY_ACTIONS = auto()
 
 
 ATTENDANCE = frozenset({Section.PRESENT, Section.ABSENT})
@@ -173,6 +179,11 @@ def _announced(line: Line) -> Section | None:
     if sum(map(bool, line.cells)) > 1 or line.checked is False:
         return None
     section = section_of(line.text)
+    if section is None and line.is_title and line.text.count(" ") < _MOST_TOPIC_WORDS:
+        title = fold(line.text)
+        is_likely = pattern(rf"\b{words.ACTION_LIST}\b(?!.*: .)").search(title)
+        is_earlier = pattern(rf"\b{words.EARLIER}\b").search(title)
+        return Section.LIKELY_ACTIONS if is_likely and not is_earlier else None
     if line.is_bullet and not (line.is_numbered or line.is_title):
         # Among list items these words are more often an item than a heading.
         is_item = section in {Section.OTHER, Section.REVIEW} and line.indent

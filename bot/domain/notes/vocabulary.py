@@ -52,16 +52,18 @@ ACTIONS = _any(f"""{ACTION}, {WEAK_ACTION}, ai'?s, homework, assignments, follow
     actiepuntenlijst, (?:vervolg)?taken, vervolgstappen, volgende stappen,
     vervolgacties, proximos pasos, siguientes pasos, pasos siguientes, compromisos,
     pendientes""")
+ACTION_LIST = _any("""(?<!github )actions, action[ -](?:items|points), to[ -]?do'?s?, tasks,
+    next steps, a faire, taches, aufgaben, acties, actiepunten, tareas, acciones""")
 DECISIONS = _any(f"""{DECISION}, besluitenlijst, vereinbarungen, acordados,
     (?:it was|we) (?:agreed|decided|resolved)(?: that| to)?""")
 HEADING_FILLERS = _any("""summary, list, log, table, overview, recap, plan, of, the,
-    new, key, main, agreed, suggested, proposed, immediate, assigned, other, further,
+    new, key, main, agreed, suggested, proposed, immediate, assigned, individual, other, further,
     all, everyone, our, and, for, from, this, next, upcoming, today'?s?, meeting, call,
     week, month, time, made, taken, reached, arising, identified, required, items?,
     points?, owners?, deadlines?, responsibilities, wrap[ -]?up, closing, conclusions?,
     outcomes?, are, here, releve, liste, des?, les, et, prises, a, mener, venir,
     realiser, prevoir, suivre, suivi, nouvelles, und, neue, vereinbarte, en, nieuwe,
-    genomen, genoteerde, y, los, resumen, puntos, reparto, asignadas, adoptados,
+    genomen, genoteerde, y, los, para, la, proxima, semana, reunion, resumen, puntos, reparto, asignadas, adoptados,
     tomad[oa]s, realizar, seguir""")
 # With these, a heading of actions is about earlier ones.
 EARLIER = _any("""review(?:ed|ing)?, previous, prior, last, past, old, earlier, open,
@@ -79,7 +81,7 @@ ABSENT = _any("""absentees, apologies, regrets, excused, not present, not attend
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas""")
-ATTENDANCE_FILLERS = _any("""list, of, the, meeting, members?, board, committee, voting,
+ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee, voting,
     non-voting, others?, also, staff, directors, people, were, for, absence, received,
     from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont, membres,
     personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden, lista, de,
@@ -142,7 +144,7 @@ NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, auc
 
 # Between an owner and the task. After the first kind the task reads well on its own.
 WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,
-    please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to,
+    please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to, agrees? to,
     (?:was|were|is|are) asked to, va, vont, doit, doivent, devra""")
 WILL_IN_SENTENCE = _any(r"""can, could, would, se charge, s'occupe, \w\w+[ei]r(?:a|ont),
     wird, werden, soll, sollen, kummert, ubernimmt, zal, zullen, gaat, gaan, om,
