@@ -17,7 +17,7 @@ _HEAD_LINES = 30
 _ENTRY = re.compile(r"(?:\([^()]{0,150}\)|[^,])+")
 _SEMICOLON = re.compile(r";(?![^()]{0,150}\))")
 _AND = re.compile(r" (?:and|und|et|en|y|&) (?![^()]{0,150}\))")
-_ORGANISATION = re.compile(r" ?[(\[]| [-\u2013\u2014|/] |, |: | (?=@\S+$)")
+_ORGANISATION = re.compile(r" ?[(\[]| [-\u2013\u2014|/] |, | ?: \(?| (?=@\S+$)")
 _ADDRESS = re.compile(r"<?(?<![\w.+-])[\w.+-]++@[\w.-]+>?|https?://\S+")
 _TAG = re.compile(
     r" ?\((?:guest|external|unverified|host|organi[sz]er|gast|externe?|invit\w+|chair"
@@ -25,7 +25,7 @@ _TAG = re.compile(
     re.IGNORECASE,
 )
 _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
-_GROUP = re.compile(r"([^:,()]{2,50}): (.+)")
+_GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 Attendees = tuple[Attendee, ...]
 
 
@@ -92,7 +92,7 @@ def attendee(entry: str) -> Attendee | None:
 
 def _entries(line: Line) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
-    text = line.text[:_LONGEST_LIST]
+    text = _ADDRESS.sub("", line.text[:_LONGEST_LIST]).strip(" :,")
     if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
         yield from filter(None, [attendee(text[short.end() :])])
         return

@@ -217,7 +217,9 @@ class ItemCollector:
         people, subject = self._reader.people, sentence[: verb.start()]
         if "agreed" in verb[0] and means_everyone(subject):
             return False  # a decision
-        is_task = starts_with_verb(sentence[verb.end() :])
+        is_task = starts_with_verb(sentence[verb.end() :]) or (
+            subject.isupper() and not subject[3:] and verb[0] == " to "
+        )
         return bool(people.names(subject)) and (is_task or people.is_person(subject))
 
     def _keep(self, item: ProposedAction | ProposedDecision, line: Line) -> None:

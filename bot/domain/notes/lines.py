@@ -35,6 +35,7 @@ _MARKUP = re.compile(
 _BREAK = re.compile(r"<br ?/?>|&nbsp;|&#x20;")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
+_SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013→]) |\(")
 _WRAPPED = range(55, 125)
 _LONGEST_TITLE = 70
 _SHORT = 4
@@ -73,7 +74,7 @@ class Line:
     @property
     def is_short(self) -> bool:
         """Whether it has a few words only, like a name or an unmarked heading."""
-        return self.text.count(" ") < _SHORT and not self.text.endswith(".")
+        return self.text.count(" ") < _SHORT and not _SENTENCE.search(self.text)
 
 
 def normalised(text: str) -> str:
@@ -108,7 +109,7 @@ def read_lines(text: str) -> list[Line]:
 def _physical_lines(text: str) -> Iterator[tuple[Line, int]]:
     """Yield each line that says something with its length, and each underline."""
     is_apart, follows_rule = True, False
-    for raw in text.split("\n"):
+    for raw in _with_table_edges(text.split("\n")):
         content = raw[quote.end() :] if (quote := _QUOTE.match(raw)) else raw
         bare = content.strip()
         if not bare or _RULE.fullmatch(bare):
@@ -122,6 +123,17 @@ def _physical_lines(text: str) -> Iterator[tuple[Line, int]]:
             if line.text:
                 yield line, len(content)
                 is_apart = follows_rule = False
+
+
+def _with_table_edges(lines: list[str]) -> Iterator[str]:
+    """Start every row of a Markdown table with a bar, which is optional there."""
+    in_table = False
+    for line, following in zip(lines, [*lines[1:], ""], strict=True):
+        is_header = "-|" in following.replace(" ", "") and _TABLE_RULE.fullmatch(
+            following
+        )
+        in_table = "|" in line and bool(in_table or is_header)
+        yield f"|{line.strip().removeprefix('|')}" if in_table else line
 
 
 def _line(raw: str, *, is_apart: bool, follows_rule: bool) -> Line:

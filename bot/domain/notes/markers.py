@@ -106,9 +106,11 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
         )
         return _Marker(match, end + colon.end()) if is_marked else None
     named = None if match["decision"] else _NAMED.match(rest)
-    if named and (owners := reader.people.names(named[1] or named[2])):
+    written = (named[1] or named[2]) if named else ""
+    is_handle = starts_clause and written.isalpha() and written not in words.NOT_NAMES
+    if named and (owners := reader.people.names(written, is_certain=is_handle)):
         is_clear = named[1] or (stands_out and not match["short"])
-        if is_clear or reader.people.is_person(named[2]):
+        if is_clear or reader.people.is_person(written):
             return _Marker(match, end + named.end(), owners)
     if starts_clause or word.isupper():
         end += len(" on") if rest.startswith(" on ") else 1

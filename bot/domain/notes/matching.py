@@ -12,6 +12,7 @@ from bot.domain.notes.vocabulary import fold
 K = TypeVar("K")
 Item = TypeVar("Item", ProposedAction, ProposedDecision)
 SAME = 0.75
+_SAME_OWNER = 0.6
 _TYPO = 80
 _STEM = 6
 _MOST_WORDS = 40
@@ -47,8 +48,10 @@ def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     for number, item in items:
         words = keywords(item.text)
         for place, (other_number, known, other) in enumerate(kept):
+            is_same_owner = _owners(item) & _owners(other)
+            needed = _SAME_OWNER if is_same_owner else SAME
             is_same = words == known or (
-                number != other_number and similarity(words, known) >= SAME
+                number != other_number and similarity(words, known) >= needed
             )
             if is_same and (merged := _merged(other, item)):
                 kept[place] = number, known, merged
@@ -63,11 +66,7 @@ def _merged(first: Item, again: Item) -> Item | None:
     main, other = (again, first) if again.selected > first.selected else (first, again)
     if isinstance(main, ProposedDecision):
         return main
-    names = [
-        {word for owner in each.owners for word in fold(owner).lstrip("@").split()}
-        for each in (main, other)
-    ]
-    if all(names) and not names[0] & names[1]:
+    if main.owners and other.owners and not _owners(main) & _owners(other):
         return None
     if main.number and other.number and main.number != other.number:
         return None
@@ -81,6 +80,11 @@ def _merged(first: Item, again: Item) -> Item | None:
         is_done=main.is_done or other.is_done,
         selected=main.selected and not other.is_done,
     )
+
+
+def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
+    owners = item.owners if isinstance(item, ProposedAction) else ()
+    return {word for owner in owners for word in fold(owner).lstrip("@").split()}
 
 
 def keywords(text: str) -> Keywords:

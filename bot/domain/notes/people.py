@@ -173,7 +173,9 @@ class People:
                     verb
                 ) else text
             is_team = re.split("[ -]", head)[-1] in words.TEAMS
-            is_likely = is_team or (head.istitle() and not self._names)
+            is_likely = is_team or (
+                head.istitle() and not self._names and not head.endswith("ing")
+            )
             if owners and verb in words.VERBS and is_likely:
                 return owners, task(rest)
         return (), text

@@ -17,6 +17,9 @@ _ASIDE = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
+_FULL_NAME = re.compile(
+    r"(?:[A-ZÀ-Ž][\w.'-]* (?:[a-z]{2,3} ){0,2}){1,3}[A-ZÀ-Ž][\w'-]+ *(?:$|[(,:\u2013-])"
+)
 _APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? from ")
 
 
@@ -139,9 +142,12 @@ class _Open:
             return not line.cells and line.indent <= first.indent
         if line.is_bullet and (first.is_title or not line.is_numbered):
             return False
-        is_spaced = first.is_apart and self.section not in ATTENDANCE
-        is_break = line.is_apart and (line.is_short or not is_spaced)
-        return line.is_title or line.is_numbered or is_break
+        # Paragraphs of a Word file are all apart, so there the words must tell.
+        if self.section in ATTENDANCE:
+            is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
+        else:
+            is_entry = first.is_apart and not line.is_short
+        return line.is_title or line.is_numbered or (line.is_apart and not is_entry)
 
 
 def with_sections(

@@ -48,6 +48,9 @@ def row_items(
 ) -> Iterator[ProposedAction | ProposedDecision]:
     """Yield the items in a row of a table that has these columns."""
     row = {name: cells[place] for name, place in columns.items() if place < len(cells)}
+    for kind in row.keys() & {"action", "decision"}:
+        if _NUMBER.fullmatch(row[kind]):  # "Action 3" beside its description
+            row[kind] = row.get("task", "")
     if decision := row.get("decision") or (
         section is Section.DECISIONS and row.get("task")
     ):
