@@ -44,10 +44,12 @@ _SEPARATOR = re.compile(
 )
 _BRACKETS = re.compile(r"([^()\[\]]*)[(\[]([^()\[\]]*)[)\]]\s*")
 _AFTER_OWNER = re.compile(
-    r":|\s[-\u2013\u2014]\s|,?\s(?:to|will|should|shall|please)\s", re.IGNORECASE
+    r":|\s[-\u2013\u2014]\s|,?\s(?:to|will|should|shall|please)\s(?!be\s)",
+    re.IGNORECASE,
 )
 _UMLAUT = re.compile(r"(?<=[aou])e(?=.)")
 _MOST_WORDS = 12
+_MOST_OWNERS = 30
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -67,11 +69,15 @@ class Owner:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnerMatch:
-    """Who a written name may mean: nobody, one owner, one of several, or everyone."""
+    """Who a written name may mean: nobody, one owner, one of several, or everyone.
+
+    ``is_partial`` means that it is only a part of a cluster's name.
+    """
 
     written: str
     candidates: tuple[Owner, ...] = ()
     is_all: bool = False
+    is_partial: bool = False
 
     @property
     def owner(self) -> Owner | None:
@@ -117,14 +123,22 @@ class OwnerIndex:
         owners = next(filter(None, self._readings(written)), [])
         if not owners and (match := _BRACKETS.fullmatch(written)):
             owners = list(self.attendee(match[1], match[2]).candidates)
-        return OwnerMatch(written=written, candidates=tuple(owners))
+        if owners:
+            return OwnerMatch(written=written, candidates=tuple(owners))
+        words = name_words(written)
+        owners = self._owners(
+            (), (c for c in self._clusters.values() if _is_part_of(words, c))
+        )
+        return OwnerMatch(written=written, candidates=tuple(owners), is_partial=True)
 
     def resolve_each(self, written: str) -> tuple[OwnerMatch, ...]:
         """Resolve one or several owners; "Health & Care Cluster" stays one name."""
         whole = self.resolve(written)
         if whole.is_known:
             return (whole,)
-        return tuple(self.resolve(name) for name in split_owners(written))
+        return tuple(
+            self.resolve(name) for name in split_owners(written)[:_MOST_OWNERS]
+        )
 
     def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
         """Resolve an attendee; a stranger from a known cluster stands for it."""
@@ -150,12 +164,16 @@ class OwnerIndex:
         cuts = [match.span() for match in _AFTER_OWNER.finditer(head)]
         if line.startswith("@"):
             words = list(re.finditer(r"\S+", head))[:_MOST_WORDS]
-            cuts += [(word.end(), word.end()) for word in reversed(words)]
-        for end, start in cuts:
-            matches = self.resolve_each(line[:end])
-            if matches and all(match.is_known for match in matches):
-                return matches, line[start:].lstrip(" ,:")
-        return (), line
+            cuts += [(word.end(), word.end()) for word in words]
+        readings = [
+            (matches, line[start:].lstrip(" ,:"))
+            for end, start in sorted(cuts, reverse=True)
+            if (matches := self.resolve_each(line[:end]))
+            and all(match.is_known for match in matches)
+        ]
+        # The longest exact name wins; of guesses the shortest, which leaves most text.
+        exact = (each for each in readings if not any(m.is_partial for m in each[0]))
+        return next(exact, readings[-1] if readings else ((), line))
 
     def _readings(self, written: str) -> Iterator[list[Owner]]:
         """Yield the candidates of each way to read a name, the most exact first."""
@@ -185,7 +203,7 @@ class OwnerIndex:
             and role.fullmatch(" ".join(words))
         )
         letters = "".join(words)
-        is_capitals = written.isupper()
+        is_capitals = written[0].isupper() and written.rstrip(".")[-1].isupper()
         is_country = country_names.is_one(written) and (is_capitals or letters[3:])
         countries = country_names.meant(written) if is_country else ()
         yield self._owners(
@@ -198,7 +216,6 @@ class OwnerIndex:
                 or (is_capitals and letters in _initials(name_words(cluster.name)))
             ),
         )
-        yield self._owners((), (c for c in clusters if _is_part_of(words, c)))
 
     def _owners(
         self, members: Iterable[Member], clusters: Iterable[Cluster] = ()

@@ -26,13 +26,16 @@ _LONGEST_ROW = 2000
 _INVERTED = re.compile(r"((?:[a-z]+ )*[^\s,(|]+), ([^\s,(|]+(?: [^\s,(|]+)?)( \(.*)?")
 
 
-def speakers(text: str) -> Attendees | None:
-    """Return who speaks in a transcript; None if the text is no transcript."""
+def speakers(text: str, *, has_items: bool) -> Attendees | None:
+    """Return who speaks in a transcript; None if the text is no transcript.
+
+    ``has_items``: it marks actions or decisions, which no transcript does.
+    """
     turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
     lines = sum(1 for line in text.split("\n") if line.strip())
     is_dense = len(turns) >= max(_FEWEST_TURNS, lines / _LINES_PER_TURN)
     # People speak more than once; in an agenda with times every "speaker" is new.
-    is_talk = is_dense and len(set(turns)) <= len(turns) * 0.7
+    is_talk = is_dense and not has_items and len(set(turns)) <= len(turns) * 0.7
     return _accounts(turns) if is_talk or text.lstrip().startswith("WEBVTT") else None
 
 
@@ -43,7 +46,8 @@ def participants(text: str) -> Attendees | None:
         delimiter = max("\t,;|", key=line.count)
         header = [fold(cell) for cell in _cells(line, delimiter)]
         names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
-        if names and any(pattern(rf"{words.JOINED}\b").match(cell) for cell in header):
+        # An agenda may have names and durations too, but no second such column.
+        if names and sum(bool(pattern(words.REPORTED).match(c)) for c in header) > 1:
             return _accounts(_column(lines[place + 1 :], delimiter, names[0]))
     return None
 

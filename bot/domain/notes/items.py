@@ -37,7 +37,6 @@ class ItemCollector:
     """Takes the lines of the notes in order and keeps what they mark or suggest."""
 
     def __init__(self, reader: ActionReader) -> None:
-        self.is_truncated = False
         self._reader = reader
         # Each action has the number of its list, since a list does not repeat itself.
         self._actions: list[tuple[int, ProposedAction]] = []
@@ -53,6 +52,11 @@ class ItemCollector:
         self._item: Line | None = None
         self._subheading: tuple[Line, tuple[str, ...]] | None = None
 
+    @property
+    def is_truncated(self) -> bool:
+        """Whether there are more items than are kept."""
+        return max(len(self._actions), len(self._decisions)) > MAX_ITEMS
+
     def add(self, section: Section, line: Line | None) -> None:
         """Take the next line; None is a heading that starts a section."""
         if line is None or section is not self._section:
@@ -60,11 +64,9 @@ class ItemCollector:
             self._list, self._has_bullets = self._list + 1, False
         if line is None or not line.cells:
             self._columns = None
-        if line is None or line.label:
+        if line is None or line.label or self.is_truncated:
             return
-        if max(len(self._actions), len(self._decisions)) > MAX_ITEMS:
-            self.is_truncated = True
-        elif line.cells:
+        if line.cells:
             self._add_row(line)
         else:
             self._add_line(line)

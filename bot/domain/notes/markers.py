@@ -44,7 +44,7 @@ def marked_items(
     text: str, previous: str, reader: ActionReader
 ) -> Iterator[ProposedAction | ProposedDecision]:
     """Yield the marked items of a line; ``previous`` is the line before it."""
-    matches = islice(pattern(_MARKER).finditer(fold(text)), MAX_ITEMS + 1)
+    matches = islice(pattern(_MARKER).finditer(fold(text)), 5 * MAX_ITEMS)
     markers = [marker for match in matches if (marker := _marker(text, match, reader))]
     ends = [marker.match.start() for marker in markers[1:]] + [len(text)]
     begin = 0
@@ -134,7 +134,7 @@ def _marks_alone(
     return bool(
         (is_capitals and (body[:1].isupper() or starts_with_verb(body)))
         or reader.people.is_person(name)
-        or (word[0].isupper() and match["open"] == "(" and reader.people.names(name))
+        or (word[0].isupper() and match["open"] and reader.people.names(name))
         or (word[0].isupper() and reader.read(body).owners)
     )
 

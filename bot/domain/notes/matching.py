@@ -13,7 +13,6 @@ K = TypeVar("K")
 Item = TypeVar("Item", ProposedAction, ProposedDecision)
 SAME = 0.75
 _SAME_OWNER = 0.6
-_TYPO = 80
 _STEM = 6
 _MOST_WORDS = 40
 _ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|en|e|s|t)$")
@@ -102,21 +101,21 @@ def similarity(one: Keywords, other: Keywords) -> float:
     Added words cost little, since a review says "send the slides: done last week".
     Replaced words cost much: "send the slides" is not "send the minutes".
     """
-    from rapidfuzz import fuzz, process  # noqa: PLC0415 - keeps the start quick
-
     short, long = sorted((one, other), key=len)
     shared = len(short & long)
     if not shared or shared * 2 < len(short):
         return 0
-    rest = list(long - short)
-    shared += sum(
-        word.isalpha()
-        and bool(process.extractOne(word, rest, scorer=fuzz.ratio, score_cutoff=_TYPO))
-        for word in short - long
-    )
+    shared += sum(_is_typo(word, long - short) for word in short - long)
     if shared == len(short) > 1:
         return 0.65 + 0.35 * shared / len(long)
     numbers = [{word for word in each if not word.isalpha()} for each in (short, long)]
     if numbers[0] - numbers[1] and numbers[1] - numbers[0]:
         return 0  # chapter 2 and chapter 3
     return 2 * shared / (len(short) + len(long) + 1) if short != long else 1
+
+
+def _is_typo(word: str, others: Keywords) -> bool:
+    from rapidfuzz.distance import OSA  # noqa: PLC0415 - keeps the start quick
+
+    is_long = word.isalpha() and word[3:]
+    return bool(is_long) and any(OSA.distance(word, other) == 1 for other in others)

@@ -27,6 +27,10 @@ _DATE = re.compile(
     r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
     r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
 )
+_MARKED_LINE = (
+    rf"(?m)^[^\w\n]{{0,9}}(?:{words.ACTIONS}|{words.DECISION})[ *_]{{0,3}}(?::|$)"
+)
+_SHORT_TEXT = 5000
 _SAMPLE = 60_000
 _ANY_DAY = date(2000, 1, 1)
 
@@ -40,9 +44,11 @@ def parse_notes(
     ``held_on``. With the ``group``, owners are recognised in more places.
     """
     text = normalised(text)
-    if (present := exports.participants(text)) is not None:
+    # Minutes with times before the speakers' names look much like a transcript.
+    has_items = pattern(_MARKED_LINE).search(fold(text))
+    if not has_items and (present := exports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
-    if (present := exports.speakers(text)) is not None:
+    if (present := exports.speakers(text, has_items=bool(has_items))) is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
     lines = read_lines(text)
     # A quoted e-mail holds earlier notes, unless the message itself has none.
@@ -63,7 +69,7 @@ def looks_like_notes(text: str) -> float:
         return 1.0
     lines = read_lines(normalised(text[:_SAMPLE]))
     head = fold("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
-    is_table = sum(bool(line.cells) for line in lines) >= len(lines) - 2
+    is_table = 0 < sum(bool(line.cells) for line in lines) >= len(lines) - 2
     actions = [action for action in notes.actions if action.selected and not is_table]
     evidence = (
         (0.35, pattern(rf"\b{words.TITLE}\b").search(head)),
@@ -75,7 +81,10 @@ def looks_like_notes(text: str) -> float:
         (0.3, any(action.owners for action in actions)),
         (0.3, any(decision.selected for decision in notes.decisions)),
     )
-    return min(1.0, round(sum(weight for weight, holds in evidence if holds), 2))
+    score = sum(weight for weight, holds in evidence if holds)
+    # Any long text has a list of next steps somewhere.
+    is_stray = len(text) > _SHORT_TEXT and not any(holds for _, holds in evidence[:4])
+    return min(1.0, round(score / 2 if is_stray else score, 2))
 
 
 def _start_of_quote(lines: Sequence[Line]) -> int:

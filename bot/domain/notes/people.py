@@ -89,10 +89,11 @@ class People:
         """Split "Anna to send it", "Anna: send it" or "[Anna] Send it" in two."""
         if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
             return owners, task(text[match.end() :])
-        for cut in pattern(_AFTER_OWNER).finditer(fold(text[:MAX_NAME])):
+        start = fold(text[:MAX_NAME].replace("Will", "Bill"))  # the name is no verb
+        for cut in pattern(_AFTER_OWNER).finditer(start):
             head, rest = text[: cut.start()], text[cut.end() :]
-            if not rest or (cut["will"] and text[cut.start("will")].isupper()):
-                continue  # "Anna and Will: ..."
+            if cut["will"] and rest.startswith("be ") and not self.is_person(head):
+                break  # "Survey to be sent out"
             is_handle = (
                 head.isalnum()
                 and fold(head) not in words.NOT_NAMES
@@ -100,7 +101,7 @@ class People:
                 and (head.islower() or bool(cut["will"]))
             )
             owners = self.names(head, is_certain=is_handle)
-            if owners and not (cut["label"] and self._is_topic(head, rest)):
+            if owners and rest and not (cut["label"] and self._is_topic(head, rest)):
                 return owners, task(rest) if cut[0].strip() else text
         return self._subject(text)
 
@@ -110,7 +111,11 @@ class People:
         return next((o for o in candidates if o and all(map(self.is_known, o))), ())
 
     def _is_in_group(self, name: str) -> bool:
-        return bool(self._group and self._group.resolve(name).is_known)
+        match = self._group.resolve(name) if self._group else None
+        # Any word may be part of a cluster's name: "care", "innovation".
+        return bool(
+            match and match.is_known and not (match.is_partial and name.islower())
+        )
 
     def _is_name(self, written: str) -> bool:
         parts = _ASIDE.sub("", written).split()

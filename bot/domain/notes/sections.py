@@ -18,7 +18,8 @@ _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
 _FULL_NAME = re.compile(
-    r"(?:[A-ZÀ-Ž][\w.'-]* (?:[a-z]{2,3} ){0,2}){1,3}[A-ZÀ-Ž][\w'-]+ *(?:$|[(,:\u2013-])"
+    r"(?:[A-ZÀ-Ž][\w.'-]* (?:[a-z]{2,3} ){0,2}){1,3}"
+    r"[A-ZÀ-Ž][\w'-]+ *(?:$|[(<,:\u2013-])"
 )
 _APOLOGY = re.compile(r"(Apologies)(?: for absence)?(?: were)?(?: received)? from ")
 

@@ -52,19 +52,21 @@ ACTIONS = _any(f"""{ACTION}, {WEAK_ACTION}, ai'?s, homework, assignments, follow
     actiepuntenlijst, (?:vervolg)?taken, vervolgstappen, volgende stappen,
     vervolgacties, proximos pasos, siguientes pasos, pasos siguientes, compromisos,
     pendientes""")
-ACTION_LIST = _any("""(?<!github )actions, action[ -](?:items|points), to[ -]?do'?s?, tasks,
-    next steps, a faire, taches, aufgaben, acties, actiepunten, tareas, acciones""")
+ACTION_LIST = _any("""(?<!github )actions, action[ -](?:items|points), to[ -]?do'?s?,
+    tasks, next steps, a faire, taches, aufgaben, acties, actiepunten, tareas,
+    acciones""")
 DECISIONS = _any(f"""{DECISION}, besluitenlijst, vereinbarungen, acordados,
     (?:it was|we) (?:agreed|decided|resolved)(?: that| to)?""")
 HEADING_FILLERS = _any("""summary, list, log, table, overview, recap, plan, of, the,
-    new, key, main, agreed, suggested, proposed, immediate, assigned, individual, other, further,
-    all, everyone, our, and, for, from, this, next, upcoming, today'?s?, meeting, call,
-    week, month, time, made, taken, reached, arising, identified, required, items?,
-    points?, owners?, deadlines?, responsibilities, wrap[ -]?up, closing, conclusions?,
-    outcomes?, are, here, releve, liste, des?, les, et, prises, a, mener, venir,
-    realiser, prevoir, suivre, suivi, nouvelles, und, neue, vereinbarte, en, nieuwe,
-    genomen, genoteerde, y, los, para, la, proxima, semana, reunion, resumen, puntos, reparto, asignadas, adoptados,
-    tomad[oa]s, realizar, seguir""")
+    new, key, main, agreed, suggested, proposed, immediate, assigned, individual, other,
+    further, all, everyone, our, and, for, from, this, next, upcoming, today'?s?,
+    meeting, call, week, month, time, made, taken, reached, arising, identified,
+    required, items?, points?, owners?, deadlines?, responsibilities, wrap[ -]?up,
+    closing, conclusions?, outcomes?, are, here, releve, liste, des?, les, et, prises,
+    a, mener, venir, realiser, prevoir, suivre, suivi, nouvelles, und, neue,
+    vereinbarte, en, nieuwe, genomen, genoteerde, y, los, para, la, proxima, semana,
+    reunion, resumen, puntos, reparto, asignadas, adoptados, tomad[oa]s, realizar,
+    seguir""")
 # With these, a heading of actions is about earlier ones.
 EARLIER = _any("""review(?:ed|ing)?, previous, prior, last, past, old, earlier, open,
     outstanding, ongoing, pending, status, updates?, progress, carried, completed,
@@ -81,11 +83,11 @@ ABSENT = _any("""absentees, apologies, regrets, excused, not present, not attend
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas""")
-ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee, voting,
-    non-voting, others?, also, staff, directors, people, were, for, absence, received,
-    from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont, membres,
-    personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden, lista, de,
-    miembros""")
+ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
+    voting, non-voting, others?, also, staff, directors, people, were, for, absence,
+    received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
+    membres, personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden,
+    lista, de, miembros""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
     facilitator, moderator, moderation, vorsitz, (?:sitzungs)?leitung, voorzitter,
     notulist, protokollant(?:in)?, preside""")
@@ -128,9 +130,10 @@ NAME = _any("""(?:full |participant |vollstandiger )?names?, nom(?: complet)?, n
     nombre, attendees?, participants?, representatives?""")
 ORGANISATION = _any("""organi[sz]ation, affiliation, cluster, company, institution,
     partner, organisme, structure, einrichtung, organisatie, organizacion, entidad""")
-JOINED = _any("""first join, join time, (?:total |in-meeting )?duration, user action,
-    duree, premiere participation, (?:gesamt)?dauer, erster beitritt, beitrittszeit,
-    duur, eerste deelname, duracion, primera entrada""")
+REPORTED = _any("""(?:user |benutzer-)?e-?mail, guest, gast, last leave, leave time,
+    timestamp, correo, first join, join time, (?:total |in-meeting )?duration,
+    user action, duree, premiere participation, (?:gesamt)?dauer, erster beitritt,
+    beitrittszeit, duur, eerste deelname, duracion, primera entrada""")
 NOT_THERE = _any(f"{ABSENT}, no, non, nein, nee, [❌✗✘]")
 DONE = _any("""done, completed?, closed, finished, faite?, terminee?, realisee?,
     erledigt, abgeschlossen, gedaan, afgerond, afgehandeld, gesloten, klaar, gereed,
@@ -144,8 +147,8 @@ NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, auc
 
 # Between an owner and the task. After the first kind the task reads well on its own.
 WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to,
-    please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to, agrees? to,
-    (?:was|were|is|are) asked to, va, vont, doit, doivent, devra""")
+    please, is going to, (?:has |have )?(?:agreed|offered|volunteered|promised) to,
+    agrees? to, (?:was|were|is|are) asked to, va, vont, doit, doivent, devra""")
 WILL_IN_SENTENCE = _any(r"""can, could, would, se charge, s'occupe, \w\w+[ei]r(?:a|ont),
     wird, werden, soll, sollen, kummert, ubernimmt, zal, zullen, gaat, gaan, om,
     se encargan?, \w\w\w+[aei]ran?""")
@@ -191,7 +194,7 @@ NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you
     why which where some someone somebody anyone nobody need needs maybe perhaps please
     let's in on at for to by with from as after before next new note notes status action
     actions item topic question answer idea goal issue problem proposal option example
-    result reminder optional ongoing done pending urgent general other required needed taken plan list log here thanks welcome
-    tbd tbc pr ai asap monday tuesday wednesday thursday friday il elle nous ce cela le
-    la les un une es wir ich der die das ein eine bitte wij het de een er el los las
-    se""")
+    result reminder optional ongoing done pending urgent general other required needed
+    taken plan list log here thanks welcome tbd tbc pr ai asap monday tuesday wednesday
+    thursday friday il elle nous ce cela le la les un une es wir ich der die das ein
+    eine bitte wij het de een er el los las se""")
