@@ -67,6 +67,7 @@ def people(attendees):
         "Action item | Description\n--|--\n2.1 | Anna to send the slides",
         "| Item | Notes | Action |\n| 1 | Good talk. Send the slides. | Anna |",
         "> ACTION: Anna to send the slides",
+        "# Actions\n\nAnna to send the slides\n\nNext meeting: 9 February\n- Leiden",
     ],
 )
 def test_forms_of_an_action(text):
@@ -304,6 +305,7 @@ TURNS = ["Anna Example", "Piet van Proef", "Anna Example"]
                 ("Meeting recording\n", "\n{}   0:04\nI will ask\n"),
                 ("", "[{}] 10:00:04\nI will ask\n\n"),
                 ("", "00:00:04\t{}: I will ask\n"),
+                ("", "{} 00:04 I will ask\n"),
             ]
         ),
     ],

@@ -15,7 +15,7 @@ _TURNS = (
     rf"--> [\d:.,]{{5,12}}\n({_SPEAKER}): ",  # Zoom .vtt
     rf"(?m)^\[({_SPEAKER})\] {_TIME} ?$",  # Zoom captions
     rf"(?m)^\[?{_TIME}\]?[ \t]{{1,4}}({_SPEAKER}): ",  # Zoom .txt
-    rf"(?m)^(?:#+ )?({_SPEAKER})[ \t]{{1,9}}{_TIME} ?$",  # Teams .docx
+    rf"(?m)^(?:#+ |\*\*)?({_SPEAKER})\**[ \t]{{1,9}}{_TIME}(?: |$)",  # Teams .docx
 )
 # Zoom's summary above the names has a column "Participants", which is their number.
 _NAME = rf"(?!participants){words.NAME}\b"

@@ -114,7 +114,8 @@ class _Open:
         heading = self.heading
         if line.level:
             return line.level <= heading.level or not heading.level
-        if line.follows_rule and self.first:
+        is_closing = pattern(rf"{words.NEXT_MEETING} ?:").match(fold(line.text))
+        if (line.follows_rule and self.first) or (is_closing and not line.is_bullet):
             return True
         if heading.level and self.section not in ATTENDANCE:
             return False

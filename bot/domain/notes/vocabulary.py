@@ -91,14 +91,15 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
     facilitator, moderator, moderation, vorsitz, (?:sitzungs)?leitung, voorzitter,
     notulist, protokollant(?:in)?, preside""")
-OTHER_HEADING = _any("""agenda, summary, quick recap, details, notes, meeting notes,
-    minutes, discussions?, topics, announcements, updates, aob, any other business,
-    (?:date of (?:the )?)?next (?:meeting|call), links, resources, ordre du jour,
-    resume, divers, prochaine reunion, tagesordnung, zusammenfassung, sonstiges,
-    verschiedenes, nachste[rs]? (?:sitzung|termin|treffen), rondvraag, samenvatting,
-    sluiting, volgende vergadering, orden del dia, resumen, proxima reunion,
-    ruegos y preguntas, (?:best |kind |warm )?(?:regards|wishes), best, thanks, cheers,
-    cordialement, (?:viele|beste) gru(?:ss|ß)e, met vriendelijke groet, saludos""")
+NEXT_MEETING = _any("""(?:date of (?:the )?)?next (?:meeting|call), prochaine reunion,
+    nachste[rs]? (?:sitzung|termin|treffen), volgende vergadering, proxima reunion""")
+OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, notes,
+    meeting notes, minutes, discussions?, topics, announcements, updates, aob,
+    any other business, links, resources, ordre du jour, resume, divers, tagesordnung,
+    zusammenfassung, sonstiges, verschiedenes, rondvraag, samenvatting, sluiting,
+    orden del dia, resumen, ruegos y preguntas,
+    (?:best |kind |warm )?(?:regards|wishes), best, thanks, cheers, cordialement,
+    (?:viele|beste) gru(?:ss|ß)e, met vriendelijke groet, saludos""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
