@@ -137,8 +137,8 @@ def skeleton(record: Record) -> Post:
 def started(meeting: Meeting) -> Post:
     """Tell whoever started a meeting what to do now."""
     return paragraph(
-        f"{meeting.ref} has begun, and I've opened a thread for it in the channel. "
-        "Replies there go into the minutes."
+        f"{meeting.ref} has begun. Its thread is in the channel, and replies there "
+        "go into the minutes."
     )
 
 

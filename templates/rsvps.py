@@ -40,7 +40,7 @@ def buttons(meeting: Meeting) -> ActionsBlock:
 def counts(forecast: Forecast) -> str:
     """Return how many clusters are attending, as a line of mrkdwn."""
     if forecast.seats == len(forecast.silent):
-        return "No replies yet."
+        return "No cluster has replied yet."
     said = f"*Going: {len(forecast.coming)} of {count(forecast.seats, 'cluster')}*"
     return f"{said}, {len(forecast.maybe)} maybe." if forecast.maybe else f"{said}."
 

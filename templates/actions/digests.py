@@ -43,7 +43,7 @@ def digest(found: Digest) -> Post:
     name = mrkdwn(cut(found.sig.name, _NAME))
     if found.is_empty:
         return paragraph(f"*{name}:* you're all caught up. Thank you!")
-    head = f":calendar: *Your week in {name}*"
+    head = f":calendar: *This week in {name}*"
     channel = found.sig.channel_id
     where = f"<#{channel}>" if channel else "the group's channel"
     post = Post.of(

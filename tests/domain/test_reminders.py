@@ -63,37 +63,30 @@ def test_every_step_of_the_ladder_is_for_something_else(minutes):
     assert reminders.rung(minutes) is list(Rung)[LADDER.index(minutes)]
 
 
-@given(MOMENTS, st.integers(0, 24 * 70), st.sampled_from(ZONES))
-def test_missing_minutes_are_asked_for_on_working_mornings_one_at_a_time(
-    ends_at, hours, zone
-):
-    now = ends_at + timedelta(hours=hours)
-    occasion = an_occasion(ends_at - HOUR, status=MeetingStatus.HELD)
+def requests(occasion, sig=None, zone=None):
+    return list(reminders.notes_requests(occasion, sig or Sig(), reader_id=3, zone=zone))
 
-    found = list(reminders.nags(occasion, Sig(), reader_id=3, zone=zone, now=now))
 
-    for each in found:
+@given(MOMENTS, st.sampled_from(ZONES))
+def test_notes_are_asked_for_after_the_meeting_and_on_two_working_mornings(ends_at, zone):
+    first, *later = found = requests(an_occasion(ends_at - HOUR), zone=zone)
+
+    assert first.due_at == Sig().when_awake(ends_at, zone)
+    assert len(later) == 2
+    for each in later:
         local = each.due_at.astimezone(ZoneInfo(zone))
-        assert local.time() == time(9)
-        assert local.weekday() < 5
-        assert each.due_at >= ends_at + reminders.MINUTES_DUE
-        assert now < each.not_after
-    assert len([each for each in found if each.due_at <= now]) <= 1
-    assert len([each for each in found if each.due_at > now]) <= 1
-    assert bool(found) or now > ends_at + reminders.ASKED_FOR - timedelta(days=4)
+        assert (local.time(), local.weekday() < 5) == (time(9), True)
+    assert [each.not_after for each in found[:2]] == [each.due_at for each in later]
+    assert all(each.due_at < each.not_after for each in found)
+    assert len({each.key for each in found}) == 3
 
 
-@given(MOMENTS, st.lists(st.integers(0, 40 * 24), min_size=1, max_size=40))
-def test_however_often_one_looks_there_is_one_word_a_day(ends_at, hours):
-    occasion = an_occasion(ends_at - HOUR, status=MeetingStatus.HELD)
-    seen = {}
-    for each in sorted(hours):
-        now = ends_at + timedelta(hours=each)
-        for due in reminders.nags(occasion, Sig(), reader_id=3, zone=None, now=now):
-            seen.setdefault(due.key, set()).add(due.due_at)
+@given(MOMENTS, st.sampled_from(ZONES))
+def test_a_missing_link_is_pointed_out_on_a_working_day_in_time(start, zone):
+    due = reminders.link_warning(an_occasion(start), Sig(), reader_id=3, zone=zone)
 
-    assert all(len(times) == 1 for times in seen.values())
-    assert len({moment for times in seen.values() for moment in times}) == len(seen)
+    assert due.due_at.astimezone(ZoneInfo(zone)).weekday() < 5
+    assert timedelta(days=2) < start - due.due_at < timedelta(days=6)
 
 
 @pytest.mark.parametrize(
@@ -102,35 +95,28 @@ def test_however_often_one_looks_there_is_one_word_a_day(ends_at, hours):
         {"status": MeetingStatus.CANCELLED},
         {"minutes_status": MinutesStatus.CIRCULATED},
         {"minutes_status": MinutesStatus.APPROVED},
+        {"minutes_waived": True},
     ],
 )
 def test_nobody_is_asked_for_minutes_that_are_there_or_never_will(changes):
     start = datetime(2026, 12, 8, 13, tzinfo=UTC)
-    now = start + timedelta(days=4)
 
-    found = reminders.nags(
-        an_occasion(start, **changes), Sig(), reader_id=1, zone=None, now=now
-    )
-
-    assert list(found) == []
+    assert requests(an_occasion(start, **changes)) == []
 
 
 def test_a_zone_that_nobody_knows_is_that_of_the_group():
     start = datetime(2026, 12, 8, 13, tzinfo=UTC)
 
-    (found,) = reminders.nags(
-        an_occasion(start), Sig(), reader_id=1, zone="Mars/Olympus", now=start
-    )
+    found = requests(an_occasion(start), zone="Mars/Olympus")
 
-    assert found.due_at == datetime(2026, 12, 11, 8, tzinfo=UTC)
+    assert found[1].due_at == datetime(2026, 12, 11, 8, tzinfo=UTC)
 
 
 def test_quiet_hours_are_kept():
-    start = datetime(2026, 12, 8, 13, tzinfo=UTC)
+    start = datetime(2026, 12, 8, 16, tzinfo=UTC)
     sig = Sig(quiet_from=time(17), quiet_until=time(10, 30))
 
-    (found,) = reminders.nags(
-        an_occasion(start), sig, reader_id=1, zone=None, now=start
-    )
+    first, second, _ = requests(an_occasion(start), sig)
 
-    assert found.due_at == datetime(2026, 12, 11, 9, 30, tzinfo=UTC)
+    assert first.due_at == datetime(2026, 12, 9, 9, 30, tzinfo=UTC)
+    assert second.due_at == datetime(2026, 12, 11, 9, 30, tzinfo=UTC)

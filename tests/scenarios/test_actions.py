@@ -105,7 +105,7 @@ def the_next_meeting_hears_of_it(slack, convenor, clock, chair):
     assert "Done since the last meeting" in str(agenda.blocks)
     say(slack, chair, "/meeting", "start M-2", "Its thread is in the channel")
     say(slack, chair, "/meeting", "end M-2", "is over")
-    skeleton = posted(slack, chair, "skeleton of its minutes")
+    skeleton = posted(slack, chair, "recorded so far")
     assert "*A-1* write the letter" in str(skeleton.blocks)
     a_planned_meeting(
         convenor.deps.db, sig.id, clock.moment + timedelta(days=28), title="Third"

@@ -30,7 +30,7 @@ def people(slack, convenor):
     return seated(slack, convenor)
 
 
-def begin(slack, chair, words="has begun. Notes"):
+def begin(slack, chair, words="has begun. Reply"):
     say(slack, chair, "/meeting", "start", START)
     return posted(slack, chair, words)
 
@@ -119,7 +119,7 @@ def the_end_posts_the_skeleton(slack, people, head):
     assert "19 February 2027" in shown.text
     record(slack, member, "find a room", "needs an owner")
     say(slack, chair, "/meeting", "end", "is over")
-    skeleton = posted(slack, chair, "skeleton of its minutes")
+    skeleton = posted(slack, chair, "recorded so far")
     assert skeleton.thread_ts == head.ts
     for words in (
         *("Tallinn Health Cluster", "D-1", "D-2", "A-1", "needs an owner"),
@@ -281,7 +281,7 @@ def test_strangers_who_press_change_nothing(slack, people, user):
         intruder.press(message, label)
     slack.wait_until(lambda: len(seen(intruder, CHANNEL, "chair of this")) > 1)
 
-    assert in_channel(chair, "This is the skeleton") == []
+    assert in_channel(chair, "recorded so far") == []
     assert in_channel(chair, "In favour (1)") == []
 
 
@@ -305,7 +305,7 @@ def test_decisions_are_listed_shown_and_superseded(slack, people):
 
 def test_a_start_or_end_that_makes_no_sense_is_explained(slack, people):
     member, _, chair, _ = people
-    say(slack, chair, "/meeting", "end", "No meeting has begun yet")
+    say(slack, chair, "/meeting", "end M-9", "There is no meeting M-9")
     say(slack, member, "/meeting", "start", "The chair and the secretariat can start")
     begin(slack, chair)
     say(slack, chair, "/meeting", "start", "M-1 is running already")

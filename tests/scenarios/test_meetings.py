@@ -97,7 +97,7 @@ def test_a_series_from_the_form_to_the_channel(slack, convenor, chair):
     again = preview_of(slack, chair)
     chair.fill({"ahead": "4"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "has a new rhythm"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been scheduled"))
 
     assert again == shown
     assert "On the second Tuesday of every month at 14:00 Brussels time" in shown
@@ -209,7 +209,7 @@ def test_all_meetings_to_come_follow_a_new_rule(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Change the series")
     shown = preview_of(slack, chair)
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: seen(chair, CHANNEL, "meets from now on by another rule"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "has been rescheduled"))
 
     assert "M-2 stays as it is" in shown
     made, (old, new) = of_group(convenor)

@@ -300,7 +300,7 @@ def test_replies_in_the_thread_go_through_the_preview(empty, slack):
     empty.at(FIRST)
     chair.command("/meeting", "start", channel=CHANNEL)
     head = empty.wait(piet, "Reply in this thread")
-    piet.say(CHANNEL, "Action: <@UMEMBER> to send the survey", thread_ts=head.ts)
+    piet.say(CHANNEL, "Action: @member to send the survey", thread_ts=head.ts)
     piet.say(CHANNEL, "The hospital liked the pilot.", thread_ts=head.ts)
 
     chair.command("/meeting", "end", channel=CHANNEL)
@@ -454,3 +454,80 @@ def test_a_missing_link_is_pointed_out_and_set_in_one_field(empty):
     empty.at(SECOND - timedelta(minutes=14))
 
     assert "https://meet.example.org/late" in empty.wait(chair, "Beginning soon").text
+
+
+def test_a_meeting_that_only_counted_as_held_can_still_be_moved(group):
+    chair = group.chair
+    chair.command("/meeting", "move M-1", channel=CHANNEL)
+    group.slack.wait_until(lambda: chair.view is not None)
+
+    chair.fill({"day": "2026-12-15"})
+
+    assert chair.submit().errors == {}
+    group.at(FIRST + timedelta(days=4))
+    assert group.meeting().status is MeetingStatus.SCHEDULED
+    assert not shown(chair, "no minutes yet")
+
+
+def test_the_link_of_a_series_is_set_by_one_command(empty):
+    chair = empty.chair
+    chair.command("/meeting", "schedule", channel=CHANNEL)
+    empty.slack.wait_until(lambda: chair.view is not None)
+    assert "Link to join" in json.dumps(chair.view["blocks"])
+    chair.fill({"day": "2026-12-15", "time": "14:00"})
+    chair.submit()
+    assert "no link to join" in json.dumps(chair.view["blocks"])
+    chair.submit()
+    empty.wait(chair, "Add the link")
+
+    chair.command("/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL)
+    empty.wait(chair, "rest of the series")
+    empty.at(SECOND)
+
+    links = [each.join_url for each in empty.stored(meetings.all_meetings)]
+    assert links == ["https://meet.example.org/a?b=1&c=2"] * 4
+
+
+def test_a_cluster_that_was_absent_reads_what_it_missed_on_monday(group, slack):
+    group.save(group.paste(NOTES))
+    absent = slack.person("UNEW")
+
+    group.at(FIRST + timedelta(days=6))
+    group.at(FIRST + timedelta(days=13))
+
+    (summary,) = shown(absent, "Your cluster missed")
+    assert "published under CC BY" in words_of(summary)
+    assert "Report the figures" in words_of(summary)
+    assert not shown(slack.person("UOTHER"), "Your cluster missed")
+
+
+def test_after_the_summary_nothing_else_is_asked_that_week(empty, slack):
+    piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=8)
+    empty.schedule(SECOND)
+    empty.at(monday - timedelta(days=1))
+    empty.at(monday)
+
+    empty.chair.command("/meeting", "remind", channel=CHANNEL)
+    empty.wait(empty.chair, "I'll remind 3 clusters")
+    empty.at(monday + timedelta(days=1))
+
+    (summary,) = piet.direct_messages()
+    piet.press(summary, "Yes")
+    empty.wait(piet, "Going: 1 of 3")
+    assert shown(piet, "This week in")
+
+
+def test_without_a_summary_the_first_nudge_of_a_week_is_sent(empty, slack):
+    piet, tuesday = slack.person("UOTHER"), FIRST + timedelta(days=7)
+    empty.at(tuesday)
+    empty.schedule(SECOND)
+    sent = []
+
+    for days in (0, 1, 2):
+        empty.at(tuesday + timedelta(days=days))
+        empty.chair.command("/meeting", "remind", channel=CHANNEL)
+        slack.wait_until(lambda n=days: len(shown(empty.chair, "I'll remind")) > n)
+        tick(empty.convenor)
+        sent.append(len(piet.direct_messages()))
+
+    assert sent == [1, 1, 1]

@@ -145,9 +145,9 @@ def test_the_secretariat_is_asked_in_private_for_missing_minutes(slack, start, c
         at(convenor, clock, FIRST + timedelta(days=days))
 
     asked = [each.text for each in slack.person("UOTHER").direct_messages()]
-    asked = [text for text in asked if "The minutes of *M-1*" in text]
-    # From Friday to the next Tuesday, and not at the weekend.
-    assert len(asked) == 3
+    asked = [text for text in asked if "M-1" in text]
+    # After the meeting, and on Friday; the last reminder is still to come.
+    assert len(asked) == 2
     assert channel(slack) == before
 
 

@@ -33,6 +33,7 @@ from bot.services.actions import digests, nudging, reminding
 from bot.services.members import Caller
 from storage import actions, meetings, members
 from storage import whitepaper as papers
+from templates.actions import digests as digest_views
 from templates.actions import reminders as views
 
 from groups import remove_membership
@@ -115,7 +116,7 @@ def test_a_summary_names_everything_that_waits_for_a_person(database):
     said = text_of(post)
     assert "Ask the ministry" in said
     assert "Not theirs" not in said
-    assert "Your review is awaited: *P-1* Shared records" in said
+    assert "Please review *P-1* Shared records" in said
     assert "Your cluster has not answered" in said
     assert "Kick-off" in said
     assert "Will you come to *M-1*" in said
@@ -205,8 +206,8 @@ def test_somebody_in_two_groups_gets_one_from_each(database, sig, owner):
     told = week(database)
 
     assert sorted(text.splitlines()[0] for _, _, text in told) == [
-        ":calendar: *This week in Group: what waits for you*",
-        ":calendar: *This week in Second: what waits for you*",
+        ":calendar: *This week in Group*",
+        ":calendar: *This week in Second*",
     ]
 
 
@@ -299,7 +300,7 @@ def test_a_summary_that_was_read_loses_what_is_done(database, sig, owner):
 
     assert "The first" not in text_of(after)
     assert "The second" in text_of(after)
-    assert empty.text == "*Group:* nothing waits for you any more. Thank you!"
+    assert empty.text == "*Group:* you're all caught up. Thank you!"
 
 
 def test_who_has_answered_is_not_asked_for_the_meeting_again(database, sig, owner):
@@ -335,7 +336,7 @@ def test_the_channel_reads_what_is_open_without_a_name(database, sig, owner):
     )
 
     work = nudging.open_work(database, message)
-    post = views.with_open_work(views.setting(Setting(sig=sig)), work)
+    post = views.with_open_work(digest_views.setting(Setting(sig=sig)), work)
 
     _, _, text = text_of(post).rpartition("*Open actions:*")
     assert text.splitlines() == [
@@ -354,7 +355,7 @@ def test_where_nothing_is_open_the_channel_reads_nothing_of_it(database, sig):
         recipient="CSIG",
         due_at=START,
     )
-    before = views.setting(Setting(sig=sig))
+    before = digest_views.setting(Setting(sig=sig))
 
     work = nudging.open_work(database, message)
 

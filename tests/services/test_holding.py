@@ -4,6 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
+from meeting_group import plan
 from held import a_hall
 from scenarios_meetings import a_planned_meeting
 
@@ -56,8 +57,10 @@ def test_a_meeting_ends_once(hall):
 
 
 def test_a_meeting_that_has_not_begun_cannot_end(hall):
-    with pytest.raises(InvalidTransitionError, match="has not begun"):
-        hall.end()
+    later = plan(hall.database, hall.sig.id)
+
+    with pytest.raises(InvalidTransitionError, match="hasn't taken place yet"):
+        hall.do(holding.end, "chair", text=later.ref)
 
 
 def test_a_cancelled_meeting_does_not_begin(hall):

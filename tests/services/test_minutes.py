@@ -1,6 +1,7 @@
 """Minutes: versions, corrections, approval; what is refused and what is kept."""
 
 import pytest
+from meeting_group import plan
 from held import a_hall
 from scenarios_meetings import a_planned_meeting
 
@@ -217,9 +218,10 @@ def test_minutes_of_a_running_meeting_are_drafted_but_not_circulated(database):
 
 
 def test_there_are_no_minutes_of_what_has_not_begun(database):
-    hall = a_hall(database)
+    hall = a_hall(database, meeting=False)
+    later = plan(database, hall.sig.id)
 
-    with pytest.raises(InvalidTransitionError, match="has not begun"):
-        hall.edit("# Too early", revision=0)
-    with pytest.raises(NotFoundError, match="No meeting has begun"):
+    with pytest.raises(InvalidTransitionError, match="hasn't taken place yet"):
+        hall.do(minutes.to_edit, "chair", number=later.number)
+    with pytest.raises(NotFoundError, match="No meeting has taken place"):
         hall.do(holding.material, "chair")

@@ -13,6 +13,7 @@ from bot.domain.actions.listing import OpenWork
 from bot.domain.actions.reminders import Digest, Nudge, Setting
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper import Section, SectionMode
+from templates.actions import digests
 from templates.actions import reminders as views
 from templates.messages import Post
 
@@ -106,7 +107,7 @@ def the_fullest(text):
 
 
 def test_the_fullest_summary_fits_whatever_people_write():
-    posts = [views.digest(the_fullest(text)) for text in _WRITTEN]
+    posts = [digests.digest(the_fullest(text)) for text in _WRITTEN]
 
     assert_slack_shows_text(posts=posts)
     assert all("… and 4 more reviews." in said(post) for post in posts)
@@ -114,7 +115,7 @@ def test_the_fullest_summary_fits_whatever_people_write():
 
 
 def test_the_summary_can_be_paused_where_it_stands():
-    post = views.digest(Digest(sig=SIG, today=TODAY, actions=(shown(),)))
+    post = digests.digest(Digest(sig=SIG, today=TODAY, actions=(shown(),)))
 
     *_, pause, stop = elements(post)
     assert (pause["action_id"], pause["value"]) == ("digest_pause", "7")
@@ -139,7 +140,7 @@ def test_the_summary_can_be_paused_where_it_stands():
     ],
 )
 def test_the_setting_says_what_holds_and_offers_the_rest(found, words, buttons):
-    post = views.setting(found)
+    post = digests.setting(found)
 
     assert words in post.text
     assert [each["action_id"] for each in elements(post)] == buttons
@@ -149,7 +150,7 @@ def test_what_the_channel_reads_fits_and_names_nobody():
     posts = []
     for text in _WRITTEN:
         actions = tuple(
-            ActionItem(number=each, title=text, owner="UOWNER", due_on=LATE)
+            ActionItem(number=each, title=text, meeting=each, owner="UOWNER", due_on=LATE)
             for each in range(60)
         )
         work = OpenWork(actions=actions, today=TODAY)

@@ -142,20 +142,23 @@ def test_the_list_of_answers_names_people_for_members_only():
 @pytest.mark.parametrize(
     ("forecast", "said"),
     [
-        (Forecast(), "no clusters yet"),
+        (Forecast(), "No cluster has replied yet."),
         (
             Forecast(coming=frozenset("abc"), silent=frozenset("defgh"), needed=5),
-            "*Going: 3 of 8 clusters*. The quorum is 5: 2 more needed.",
+            "*Going: 3 of 8 clusters*. The vote on the agenda needs a "
+            "quorum of 5: 2 more needed.",
         ),
         (
             Forecast(coming=frozenset("a"), maybe=frozenset("b"), needed=1),
-            "*Going: 1 of 2 clusters*, 1 maybe. Enough for the quorum of 1.",
+            "*Going: 1 of 2 clusters*, 1 maybe. The vote on the agenda needs a "
+            "quorum of 1: enough",
         ),
-        (Forecast(declined=frozenset("ab"), needed=1), "too many have said no"),
+        (Forecast(declined=frozenset("ab"), needed=1), "too many clusters have declined"),
     ],
 )
 def test_the_forecast_in_words(forecast, said):
-    assert said in rsvps.counts(forecast)
+    assert said in f"{rsvps.counts(forecast)} {rsvps.quorum(forecast)}"
+    assert "quorum" not in rsvps.counts(forecast)
 
 
 def test_attendance_with_many_hostile_names_fits():

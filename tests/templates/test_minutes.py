@@ -83,7 +83,7 @@ def test_the_skeleton_has_everything_that_was_recorded():
         *("## Decisions", "## Actions"),
     ]
     for words in (
-        *("- Cluster A", "Guests: A guest.", "Quorum met: 1 of 2"),
+        *("- Cluster A", "Guests: A guest."),
         *("Somebody spoke.", "### Licence\n\nAbout the licence."),
         "**D-5** The licence is CC BY 4.0. (By consensus; adopted; quorum met)",
         "Dissent: We disagree.",
@@ -96,7 +96,31 @@ def test_an_empty_meeting_has_minutes_too():
     text = document.skeleton(a_record())
 
     assert text.count("*Nothing was recorded.*") >= 3
-    assert "Who was there is not noted yet" in text
+    assert "quorum" not in text.lower()
+
+
+def test_the_quorum_is_stated_where_there_was_a_vote():
+    record = a_record(present=Present(clusters=("A",), seats=2, needed=1, is_met=True))
+    voted = replace(record.meeting, decisions=(a_recorded(kind="vote").decision,))
+
+    assert "Quorum" not in document.skeleton(record)
+    assert "Quorum met: 1 of 2" in document.skeleton(replace(record, meeting=voted))
+
+
+def test_notes_keep_their_structure_and_bring_no_markup_of_their_own():
+    notes = f"# Topic\nOne\nTwo\n\n1. First\n   - **Bold** below\n\nWho\tWhat\nA\tB\n{HOSTILE}"
+    record = a_record()
+
+    text = document.compose(record, notes)
+    written = replace(record, versions=(a_version(text),))
+    page = document.page(written, language="en").partition("<body")[2]
+
+    assert "### Topic" in headings(text)
+    assert "## Decisions" not in headings(text)
+    assert "One<br" in page
+    assert "<li><strong>Bold</strong> below</li>" in page
+    assert "<td>A</td>" in page
+    assert not re.search(r"<script|href=\"javascript|<img|<!--", page)
 
 
 def test_what_happened_to_a_point_is_said():

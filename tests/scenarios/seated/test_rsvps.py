@@ -49,7 +49,8 @@ def answers(db):
 def test_two_people_of_one_cluster_are_one_voice(slack, db, card, meeting):
     first = card("UMEMBER", "Yes", "Thank you. Your answer: you come.")
     assert first.ephemeral
-    assert "*Going: 1 of 2 clusters*. Enough for the quorum of 1." in first.text
+    assert "*Going: 1 of 2 clusters*." in first.text
+    assert "quorum" not in first.text
     second = card("UOTHER", "Yes", "Thank you.")
     assert "*Going: 1 of 2 clusters*" in second.text
     third = card("UTHIRD", "Maybe", "you may come")
@@ -133,7 +134,7 @@ def test_ones_own_answer_and_the_forecast_by_command(slack, card, meeting):
 
     (told,) = seen(watcher, CHANNEL, "Thank you.")
     # An observer speaks for no cluster.
-    assert "*Going: 0 of 2 clusters*" in told.text
+    assert "No cluster has replied yet." in told.text
     watcher.command("/meeting", "rsvp M-77", channel=CHANNEL)
     slack.wait_until(lambda: seen(watcher, CHANNEL, "There is no meeting M-77"))
 
@@ -169,7 +170,7 @@ def test_the_chair_reminds_the_silent_clusters_once(slack, convenor, meeting):
     wait_for(lambda: dump(convenor.deps.db)["rsvp"])
 
     chair.command("/meeting", "remind the others", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I remind 1 silent cluster"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "I'll remind 1 cluster"))
     tick(convenor)
 
     assert len(third.direct_messages()) == 1

@@ -1,4 +1,4 @@
-"""Minutes that are missing: whoever writes them is asked, in private, once a day."""
+"""Minutes that are missing: whoever writes them is asked, and reminded twice."""
 
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -17,7 +17,7 @@ from bot.services.meetings import reminding
 from bot.services.work import Work
 from storage import meetings, members, outbox, sigs
 from storage.tables import OutboxRow
-from templates.meetings import notices as views
+from templates.minutes import requests as views
 
 from groups import TEAM, a_caller
 
@@ -49,29 +49,20 @@ def held(database, sig):
     """A meeting of Tuesday, 14:00 to 15:00 in Brussels, without minutes."""
     a_caller(database, sig, Role.SECRETARIAT, "USECRETARIAT")
     a_caller(database, sig, Role.CHAIR, "UCHAIR")
-    return schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
+    meeting = schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
+    reminding.plan_all(database, lambda: START)
+    return meeting
 
 
-def test_the_secretariat_hears_of_missing_minutes_two_days_later(database, held):
-    assert nags(database) == [("USECRETARIAT", "Fri 09:00")]
+def test_the_secretariat_is_asked_at_the_end_and_reminded_twice(database, held):
+    times = ("Tue 15:00", "Fri 09:00", "Wed 09:00")
+
+    assert nags(database) == [("USECRETARIAT", each) for each in times]
 
 
-def test_it_hears_of_them_once_a_working_day_until_they_are_sent_round(
-    database, sig, held
-):
-    heard = []
-    for hours in range(24 * 9):
-        now = START + timedelta(hours=hours)
-        reminding.plan_all(database, lambda: now)  # noqa: B023 - used at once
-        with database.begin() as session:
-            while message := outbox.claim(session, now, LEASE, "worker"):
-                heard.append(now.astimezone(BRUSSELS).strftime("%a %H"))
-                outbox.confirm(
-                    session, message, worker="worker", ts="1", channel_id="D", now=now
-                )
+def test_nothing_is_asked_once_the_minutes_are_posted(database, sig, held):
+    change(database, sig, held, now=START, minutes_status=MinutesStatus.CIRCULATED)
 
-    assert heard == ["Fri 09", "Mon 09", "Tue 09", "Wed 09", "Thu 09"]
-    change(database, sig, held, now=now, minutes_status=MinutesStatus.CIRCULATED)
     assert nags(database) == []
 
 
@@ -89,7 +80,7 @@ def due_nags(database, now):
     with database.begin() as session:
         found = []
         while message := outbox.claim(session, now, LEASE, "worker"):
-            found.append(message)
+            found += [message] if message.not_after > now else []
     told = [
         (message, reminding.missing_minutes_for_message(database, message))
         for message in found
@@ -103,7 +94,7 @@ def test_without_a_secretariat_the_chair_hears_of_it(database, sig):
 
     schedule(database, sig, a_meeting(status=MeetingStatus.HELD), now=START)
 
-    assert nags(database) == [("UCHAIR", "Fri 09:00")]
+    assert {to for to, _ in nags(database)} == {"UCHAIR"}
 
 
 def test_it_waits_for_the_morning_of_who_reads_it(database, sig, held):
@@ -113,7 +104,7 @@ def test_it_waits_for_the_morning_of_who_reads_it(database, sig, held):
 
     reminding.plan_all(database, lambda: START)
 
-    assert nags(database) == [("USECRETARIAT", "Thu 15:00")]
+    assert nags(database)[1] == ("USECRETARIAT", "Fri 15:00")
 
 
 def test_the_word_is_private_and_says_what_to_do(database, sig, held):
@@ -121,11 +112,11 @@ def test_the_word_is_private_and_says_what_to_do(database, sig, held):
 
     ((message, missing),) = due_nags(database, friday)
 
-    text = views.missing_minutes(missing).text
+    text = str(views.request(missing).content())
     assert message.recipient == "USECRETARIAT"
-    assert "The minutes of *M-1* Monthly meeting" in text
-    assert "`/meeting minutes M-1`" in text
-    assert "cancel" not in text
+    assert "no minutes yet for *M-1: Monthly meeting*" in text
+    assert "Add notes" in text
+    assert "It did not take place" not in text
 
 
 @pytest.mark.parametrize(
@@ -159,5 +150,4 @@ def test_one_that_nobody_ended_is_asked_about_too(database, sig):
 
     found = due_nags(database, friday)
 
-    text = views.missing_minutes(found[0][1]).text
-    assert "Did it not take place? `/meeting cancel M-1`" in text
+    assert "It did not take place" in str(views.request(found[0][1]).content())
