@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.dates.cells import day_and_time
+from bot.domain.dates.clocks import day_and_time
 from bot.domain.meetings.schedules import Scope, typed_of_meeting, typed_of_rule
 from bot.domain.meetings.views import Changed, Versions, Which
 from bot.domain.references import Kind, label
@@ -109,7 +109,7 @@ def _move(ask: Ask, text: str) -> None:
     name, _, when = f" {text}".partition(" to ")
     found = ask.read(changing.editable, text=name.strip())
     day, near = today(ask.deps.clock, ask.who.sig), found.meeting.starts_local.date()
-    said = day_and_time(when, today=day, near=near)
+    said = day_and_time(when, today=day, near=near, zone=found.meeting.zone)
     about = replace(
         _about(ask, found), typed={**typed_of_meeting(found.meeting), **said}
     )

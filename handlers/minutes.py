@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 from bot import slack_canvases, slack_files
 from bot.domain.encodings import text_of
 from bot.domain.errors import InvalidInputError, NotFoundError
-from bot.domain.meetings import MeetingStatus, MinutesStatus
+from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import Record, Version, fits_form, spaced
 from bot.domain.permissions import Permission
 from bot.domain.references import Kind, is_reference, parse
@@ -83,7 +83,7 @@ def _show(ask: Ask, name: str) -> None:
     if may_write and notes.read_thread(ask, number):
         notes.receive(ask, "", held=number)
         return
-    if has_form and record.is_blank and record.meeting.status is MeetingStatus.HELD:
+    if has_form and record.is_blank and not record.meeting.began_at:
         notes.open_form(ask, record.meeting)
         return
     card = cards.card(

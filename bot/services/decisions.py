@@ -28,7 +28,6 @@ from bot.domain.references import Kind, parse
 from bot.domain.registers import Edited
 from bot.domain.registers.typed import Values
 from bot.services import holding
-from bot.services.meetings import cluster_of as cluster_of  # noqa: PLC0414
 from bot.services.meetings import count_of, seats_of, voting_cluster_of
 from bot.services.work import Asked, Work, earlier, reads, saves, settles, tells
 from storage import decisions as rows

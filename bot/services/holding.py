@@ -288,8 +288,8 @@ def _require_open_meeting(work: Asked) -> Meeting:
     found = open_meeting(work)
     if found is None:
         raise InvalidTransitionError(
-            "There is no meeting to add this to: none is in progress, and no "
-            "minutes are open. /meeting agenda proposes it for the next one."
+            "There is no meeting to add this to: none is in progress, and none has "
+            "minutes still to be approved. /meeting agenda proposes it for the next."
         )
     return found
 

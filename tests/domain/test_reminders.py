@@ -64,11 +64,15 @@ def test_every_step_of_the_ladder_is_for_something_else(minutes):
 
 
 def requests(occasion, sig=None, zone=None):
-    return list(reminders.notes_requests(occasion, sig or Sig(), reader_id=3, zone=zone))
+    return list(
+        reminders.notes_requests(occasion, sig or Sig(), reader_id=3, zone=zone)
+    )
 
 
 @given(MOMENTS, st.sampled_from(ZONES))
-def test_notes_are_asked_for_after_the_meeting_and_on_two_working_mornings(ends_at, zone):
+def test_notes_are_asked_for_after_the_meeting_and_on_two_working_mornings(
+    ends_at, zone
+):
     first, *later = found = requests(an_occasion(ends_at - HOUR), zone=zone)
 
     assert first.due_at == Sig().when_awake(ends_at, zone)

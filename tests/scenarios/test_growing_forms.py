@@ -150,7 +150,7 @@ def test_what_was_typed_into_a_closed_form_is_offered_again(slack, convenor, cha
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
     assert chair.submit().errors == {}
-    posted(slack, chair, "has a new rhythm")
+    posted(slack, chair, "has been scheduled")
     slack.wait_until(lambda: unsent(convenor) == [{}])
     assert "closed this form" not in str(opened(slack, chair, "schedule"))
 

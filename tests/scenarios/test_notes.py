@@ -480,7 +480,9 @@ def test_the_link_of_a_series_is_set_by_one_command(empty):
     chair.submit()
     empty.wait(chair, "Add the link")
 
-    chair.command("/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL)
+    chair.command(
+        "/meeting", "link https://meet.example.org/a?b=1&c=2", channel=CHANNEL
+    )
     empty.wait(chair, "rest of the series")
     empty.at(SECOND)
 
@@ -492,8 +494,8 @@ def test_a_cluster_that_was_absent_reads_what_it_missed_on_monday(group, slack):
     group.save(group.paste(NOTES))
     absent = slack.person("UNEW")
 
-    group.at(FIRST + timedelta(days=6))
-    group.at(FIRST + timedelta(days=13))
+    for days in (2, 6, 9, 13):
+        group.at(FIRST + timedelta(days=days))
 
     (summary,) = shown(absent, "Your cluster missed")
     assert "published under CC BY" in words_of(summary)

@@ -88,7 +88,7 @@ def test_three_days_of_downtime_over_a_meeting(slack, start, clock):
     convenor = start()
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.SECRETARIAT)
     nobody_wants_summaries(convenor)
-    schedule(convenor, FIRST)
+    schedule(convenor, FIRST, join_url="https://meet.example.org/sig")
     schedule(convenor, SECOND)
     live(convenor, clock, FIRST - timedelta(days=2))
     before = channel(slack)

@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import timedelta
 
 import pytest
-from meeting_group import plan
 from held import a_hall
+from meeting_group import plan
 from scenarios_meetings import a_planned_meeting
 
 from bot.domain.errors import (

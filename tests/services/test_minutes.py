@@ -1,8 +1,8 @@
 """Minutes: versions, corrections, approval; what is refused and what is kept."""
 
 import pytest
-from meeting_group import plan
 from held import a_hall
+from meeting_group import plan
 from scenarios_meetings import a_planned_meeting
 
 from bot.domain.errors import (

@@ -150,7 +150,9 @@ def test_what_the_channel_reads_fits_and_names_nobody():
     posts = []
     for text in _WRITTEN:
         actions = tuple(
-            ActionItem(number=each, title=text, meeting=each, owner="UOWNER", due_on=LATE)
+            ActionItem(
+                number=each, title=text, meeting=each, owner="UOWNER", due_on=LATE
+            )
             for each in range(60)
         )
         work = OpenWork(actions=actions, today=TODAY)

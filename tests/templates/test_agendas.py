@@ -145,15 +145,22 @@ def test_the_list_of_answers_names_people_for_members_only():
         (Forecast(), "No cluster has replied yet."),
         (
             Forecast(coming=frozenset("abc"), silent=frozenset("defgh"), needed=5),
-            "*Going: 3 of 8 clusters*. The vote on the agenda needs a "
-            "quorum of 5: 2 more needed.",
+            (
+                "*Going: 3 of 8 clusters*. The vote on the agenda needs a "
+                "quorum of 5: 2 more needed."
+            ),
         ),
         (
             Forecast(coming=frozenset("a"), maybe=frozenset("b"), needed=1),
-            "*Going: 1 of 2 clusters*, 1 maybe. The vote on the agenda needs a "
-            "quorum of 1: enough",
+            (
+                "*Going: 1 of 2 clusters*, 1 maybe. The vote on the agenda needs a "
+                "quorum of 1: enough"
+            ),
         ),
-        (Forecast(declined=frozenset("ab"), needed=1), "too many clusters have declined"),
+        (
+            Forecast(declined=frozenset("ab"), needed=1),
+            "too many clusters have declined",
+        ),
     ],
 )
 def test_the_forecast_in_words(forecast, said):

@@ -108,10 +108,10 @@ def test_the_quorum_is_stated_where_there_was_a_vote():
 
 
 def test_notes_keep_their_structure_and_bring_no_markup_of_their_own():
-    notes = f"# Topic\nOne\nTwo\n\n1. First\n   - **Bold** below\n\nWho\tWhat\nA\tB\n{HOSTILE}"
+    notes = "# Topic\nOne\nTwo\n\n1. First\n   - **Bold** below\n\nWho\tWhat\nA\tB\n"
     record = a_record()
 
-    text = document.compose(record, notes)
+    text = document.compose(record, notes + HOSTILE)
     written = replace(record, versions=(a_version(text),))
     page = document.page(written, language="en").partition("<body")[2]
 

@@ -144,7 +144,7 @@ def minutes_of(key: str, meeting: Meeting) -> int | None:
     """
     minutes = int(key.split(":", 4)[3])
     same = reminder_key(meeting.id, minutes, meeting.starts_at) == key
-    return minutes if same and meeting.is_coming else None
+    return minutes if same and (meeting.is_coming or meeting.is_assumed_held) else None
 
 
 def lacks_minutes(meeting: Meeting | Occasion) -> bool:

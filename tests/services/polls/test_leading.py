@@ -13,12 +13,12 @@ from bot.domain.errors import (
     NotFoundError,
     StaleVersionError,
 )
-from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings import MeetingStatus, Rsvp
 from bot.domain.outbox import MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.polls import PollState
 from bot.services import polls
-from storage import meetings, sigs
+from storage import meetings, rsvps, sigs
 
 RESULT, OVER = MessageKind.POLL_RESULT, MessageKind.POLL_OVER
 REMINDER, ZONE = MessageKind.POLL_REMINDER, MessageKind.POLL_ZONE
@@ -117,6 +117,18 @@ def test_the_choice_makes_the_meeting_once(asking):
     assert asking.rows(RESULT, PENDING) == []
     assert len(asking.rows(MessageKind.MEETING_ANNOUNCED)) == 1
     assert asking.rendered(RESULT) is None
+
+
+@pytest.mark.parametrize(
+    ("position", "replies"), [(1, [Rsvp.NO, Rsvp.MAYBE]), (2, [Rsvp.YES, Rsvp.MAYBE])]
+)
+def test_the_answers_for_the_chosen_time_become_replies(asking, position, replies):
+    asking.decide(asking.chair, closed(asking), position)
+
+    (meeting,) = planned(asking)
+    with asking.database.read() as session:
+        given = rsvps.of_meeting(session, meeting.id)
+    assert [e.answer for e in sorted(given, key=lambda e: e.person_id)] == replies
 
 
 def test_of_two_chairs_the_second_sees_what_the_first_chose(asking):
