@@ -258,9 +258,9 @@ def _place(code: str | None, nuts: str | None, region: str | None) -> str:
 def facts(content: PracticeContent, accepted_as: Label | None = None) -> list[str]:
     """Return the short facts of the line under a practice's title."""
     found = [
+        sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         content.organisation,
         place(content),
-        sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         labels.TYPES[content.type] if content.type else "",
         f"{labels.SCOPES[content.scope]} scope" if content.scope else "",
         sentence_case(period(content)),

@@ -4,17 +4,18 @@ import re
 from collections import Counter
 
 # What people type to get past a field, in lower case and without punctuation.
-_NON_ANSWERS = frozenset(
-    """
-    |n a|na|n.a|no|none|nil|null|nothing|nothing yet|none yet|not yet|no idea|unknown
-    |not known|not known yet|not sure|unsure|dont know|do not know|i dont know|idk
-    |we dont know|i do not know|we do not know|dont know yet|not applicable|no data
-    |not available|no information|no info|no comment|tbd|tba|tbc|todo|to do|later
-    |to be determined|to be confirmed|to be added|to be completed|to be written
-    |to be defined|see above|same as above|x|xx|xxx|test|k a|keine ahnung|keine angabe
-    |unbekannt|keine|je ne sais pas|aucune idée|sans objet|néant|no sé|no aplica
-    |non so|geen idee|n v t|nvt|ved ikke|vet inte|en tiedä|ei tea|nie wiem|não sei
-    """.replace("\n    ", "").split("|")
+_NON_ANSWERS = re.compile(
+    r"|n a|na|no|none|nil|null|nothing|not|x+|tb[dac]|to ?do|later|idk|unknown|unsure"
+    r"|no (?:idea|clue|data|info|information|comments?|results?|answer)"
+    r"|not (?:known|sure|applicable|available|relevant)|(?:dont|do not) know"
+    r"|(?:cant|cannot|too early to|hard to) (?:say|tell)|(?:see|same as) above"
+    r"|to be (?:determined|confirmed|added|completed|written|defined)|to follow"
+    r"|k a|keine(?: ahnung| angabe)?|unbekannt|weiss nicht|je ne sais pas|aucune idée"
+    r"|sans objet|néant|no sé|no aplica|non so|geen idee|n ?v ?t|ved ikke|vet inte"
+    r"|en tiedä|ei tea|nie wiem|não sei"
+)
+_FILLERS = re.compile(
+    r"\b(?:i|we|have|yet|sorry|really|still|currently|unfortunately|so far|for now)\b"
 )
 _LONGEST_NON_ANSWER = 40
 _WORD = re.compile(r"[^\W\d_]+")
@@ -96,8 +97,8 @@ def is_answer(text: str) -> bool:
     """Whether a field says something; "n/a", "no idea" and "?" do not."""
     if len(text) > _LONGEST_NON_ANSWER:
         return True
-    words = _SIGNS.sub(" ", text.translate(_APOSTROPHES)).strip().casefold()
-    return words not in _NON_ANSWERS
+    words = _SIGNS.sub(" ", text.translate(_APOSTROPHES)).casefold()
+    return not _NON_ANSWERS.fullmatch(" ".join(_FILLERS.sub("", words).split()))
 
 
 def repeats(short: str, long: str) -> bool:
