@@ -33,7 +33,7 @@ from bot.domain.practices import (
 )
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.whitepaper import Paper, Section, SectionMode, Snapshot
-from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
+from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, TEMPLATES, Template
 
 CORPUS = Path(__file__).parent.parent / "bot" / "cli" / "sample_group.json"
 DATA = Path(__file__).parent / "data"
@@ -140,6 +140,11 @@ def default_paper(sig_name, year):
         subtitle="Practices and recommendations",
         sections=DEFAULT_SECTIONS,
     )
+
+
+def long_paper():
+    """Return a paper whose outline has every optional section."""
+    return Paper(title="A long paper", sections=TEMPLATES[Template.LONG])
 
 
 def a_snapshot(**changes):

@@ -19,5 +19,5 @@ def draft(slack, person, channel=CHANNEL):
     return {
         file.name.rsplit(".", 1)[1]: person.download(file).decode()
         for file in new
-        if not file.name.endswith((".png", ".docx"))
+        if not file.name.endswith((".png", ".docx", ".pdf", ".zip"))
     }

@@ -1,5 +1,7 @@
 """The figures of a year, for members and for the operator."""
 
+from dataclasses import replace
+
 from bot.domain.clock import Clock
 from bot.domain.permissions import Permission
 from bot.domain.reports import YearReport, count_year, read_year
@@ -30,4 +32,6 @@ def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearRep
 def _counted(work: Work, year: str) -> YearReport:
     wanted = read_year(year, work.today)
     records = rows.records(work.session, sig_rows.get(work.session, work.sig.id))
-    return count_year(records, wanted, today=work.today)
+    # Where no bot is running, nothing has marked past meetings as held.
+    meetings = tuple(each.at(work.now) for each in records.meetings)
+    return count_year(replace(records, meetings=meetings), wanted, today=work.today)

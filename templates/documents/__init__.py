@@ -26,7 +26,7 @@ from bot.domain.whitepaper import (
     stamp,
 )
 from bot.domain.whitepaper.changes import between
-from bot.domain.whitepaper.editions import OWN_PICTURES, Format
+from bot.domain.whitepaper.editions import Format
 from templates.documents import words
 from templates.documents.exporting import file_name
 from templates.documents.own_templates import NONE, Custom
@@ -93,7 +93,7 @@ def draft(
     *,
     as_of: date,
     custom: Custom = NONE,
-    draw: Callable[[Document], tuple[Picture, ...]] = lambda _: (),
+    draw: Callable[[Document, str], tuple[Picture, ...]] = lambda *_: (),
 ) -> Draft:
     """Assemble and write the paper. The same data give the same bytes.
 
@@ -117,8 +117,10 @@ def draft(
         return draft(again, as_of=as_of, custom=custom, draw=draw)
     printed = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
     text = write(printed)
-    drawn = draw(document) if any(name in text for name in OWN_PICTURES) else ()
-    pictures = tuple(each for each in (*drawn, *snapshot.pictures) if each.name in text)
+    pictures = (
+        *draw(document, text),
+        *(e for e in snapshot.pictures if e.name in text),
+    )
     summary = between(newest.markdown, text).summary if newest else _first(document)
     edition = Edition(
         version=printed.version,

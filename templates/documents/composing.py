@@ -62,7 +62,20 @@ def introduction(paper: Document) -> Markdown:
     if not contents:
         return Markdown("")
     joint = ", and " if paper.counts.countries > 1 else " and "
-    return markdown_inline(f"This paper {joint.join(contents)}. {_contributors(paper)}")
+    scope = f"This paper {joint.join(contents)}."
+    return markdown_inline(f"{_purpose(paper)} {scope} {_contributors(paper)}")
+
+
+def _purpose(paper: Document) -> str:
+    """Return who speaks and to what end, where the purpose is a short sentence."""
+    aim = " ".join(paper.objectives.split())
+    is_short = len(aim) <= LONGEST_QUOTE and "\n" not in paper.objectives.strip()
+    if not (aim and is_short and paper.clusters[1:]):
+        return ""
+    if prose.is_foreign(aim, paper.language):
+        return ""
+    members = f"brings together {words.spelled(len(paper.clusters), 'cluster')}"
+    return f"{words.group(paper)} {members} with a shared aim: “{words.full_stop(aim)}”"
 
 
 def _origin(boxes: Sequence[CaseBox]) -> str:

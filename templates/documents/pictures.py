@@ -33,20 +33,21 @@ def descriptions(document: Document) -> dict[str, str]:
     return found
 
 
-def draw(document: Document) -> tuple[Picture, ...]:
-    """Return the pictures; none where the typesetter is not installed.
+def draw(document: Document, text: str | None = None) -> tuple[Picture, ...]:
+    """Return the pictures that a text shows; none without the typesetter.
 
     Readers are not shown the themes that have no practice.
     """
     rows = tuple(row for row in document.overview.rows if row.total)
     try:
-        return drawn(replace(document, overview=replace(document.overview, rows=rows)))
+        shown = replace(document, overview=replace(document.overview, rows=rows))
+        return drawn(shown, text)
     except UnavailableError:
         return ()
 
 
-def drawn(document: Document) -> tuple[Picture, ...]:
-    """Return the pictures.
+def drawn(document: Document, text: str | None = None) -> tuple[Picture, ...]:
+    """Return all pictures, or those that a text shows.
 
     Raises:
         UnavailableError: the typesetter is not installed.
@@ -55,6 +56,7 @@ def drawn(document: Document) -> tuple[Picture, ...]:
     return tuple(
         Picture(name=name, alt=alt, content=how[name](document))
         for name, alt in descriptions(document).items()
+        if text is None or f"]({name})" in text
     )
 
 

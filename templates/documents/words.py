@@ -19,6 +19,7 @@ from bot.domain.whitepaper.document import (
     OfferEntry,
     Withheld,
 )
+from bot.domain.whitepaper.outline import with_article
 from templates import labels
 
 MONTHS = (
@@ -302,6 +303,12 @@ def addressees(slugs: tuple[str, ...]) -> str:
     )
 
 
+def group(paper: Document) -> str:
+    """Return the name of the group for the start of a sentence."""
+    named = with_article(paper.group_name)
+    return sentence_case(named) if named else paper.group_name
+
+
 def subtitle(paper: Document) -> str:
     """Return the subtitle; until the chair sets a title it says what is inside."""
     if paper.subtitle or not paper.has_default_title:
@@ -333,7 +340,8 @@ def clusters_present(entry: MeetingEntry) -> str:
 
 def guests_present(entry: MeetingEntry) -> str:
     """Return how many invited guests were at a meeting that was held."""
-    return str(entry.externals_present) if _was_held(entry) else NONE
+    is_known = _was_held(entry) and (entry.clusters_present or entry.externals_present)
+    return str(entry.externals_present) if is_known else NONE
 
 
 def _was_held(entry: MeetingEntry) -> bool:

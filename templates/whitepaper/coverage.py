@@ -33,7 +33,7 @@ _WARNINGS = {
 
 SENDING = Sending(
     making="Drawing what the paper covers…",
-    done="What the paper covers, as pictures. The draft has them too.",
+    done="What the paper covers, as pictures.",
     refused="I may not send files here, so there are no pictures. The words say the "
     "same: `/whitepaper coverage`",
     uncertain="Slack did not confirm the pictures. If they are not here, ask again: "
@@ -67,7 +67,7 @@ def files(pictures: tuple[Picture, ...]) -> list[File]:
     return [
         File(
             name=each.name,
-            title=_TITLES.get(each.name, "What each cluster brought"),
+            title=_TITLES.get(each.name, "Contributions by cluster"),
             content=each.content,
             description=cut(each.alt, _ALTERNATIVE),
         )
@@ -76,7 +76,7 @@ def files(pictures: tuple[Picture, ...]) -> list[File]:
 
 
 def _part(title: str, lines: list[str]) -> Iterator[str]:
-    shown = some(lines, _ROWS, "• and {} more; the paper has all of them")
+    shown = some(lines, _ROWS, "• and {} more")
     for start in range(0, len(shown), _TOGETHER):
         text = "\n".join(shown[start : start + _TOGETHER])
         yield cut(text if start else f"*{title}*\n{text}", SECTION_LIMIT)

@@ -516,8 +516,7 @@ def test_an_owner_is_shown_by_recorded_name_role_or_cluster():
 def test_a_group_without_a_paper_gets_the_default_outline():
     bare = assembled(paper=Paper(title="T"))
 
-    assert [section.key for section in bare.sections][:3] == [
-        "title_page",
-        "colophon",
-        "executive_summary",
+    assert [section.key for section in bare.sections][:5] == [
+        *("title_page", "executive_summary", "introduction"),
+        *("recommendations", "practices"),
     ]

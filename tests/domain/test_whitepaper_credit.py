@@ -1,7 +1,7 @@
 """Roles in CRediT terms: counted from what people did, told by organisation."""
 
 import pytest
-from factories_paper import AS_OF, a_consent, a_practice, a_snapshot
+from factories_paper import AS_OF, a_consent, a_practice, a_snapshot, long_paper
 
 from bot.domain.clusters import Cluster
 from bot.domain.permissions import Role
@@ -99,6 +99,8 @@ def test_what_is_anonymous_or_not_printed_credits_nobody(is_anonymous):
 
 def test_the_annex_names_organisations_and_the_standard():
     snapshot = a_snapshot(
+        paper=long_paper(),
+        practices=(a_practice(1),),
         clusters=(ONE,),
         contributors=(a_contributor(1, cluster="cl-1", has_edited=True),),
     )

@@ -10,7 +10,6 @@ from bot.domain.errors import InvalidInputError, NotFoundError
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.aligning import Change, compared
 from bot.domain.whitepaper.outline import (
-    DEFAULT_SECTIONS,
     TEMPLATES,
     Template,
     arranged,
@@ -18,7 +17,7 @@ from bot.domain.whitepaper.outline import (
 )
 from bot.domain.whitepaper.sections import Kept, named, state_after
 
-KEPT = tuple(Kept(section=each) for each in DEFAULT_SECTIONS)
+KEPT = tuple(Kept(section=each) for each in TEMPLATES[Template.LONG])
 
 
 @pytest.mark.parametrize(
@@ -27,7 +26,7 @@ KEPT = tuple(Kept(section=each) for each in DEFAULT_SECTIONS)
         ("analysis", "analysis"),
         ("Cross-cutting analysis", "analysis"),
         ("cross cutting", "analysis"),
-        ("5.", "introduction"),
+        ("4.", "introduction"),
         ("annex-glossary", "annex_glossary"),
         ("Executive", "executive_summary"),
     ],
@@ -37,7 +36,7 @@ def test_a_section_is_found_by_key_place_or_title(typed, key):
 
 
 def test_near_misses_are_offered_and_doubts_named():
-    with pytest.raises(NotFoundError, match="Introduction and mandate"):
+    with pytest.raises(NotFoundError, match="Did you mean Introduction"):
         named("introdction", KEPT)
     with pytest.raises(InvalidInputError, match="Several"):
         named("annex", KEPT)

@@ -114,7 +114,7 @@ def test_what_is_missing_is_named_to_whoever_may_write_it(desk):
     owner = desk.group.add(Role.MEMBER, "UOWNER", desk.group.estonia)
     other = desk.group.add(Role.MEMBER, "UOTHER", desk.group.latvia)
     missing = desk.do(publishing.status).empty
-    assert missing[0].subject == "Executive summary"
+    assert missing[0].subject == "Summary"
     desk.change("executive_summary", owner_cluster_id=desk.group.estonia.id)
 
     example = "Next: write what is missing, for example `/whitepaper edit "

@@ -16,8 +16,10 @@ from bot.domain.outbox import Message
 from bot.domain.permissions import Role
 from bot.domain.recommendations import RecommendationStatus as Status
 from bot.domain.recommendations.rounds import Answer, Facet, Ruling, Stance, mark
-from bot.services import practices, recommendations
+from bot.domain.whitepaper.outline import Template
+from bot.services import practices, recommendations, reports
 from bot.services.recommendations import rounds
+from bot.services.whitepaper import outlining
 
 from factories import a_content
 
@@ -104,7 +106,6 @@ def test_the_same_form_twice_is_one_recommendation(desk):
 @pytest.mark.parametrize(
     ("changes", "field"),
     [
-        ({"title": ""}, "title"),
         ({"title": "x" * 201}, "title"),
         ({"statement": " \n"}, "statement"),
         ({"statement": "x" * 3001}, "statement"),
@@ -265,6 +266,7 @@ def test_silence_is_consent_and_the_decision_can_be_traced(desk):
     assert found.tally.endorsed_by == ("ee",)
     assert found.tally.silent == ("lv",)
     assert [row.kind for row in desk.group.messages()] == [
+        "recommendation_proposed",
         "round_opened",
         "round_reminder",
         "round_ended",
@@ -398,15 +400,17 @@ def test_the_paper_prints_who_endorses_it_and_what_it_rests_on(desk):
 
     markdown = desk.draft()
 
-    assert "#### R-1: Let vouchers cross borders {#r-1}" in markdown
+    assert "### Let vouchers cross borders (R-1) {#r-1}" in markdown
     assert "**Endorsed by:** Estonia." in markdown
-    assert "**Adopted by decision:** D-1" in markdown
+    assert "D-1" not in markdown  # the paper has no list of decisions
+    desk.do(outlining.start, desk.chair, template=Template.LONG)
+    assert "**Adopted by decision:** D-1" in desk.draft()
 
 
 def test_a_practice_tells_which_recommendations_rest_on_it(desk):
     practice = a_practice(desk)
     propose(desk, evidence=practice.ref)
-    assert "rest on it" not in desk.draft()
+    assert "Related recommendation" not in desk.draft()
     rule(desk, Status.ADOPTED)
     propose(desk, "other", title="Rejected", evidence=practice.ref)
     propose(desk, "third", title="Rests on nothing")
@@ -416,5 +420,43 @@ def test_a_practice_tells_which_recommendations_rest_on_it(desk):
 
     assert [each.title for each in found] == [TYPED["title"]]
     draft = desk.draft()
-    assert "**Recommendations that rest on it:** [R-1](#r-1)" in draft
-    assert "**Evidence:** [P-1](#p-1)." in draft
+    assert f"**Related recommendation:** {TYPED['title']} ([R-1](#r-1))" in draft
+    assert f"**Evidence:** {practice.content.title} ([P-1](#p-1))." in draft
+
+
+@pytest.mark.parametrize("evidence", ["P-1 and 1", "p-1, and P-1", ["P-1"]])
+def test_practices_come_from_the_list_or_typed_into_an_older_form(desk, evidence):
+    a_practice(desk)
+
+    assert propose(desk, evidence=evidence).recommendation.evidence == (1,)
+
+
+def test_without_a_title_the_sentence_is_the_title_and_is_printed_once(desk):
+    propose(desk, title="")
+    rule(desk, Status.ADOPTED)
+
+    printed = desk.draft().split("{#sec-recommendations}")[1]
+
+    assert printed.count(TYPED["statement"].removesuffix(".")) == 1
+
+
+def test_an_editor_may_reword_an_adopted_one_and_the_group_is_told(desk):
+    propose(desk, caller=desk.chair)
+    rule(desk, Status.ADOPTED)
+    change = {"number": 1, "version": shown(desk).proposed.version, "amends": True}
+    change["typed"] = TYPED | {"statement": "Regions should open their vouchers."}
+
+    with pytest.raises(NotAllowedError):
+        desk.do(recommendations.edit, desk.latvian, **change)
+    assert desk.do(recommendations.edit, desk.editor, **change).is_done
+
+    assert desk.group.messages()[-1].key.endswith(":amended")
+
+
+def test_the_report_counts_one_that_was_adopted_outside_a_meeting(desk):
+    propose(desk)
+    rule(desk, Status.ADOPTED)
+
+    report = desk.do(reports.read, desk.chair)
+
+    assert (report.total.recommendations, report.undated) == (1, 0)

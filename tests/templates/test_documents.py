@@ -38,7 +38,7 @@ from bot.domain.practices import (
     Scope,
     TransferReadiness,
 )
-from bot.domain.whitepaper import Edition, Paper
+from bot.domain.whitepaper import Edition, EditionState, Paper
 from templates import documents
 
 GOLDEN = Path(__file__).parent / "golden"
@@ -225,7 +225,9 @@ def a_small_snapshot():
                 sha256="",
                 fingerprint="",
                 summary="First practices.",
+                state=EditionState.PUBLISHED,
             ),
+            Edition(version="0.2", as_of=date(2021, 2, 1), sha256="", fingerprint=""),
         ),
     )
 
@@ -253,11 +255,11 @@ def test_the_small_papers_page_is_as_it_was_approved():
     compare_with_golden("paper.html", without_style)
 
 
-def test_a_group_that_has_nothing_yet_gets_a_paper_that_says_so():
+def test_a_group_that_has_nothing_yet_is_prompted_to_write():
     draft = documents.draft(a_snapshot(), as_of=AS_OF)
 
-    assert "*To be written by the chair.*" in draft.markdown
-    assert "The group has not met yet." in draft.markdown
+    assert "*To be written: why this subject matters" in draft.markdown
+    assert "To be written" not in draft.html
     assert draft.counts.practices == 0
 
 
@@ -290,11 +292,12 @@ def test_the_front_matter_holds_the_facts_of_the_title_page(corpus):
         "status": "consultation",
         "language": "en",
         "licence": "CC-BY-4.0",
+        "layout": "report",
     }
 
 
 def test_every_printed_practice_has_one_box_and_the_others_are_not_named(corpus):
-    heading = re.compile(r"^#### (P-\d+): .* \{#(p-\d+)\}$", re.MULTILINE)
+    heading = re.compile(r"^#### .* \((P-\d+)\) \{#(p-\d+)\}$", re.MULTILINE)
     boxes = heading.findall(corpus.markdown)
     titles = {item["id"]: item["title"] for item in load("corpus.json")["practices"]}
     expected = load("corpus.json")["expected"]["in_white_paper"]
@@ -314,19 +317,16 @@ def test_rejected_recommendations_are_not_in_it(corpus):
 
 
 def test_the_anonymous_practice_has_no_submitter(corpus):
-    box = re.search(r"(?s)#### P-17: .*?\n#### ", corpus.markdown)[0]
+    box = re.search(r"(?s)\{#p-17\}.*?\n#### ", corpus.markdown)[0]
+    named = [e for e in corpus.document.register if len(e.submitted_by) > 1]
 
-    assert "Submitted by" not in box
-    assert corpus.markdown.count("**Submitted by:**") == 20
+    assert "Contributed by" not in box
+    assert corpus.markdown.count("**Contributed by:**") == len(named) > 0
 
 
-def test_the_empty_theme_is_shown_as_a_gap(corpus):
-    row = re.search(r"\n\| Artificial intelligence in health .*\n", corpus.markdown)
-
-    assert row[0].endswith("| **gap** |\n")
-    assert "*No practice on this theme yet: a gap for the next edition.*" in (
-        corpus.markdown
-    )
+def test_an_empty_theme_is_told_to_editors_and_not_printed(corpus):
+    assert "No practice on Artificial intelligence in health." in corpus.missing
+    assert "Artificial intelligence in health" not in corpus.markdown
 
 
 def test_the_superseded_decision_is_shown_as_such(corpus):
@@ -437,7 +437,8 @@ def test_a_change_gives_the_next_edition_with_its_history(corpus):
     )
 
     assert (draft.version, draft.as_of) == ("0.2", LATER)
-    assert "| 0.1 | 15 November 2021 | Twenty-one practices. |" in draft.markdown
+    assert draft.edition.summary == "Gone: P-1. Changed: R-9."
+    assert "Earlier editions" not in draft.markdown  # 0.1 was only a draft
     assert again.files() == draft.files()
 
 

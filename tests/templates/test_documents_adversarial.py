@@ -121,10 +121,10 @@ def template_outline(snapshot):
         return folded(normalise_line(text))
 
     boxes = [
-        (4, line(f"{item.ref}: {item.content.title}")) for item in snapshot.practices
+        (4, line(f"{item.content.title} ({item.ref})")) for item in snapshot.practices
     ]
     advice = [
-        (4, line(f"{item.ref}: {item.title}")) for item in snapshot.recommendations
+        (3, line(f"{item.title} ({item.ref})")) for item in snapshot.recommendations
     ]
     return [
         (1, line(snapshot.paper.title)),
@@ -132,15 +132,12 @@ def template_outline(snapshot):
         (2, "Practices"),
         (3, "Theme one"),
         *boxes,
-        (3, "Theme two"),
         (2, "Analysis"),
         (3, "By hand"),
         (2, "Recommendations"),
-        (3, "European institutions"),
         *advice,
         (2, "Annex contributors"),
         (2, "Annex register"),
-        (2, "Annex references"),
     ]
 
 
@@ -311,12 +308,12 @@ def test_the_front_matter_holds_title_and_version(snapshot, draft):
     assert front["version"] == "0.1"
 
 
-def test_ids_are_unique_and_the_contents_complete(draft):
+def test_ids_are_unique_and_the_headings_complete(draft):
     ids = re.findall(r'<[^>]* id="([^"]*)"', draft.html)
-    contents = re.search(r"(?s)<nav.*?</nav>", draft.html)[0]
+    headings = re.findall(r'<h[1-6] id="(?!contents)', draft.html)
 
     assert len(ids) == len(set(ids))
-    assert contents.count("<li") == len(our_page(draft.markdown).outline) - 1
+    assert len(headings) == len(our_page(draft.markdown).outline)
 
 
 def test_assembling_twice_gives_the_same_bytes(snapshot, draft):

@@ -14,9 +14,9 @@ from templates.documents.canvas import canvas_text
 def test_it_is_the_paper_without_marks_of_our_own():
     text = canvas_text(paper(), pictures=[SQUARE])
 
-    assert text.startswith("With a subtitle\n\nA group\n\nVersion 0.1")
+    assert text.startswith("With a subtitle\n\nA group\n\n15 November 2021")
     assert "## What helps" in text
-    assert f"### P-1&#58; {GREEK}" in text or f"### P-1: {GREEK}" in text
+    assert f"### {GREEK} (P-1)" in text
     assert "1. First\n2. Second\n    - inside\n    - also\n        1. deep" in text
     assert "| Barrier | Who can lower it | How often |\n| --- | --- | --- |" in text
     assert "Two editors met. (1) They met again. (1) And wrote. (2)" in text

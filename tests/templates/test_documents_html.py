@@ -287,7 +287,7 @@ def test_any_body_leaves_the_rest_of_the_page_alone(body):
         "Practices",
     ]
     assert "Second section." in page.text
-    assert folded("P-1: The practice") in [text for _, text in page.outline]
+    assert folded("The practice (P-1)") in [text for _, text in page.outline]
     assert not re.search("[\x00-\x09\x0b-\x1f\x7f-\x9f\u202a-\u202e]", html)
     ids = Page(html).ids
     assert len(ids) == len(set(ids))

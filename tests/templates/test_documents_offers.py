@@ -67,7 +67,7 @@ def the_annex():
         printable(5, OfferKind.NEED, text="Anything", theme=None, theme_label=""),
     )
     markdown = documents.draft(a_group(*offers), as_of=AS_OF).markdown
-    return markdown[markdown.index("## Annex G") :]
+    return markdown[markdown.index("## Annex: needs") :]
 
 
 def test_the_annex_is_as_it_was_approved():
@@ -163,7 +163,7 @@ def test_an_outline_that_has_the_section_keeps_its_place_and_title():
         "Outlook",
     ]
     empty = documents.draft(a_group(paper=paper), as_of=AS_OF).markdown
-    assert "*No need or offer is listed.*" in empty
+    assert "Who needs what" not in empty
 
 
 def test_an_outline_without_annexes_gets_one_without_a_letter():

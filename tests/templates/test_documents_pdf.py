@@ -12,7 +12,7 @@ from factories_paper import a_practice
 from hostile_texts import MORE_TEXTS, TEXTS
 from hypothesis import given, settings
 from hypothesis import strategies as st
-from printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
+from printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
 from pypdf import PdfReader
 
 from bot.domain.errors import UnavailableError
@@ -33,11 +33,13 @@ CODE = [
     "#show: it => none",
     "\\u{23}panic()",
 ]
+# Long enough for a table of contents.
+LONG = ANALYSIS + ("\n" + "One more sentence. " * 50 + "\n") * 21
 
 
 @pytest.fixture(scope="module")
 def written():
-    return render_pdf(paper(), pictures=[SQUARE])
+    return render_pdf(paper(LONG), pictures=[SQUARE])
 
 
 @pytest.fixture(scope="module")
@@ -101,8 +103,8 @@ def test_the_bookmarks_are_the_headings(reader):
     titles = list(flat(reader.outline))
 
     assert titles[:3] == ["Colophon", "Analysis", "What helps"]
-    assert f"P-1: {GREEK}" in titles
-    assert "R-1: Recommendation 1" in titles
+    assert f"{GREEK} (P-1)" in titles
+    assert "Recommendation 1 (R-1)" in titles
 
 
 def test_it_says_what_it_is(reader):
@@ -177,7 +179,7 @@ def test_notes_stand_at_the_foot_of_their_page_once(reader, text):
 def test_every_page_but_the_cover_has_head_and_number(reader):
     first, contents, *rest = [folded(page.extract_text()) for page in reader.pages]
 
-    assert first.startswith("The printed paper With a subtitle A group Version 0.1")
+    assert first.startswith("The printed paper With a subtitle A group 15 November")
     assert "Contents" in contents
     for number, page in enumerate(rest, 3):
         assert f"{number} / {len(reader.pages)}" in page
@@ -298,7 +300,7 @@ def test_hostile_texts_everywhere_make_a_pdf_that_reads_on():
     found = PdfReader(BytesIO(written.content))
     text = folded(" ".join(page.extract_text() for page in found.pages))
     assert "An ordinary sentence 0." in text
-    assert f"P-{len(hostile)}:" in text
+    assert f"(P-{len(hostile)})" in text
 
 
 @pytest.mark.parametrize(

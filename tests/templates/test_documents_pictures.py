@@ -15,6 +15,7 @@ from factories_paper import (
     a_snapshot,
     corpus_snapshot,
     load,
+    long_paper,
 )
 
 from bot.domain.clusters import Cluster, Theme
@@ -46,40 +47,37 @@ def drafted(snapshot):
     return documents.draft(snapshot, as_of=AS_OF, draw=pictures.draw)
 
 
-def test_the_sample_has_both_pictures_at_twice_their_size(drafted):
-    assert [each.name for each in drafted.pictures] == [
-        *(pictures.COVERAGE, pictures.CONTRIBUTIONS),
-    ]
-    assert all(size(each.content)[0] >= 1500 for each in drafted.pictures)
+def test_the_sample_has_its_heat_map_at_twice_its_size(drafted):
+    (picture,) = drafted.pictures
+
+    assert picture.name == pictures.COVERAGE
+    assert size(picture.content)[0] >= 1500
 
 
 def test_drawing_again_gives_the_same_bytes(drafted):
-    assert pictures.draw(drafted.document) == drafted.pictures
+    assert pictures.draw(drafted.document, drafted.markdown) == drafted.pictures
 
 
 def test_a_picture_says_in_a_sentence_what_it_shows(drafted):
-    for picture in drafted.pictures:
-        assert re.fullmatch(r"(Heat map|Bar charts) [^.]+\.", picture.alt)
-        assert "test record" in picture.alt or "none on Artificial" in picture.alt
+    for alt in pictures.descriptions(drafted.document).values():
+        assert re.fullmatch(r"(Heat map|Bar charts) [^.]+ \(\d+\)\.", alt)
 
 
-def test_the_markdown_names_each_picture_next_to_the_table_that_says_the_same(drafted):
-    lines = [line for line in drafted.markdown.splitlines() if line]
+def test_no_figures_are_both_a_picture_and_a_table(drafted):
+    coverage, rest = drafted.markdown.split("{#overview-themes}")[1].split("\n### ", 1)
+    contributions = rest.split("\n### ")[0]
 
-    for picture in drafted.pictures:
-        (at,) = (n for n, line in enumerate(lines) if f"]({picture.name})" in line)
-        assert lines[at].startswith("![")
-        assert lines[at + 1].startswith("| ")
+    assert ("![" in coverage, "\n| " in coverage) == (True, False)
+    assert ("![" in contributions, "\n| " in contributions) == (False, True)
 
 
-def test_the_table_of_clusters_has_every_number_of_the_picture(drafted):
+def test_the_table_of_clusters_counts_what_each_contributed(drafted):
     table = drafted.markdown.split("{#contributions-clusters}")[1].split("\n### ")[0]
-    rows = re.findall(r"^\| (.+) \| (\d+) \| (\d+) \| (\d+) \|$", table, re.MULTILINE)
-    expected = load("corpus.json")["expected"]
+    rows = re.findall(r"^\| .+ \| (\d+) \| (\S+) \|$", table, re.MULTILINE)
 
-    assert len(rows) == expected["clusters_total"]
-    assert [tuple(map(int, row[1:])) for row in rows] == [
-        (each.practices, each.meetings, each.recommendations)
+    assert len(rows) == load("corpus.json")["expected"]["clusters_total"]
+    assert rows == [
+        (str(each.practices), str(each.recommendations or "\u2013"))
         for each in drafted.document.contributions
     ]
 
@@ -91,8 +89,8 @@ def test_with_and_without_pictures_the_markdown_is_the_same(snapshot, drafted):
     assert without.edition == drafted.edition
     assert without.pictures == ()
     assert "<img" not in without.html
-    assert drafted.html.count('<img src="data:image/png;base64,') == 2
-    assert {"coverage.png", "contributions.png"} <= drafted.files().keys()
+    assert drafted.html.count('<img src="data:image/png;base64,') == 1
+    assert "coverage.png" in drafted.files()
 
 
 def test_without_the_extra_there_is_a_paper_and_a_sentence(monkeypatch, drafted):
@@ -122,7 +120,8 @@ def test_the_pictures_are_in_the_other_formats_too(drafted, form):
     ],
 )
 def test_a_group_with_nothing_to_show_has_no_picture(changes):
-    draft = documents.draft(a_snapshot(**changes), as_of=AS_OF, draw=pictures.draw)
+    snapshot = a_snapshot(paper=long_paper(), **changes)
+    draft = documents.draft(snapshot, as_of=AS_OF, draw=pictures.draw)
 
     assert draft.pictures == ()
     assert "![" not in draft.markdown
@@ -135,6 +134,7 @@ def crowded():
     )
     codes = [f"{a}{b}" for a in "ABCDEFGHI" for b in "KLMNOPQR"]
     return a_snapshot(
+        paper=long_paper(),
         themes=themes,
         clusters=tuple(
             Cluster(key=f"cl-{n}", name=f"{HOSTILE}{n}", country="EE")
@@ -151,11 +151,11 @@ def crowded():
 def test_a_crowded_group_with_odd_names_is_drawn_and_its_words_stay_words():
     draft = documents.draft(crowded(), as_of=AS_OF, draw=pictures.draw)
 
-    assert len(draft.pictures) == 2
-    assert all(max(size(each.content)) < 5000 for each in draft.pictures)
-    assert len(re.findall(r"!\[[^\]\n]*\]\([a-z]+\.png\)", draft.markdown)) == 2
-    assert draft.html.count("<img ") == 2
-    assert 'alt="Heat map of 60 themes' in draft.html
+    both = pictures.drawn(draft.document)
+    assert [max(size(each.content)) < 5000 for each in both] == [True, True]
+    assert len(re.findall(r"!\[[^\]\n]*\]\([a-z]+\.png\)", draft.markdown)) == 1
+    assert draft.html.count("<img ") == 1
+    assert 'alt="Heat map of 50 themes' in draft.html
 
 
 def test_in_slack_everything_fits_and_nobody_is_called():
@@ -165,7 +165,7 @@ def test_in_slack_everything_fits_and_nobody_is_called():
     assert len(post.blocks) <= 50
     assert max(map(len, texts)) <= 3000
     assert "<!channel>" not in post.text + "".join(texts)
-    assert "20 more; the paper has all of them" in "".join(texts)
+    assert "20 more" in "".join(texts)
 
 
 def test_files_for_slack_carry_the_words_for_who_does_not_see_them(drafted):
@@ -192,15 +192,18 @@ def test_a_practice_without_a_country_is_said_to_be_so():
     assert "Theme one: 1 (no country given)" in views.coverage(found).text
 
 
-def test_few_practices_make_a_picture_too():
+def test_few_practices_are_drawn_on_request_but_not_printed():
     (one, two) = THEMES
     snapshot = a_snapshot(
-        themes=(replace(one, label="$a$ and $b"), two), practices=(a_practice(1),)
+        paper=long_paper(),
+        themes=(replace(one, label="$a$ and $b"), two),
+        practices=(a_practice(1),),
     )
 
     draft = documents.draft(snapshot, as_of=AS_OF, draw=pictures.draw)
 
-    assert [each.name for each in draft.pictures] == [pictures.COVERAGE]
+    assert draft.pictures == ()
+    assert [e.name for e in pictures.drawn(draft.document)] == [pictures.COVERAGE]
 
 
 def luminance(colour):

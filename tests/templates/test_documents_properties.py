@@ -26,9 +26,9 @@ from bot.domain.clusters import Cluster, ExternalStakeholder, Network, Source, T
 from bot.domain.practices import Attribution, Funding, Provenance
 from bot.domain.text import normalise, normalise_line
 from bot.domain.whitepaper import Edition, Paper
+from bot.domain.whitepaper.prose import is_answer, repeats
 from templates import documents
 from templates.documents import pages
-from templates.documents.pictures import descriptions
 
 BODIES = {
     "introduction": "Editors wrote *this*.[^1]\n\n[^1]: A note.\n",
@@ -145,27 +145,27 @@ def title_of(text):
 
 def expected_outline(snapshot, document):
     """Return the headings of the templates, read from the values alone."""
+    themed = any(group.theme and group.boxes for group in document.themes)
+    other = "Further practices"
     inside = {
         "state_of_play": [
-            (3, "Themes and countries"),
-            (3, "What each cluster brought"),
             (3, "Clusters of the group"),
             (4, title_of(snapshot.clusters[0].name)),
         ],
         "practices": [
             item
             for group in document.themes
+            if group.boxes
             for item in [
-                (3, title_of(group.theme.label) if group.theme else "Other practices"),
+                (3, title_of(group.theme.label) if group.theme else other),
                 *(
-                    (4, title_of(f"{box.ref}: {box.content.title}"))
+                    (3 + themed, title_of(f"{box.content.title} ({box.ref})"))
                     for box in group.boxes
                 ),
-            ]
+            ][not themed :]
         ],
         "recommendations": [
-            (3, None),
-            (4, title_of(f"R-1: {snapshot.recommendations[0].title}")),
+            (3, title_of(f"{snapshot.recommendations[0].title} (R-1)")),
         ],
         "annex_contributors": [(3, "Roles")],
         "annex_meetings": [(3, "Meetings"), (3, "Decisions")],
@@ -184,11 +184,7 @@ def test_the_outline_is_the_templates_for_every_reader(snapshot):
 
     expected = expected_outline(snapshot, draft.document)
     for name, outline in outlines.items():
-        assert len(outline) == len(expected), name
-        assert [
-            found for found, wanted in zip(outline, expected, strict=True)
-            if found != wanted and wanted[1] is not None
-        ] == [], name  # fmt: skip
+        assert outline == expected, name
 
 
 @settings(max_examples=40)
@@ -199,11 +195,10 @@ def test_tables_elements_and_ids_keep_their_shape(snapshot):
     ids = re.findall(r'<[^>]* id="([^"]*)"', draft.html)
 
     for page in read_as.values():
-        assert len(page.tables) == 11
+        assert len(page.tables) == 7
         assert all(len(set(shape)) == 1 for shape in page.shapes)
         assert not {"script", "svg", "iframe", "abbr", "pre", "dl"} & set(page.elements)
-        # The paper's two pictures; its own page shows their words where they are not.
-        assert page.elements.count("img") in {0, len(descriptions(draft.document))}
+        assert page.elements.count("img") == 0
         assert page.elements.count("blockquote") == 0
     assert len(ids) == len(set(ids))
 
@@ -217,8 +212,15 @@ def test_every_practice_stands_once_with_all_its_words(snapshot):
     for practice in snapshot.practices:
         anchor = f"{{#{practice.ref.lower()}}}"
         assert draft.markdown.count(anchor) == 1
-        for field in ("title", "summary", "problem", "evidence", "transfer"):
-            assert folded(normalise(getattr(practice.content, field))) in shown
+        content = practice.content
+        assert folded(normalise(content.title)) in shown
+        answers = [content.problem, content.evidence, content.transfer]
+        if not any(
+            repeats(content.summary, e) for e in (content.description, content.title)
+        ):
+            answers.append(content.summary)
+        for text in filter(is_answer, answers):
+            assert folded(normalise(text)) in shown
 
 
 @settings(max_examples=40)

@@ -42,8 +42,9 @@ def test_the_position_paper_is_short_and_has_no_empty_heading(sample):
     text = publications.markdown(sample, Publication.POSITION, [])
 
     assert 4 <= len(PdfReader(made(sample, Publication.POSITION)).pages) <= 8
-    assert text.count("**Who should act:**") == sample.counts.recommendations
-    assert text.count("- **P-") == sample.counts.practices
+    assert text.count("**Addressed to:**") == sample.counts.recommendations
+    assert text.count("**Why.**") == sample.counts.recommendations
+    assert text.count("**{#p-") == sample.counts.practices
     assert not re.search(r"(?m)^(###.*\n+#|## .*\n+## )", text)
 
 

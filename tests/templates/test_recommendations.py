@@ -8,7 +8,7 @@ from factories_paper import a_recommendation
 from hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
 
 from bot.domain.clusters import Theme
-from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations import Offered, RecommendationStatus
 from bot.domain.recommendations.rounds import (
     Facet,
     Outcome,
@@ -82,12 +82,15 @@ def test_a_recommendation_and_what_is_said_about_it_stay_text(text):
         posts=[
             recommendations.listing([found] * 12),
             *(show(found) for show in messages),
+            recommendations.news(found),
             *map(recommendations.answered, answers),
         ],
         views=[
             forms.words_form(
                 ABOUT,
-                [Theme(slug="a", label=text or "x", position=1)],
+                Offered(
+                    [Theme(slug="a", label=text or "x", position=1)], {"P-1": text}
+                ),
                 found.proposed,
                 sig_id=1,
             ),
@@ -123,7 +126,6 @@ def test_editions_and_their_differences_stay_text(text):
         posts=[
             editions.history([edition] * 12),
             editions.withdrawn(edition),
-            editions.published(edition),
             editions.comparison(changes, has_file=True),
         ],
         views=[editions.withdraw_form(edition, channel="C1")],

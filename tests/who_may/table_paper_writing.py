@@ -65,6 +65,9 @@ PAPER_WRITING: Table = {
     "whitepaper.outlining.start": (
         asks(OUTLINE, arguments=lambda *_: {"template": Template.SHORT}),
     ),
+    "whitepaper.outlining.retitle": (
+        asks(OUTLINE, arguments=lambda s, _: {"typed": {"title": s.say("A title")}}),
+    ),
     "whitepaper.outlining.move": (
         asks(OUTLINE, arguments=of("section_free", place=3, step=1)),
     ),

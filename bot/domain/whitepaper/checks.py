@@ -10,7 +10,7 @@ from bot.domain.practices.values import FIELDS, FORMATTABLE
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.document import Advice, CaseBox, Document, GapKind
 from bot.domain.whitepaper.editions import advice
-from bot.domain.whitepaper.outline import INTERNAL, KNOWN
+from bot.domain.whitepaper.outline import INTERNAL
 from bot.domain.whitepaper.values import SUMMARY, Section
 
 # About two printed pages.
@@ -126,7 +126,7 @@ def _of_section(
     body = (section.body or "").strip()
     if section.is_unwritten and section.key == SUMMARY:
         yield Finding(Problem.NO_SUMMARY, section)
-    elif section.is_unwritten and (section.due_on or section.key not in KNOWN):
+    elif section.is_wanted:
         yield Finding(Problem.UNWRITTEN, section)
     is_prose = not section.key.startswith("annex_")
     if is_prose and any(

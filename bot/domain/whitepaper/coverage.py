@@ -46,8 +46,13 @@ class Readiness:
 
     @property
     def empty(self) -> tuple[Gap, ...]:
-        """Sections that nobody has written."""
-        return tuple(gap for gap in self.gaps if gap.kind in _TO_WRITE)
+        """Sections that should still be written; others may stay empty."""
+        wanted = {
+            each.section.title for each in self.sections if each.section.is_wanted
+        }
+        return tuple(
+            e for e in self.gaps if e.kind in _TO_WRITE and e.subject in wanted
+        )
 
     @property
     def not_agreed(self) -> tuple[Kept, ...]:

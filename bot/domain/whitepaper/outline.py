@@ -247,12 +247,17 @@ class Additions:
     sections: tuple[Kept, ...]
 
 
+def with_article(group_name: str) -> str | None:
+    """Return "the Digital Health SIG"; None for a name like "eHealth"."""
+    if group_name.lower().startswith("the "):
+        return f"the{group_name[3:]}"
+    return f"the {group_name}" if _A_BODY.search(group_name) else None
+
+
 def default_title(group_name: str, kind: str = "White paper") -> str:
     """Return the title of a paper until the chair sets one."""
-    title = f"{group_name} {kind.lower()}"
-    if _A_BODY.search(group_name):  # "of the" would not go with a name like "eHealth"
-        article = "" if group_name.lower().startswith("the ") else "the "
-        title = f"{kind} of {article}{group_name}"
+    named = with_article(group_name)
+    title = f"{kind} of {named}" if named else f"{group_name} {kind.lower()}"
     return title[:PAPER_TITLE_LIMIT]
 
 

@@ -65,6 +65,8 @@ SUMMARY = "executive_summary"
 # The key of a theme's opening text begins with this; no other key has a hyphen there.
 THEME_PREFIX = "theme-"
 _KEY_LIMIT = 80
+# Drafts prompt for these, but a paper is complete without them.
+_SUGGESTED = {"introduction", "analysis", "outlook", "annex_glossary"}
 # These are in the paper once somebody has written them.
 _OPTIONAL = {"foreword", "annex_instruments"}
 
@@ -117,6 +119,11 @@ class Section:
             self.mode is SectionMode.MIXED and self.key == SUMMARY
         )
         return is_theirs and not self.has_words and not self.is_optional
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether it is unwritten and would be missed; a mere suggestion is not."""
+        return self.is_unwritten and (bool(self.due_on) or self.key not in _SUGGESTED)
 
     @property
     def is_opening(self) -> bool:

@@ -123,7 +123,7 @@ def for_message(work: Work, message: Message) -> Edition | None:
 
 def _readiness(work: Asked, snapshot: Snapshot) -> Readiness:
     document, here = assemble(snapshot, as_of=work.today), listed(work)
-    unwritten = (e for e in here if e.section.is_unwritten and not e.section.locked)
+    unwritten = (e for e in here if e.section.is_wanted and not e.section.locked)
     return Readiness(
         today=work.today,
         version=next_publication(snapshot.editions),

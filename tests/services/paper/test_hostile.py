@@ -94,5 +94,5 @@ def test_titles_and_comments_ping_nobody_and_forge_no_heading(group):
         assert not any(ping in shown for ping in PINGS)
     assert len(group.order()) > len(order) + 10
     lines = paper_of(group).markdown.split("\n")
-    # The title page has no such heading, and what is optional is not begun.
-    assert sum(line.startswith("## ") for line in lines) == len(group.order()) - 3
+    # No title page, foreword, recommendations, practices or references.
+    assert sum(line.startswith("## ") for line in lines) == len(group.order()) - 5

@@ -63,7 +63,7 @@ def step(group, key, state, who="chair"):
     )
 
 
-def test_a_group_without_a_paper_has_the_long_outline(group):
+def test_a_group_without_a_paper_has_the_standard_outline(group):
     assert group.order() == [each.key for each in DEFAULT_SECTIONS]
 
 
@@ -75,9 +75,9 @@ def test_looking_at_the_outline_changes_nothing_in_the_paper(group):
     assert [each.key for each in snapshot.paper.sections] == group.order()
 
 
-def test_the_short_outline_keeps_every_text_and_the_long_one_brings_it_back(group):
+def test_the_short_outline_keeps_every_text_and_the_standard_one_brings_it_back(group):
     write(group, "analysis")
-    long = group.order()
+    before = group.order()
 
     found = group.do(outlining.start, "chair", template=Template.SHORT)
     assert [each.kept.section.key for each in found.cards] == [
@@ -92,9 +92,9 @@ def test_the_short_outline_keeps_every_text_and_the_long_one_brings_it_back(grou
     ]
     assert group.section("practices").section.title == "Best practices"
     assert group.section("analysis").body == BODY
-    group.do(outlining.start, "chair", template=Template.LONG)
+    group.do(outlining.start, "chair", template=Template.STANDARD)
 
-    assert group.order() == long
+    assert group.order() == before
     assert group.texts("analysis") == [BODY]
 
 
@@ -181,7 +181,7 @@ def test_moving_twice_from_the_same_place_moves_once(group):
 
 
 def test_generated_asks_before_a_text_is_not_printed(group):
-    change(group, "networks", mode="mixed")
+    group.do(outlining.start, "chair", template=Template.LONG)
     write(group, "networks")
 
     with pytest.raises(InvalidInputError, match="aside"):

@@ -33,15 +33,15 @@ def numbers(keys):
 
 def test_it_is_what_was_expected(draft):
     found = draft.markdown
-    boxes = re.findall(r"^#### P-(\d+): ", part(found, "practices"), re.MULTILINE)
+    boxes = re.findall(r"^#### .* \(P-(\d+)\) ", part(found, "practices"), re.MULTILINE)
     advice = re.findall(
-        r"^#### R-(\d+): ", part(found, "recommendations"), re.MULTILINE
+        r"^#### .* \(R-(\d+)\) ", part(found, "recommendations"), re.MULTILINE
     )
 
     assert sorted(map(int, boxes)) == numbers(EXPECTED["in_white_paper"])
     assert len(boxes) == EXPECTED["accepted_public"] == 21
     assert len(advice) == EXPECTED["recommendations_by_status"]["adopted"] == 10
-    assert "| Artificial intelligence in health |" in found
+    assert "Artificial intelligence in health" not in found
     assert "No practice on Artificial intelligence in health." in draft.missing
     assert "Executive summary says “eleven times”, but I count 10." in draft.missing
     assert "met eleven times" in found
