@@ -384,3 +384,40 @@ def test_any_text_is_read(text):
     notes = parse(text)
     assert all(len(a.text) <= MAX_ITEM_LENGTH for a in notes.actions + notes.decisions)
     assert 0 <= looks_like_notes(text) <= 1
+
+
+@pytest.mark.parametrize(
+    ("text", "held_on"),
+    [
+        ("Notes of the call on 12 January", HELD_ON),
+        ("Notes of the call on 15 December", date(2026, 12, 15)),
+        ("SIG\nDate: 03/01/2027\nNext meeting: 9 February 2027", date(2027, 1, 3)),
+        ("Action: Send the slides\nOwner: Anna\nDeadline: 26 January", None),
+        ("Anna will send the slides by 26 January 2027", None),
+        ("Actions\n- Slides, 26 January 2027", None),
+    ],
+)
+def test_the_date_of_the_meeting_is_no_due_date(text, held_on):
+    assert parse(text).held_on == held_on
+
+
+def test_an_action_is_reported_done_by_its_number_anywhere():
+    notes = parse("A-13 done\nA-14: done\nIt is sent, so A-15 is done.\nA-16 not done")
+    assert [(a.number, a.is_done, a.selected) for a in notes.actions] == [
+        (13, True, False),
+        (14, True, False),
+        (15, True, False),
+    ]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Actions:\n- Anna to send the slides; Piet to book the room",
+        "ACTION: Anna to send the slides. Piet will book the room.",
+        "Actions\n1)\tAnna\tSend the slides\n2)\tPiet\tBook the room",
+        "Action: Send the slides\nOwner: Anna\n\nAction: Book the room\nWho: Piet",
+    ],
+)
+def test_two_actions(text):
+    assert ticked(text) == [*SLIDES, (("Piet",), "Book the room")]

@@ -3,11 +3,12 @@
 import re
 from dataclasses import dataclass, replace
 from datetime import date
+from itertools import pairwise
 
 from bot.domain import dates
 from bot.domain.notes import vocabulary as words
-from bot.domain.notes.models import MAX_ITEM_LENGTH, ProposedAction
-from bot.domain.notes.people import EDGES, TAIL, People, task
+from bot.domain.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
+from bot.domain.notes.people import EDGES, TAIL, People, starts_with_verb, task
 from bot.domain.notes.vocabulary import fold, pattern
 from bot.domain.owners import MAX_NAME
 
@@ -15,6 +16,7 @@ _REFERENCE = re.compile(r"[(\[]?\bA-0*(\d{1,6})\b[)\]]?")
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) |A[IP]?\d[\d.-]* "
 )
+_CLAUSE_END = re.compile(r"(?:;|(?<=\w{3})\.) (?=[A-Z@])")
 _SLASHED = re.compile(r"\b(\d\d?)[/-]\d\d?\b")
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
@@ -25,6 +27,11 @@ _STATUS = (
     rf"^[(\[]?{_STATE}(?:[)\]]:?|:| -) "
     rf"|(?:[(\[]|[:.,] | [-→>=]+ ){_STATE}"
     r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in) )"
+)
+_NUMBER_DONE = (
+    r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
+    r"(?:is |was |has been )?(?:now )?"
+    rf"(?:✓|{words.DONE}(?! [a-z]{{3}})\b)"
 )
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {words.DONE}\b"
 
@@ -57,6 +64,21 @@ class ActionReader:
             action = self._with_due(action)
         owners = action.owners or self.people.within(action.text)
         return replace(action, text=as_sentence(action.text), owners=owners)
+
+    def read_each(
+        self, text: str, owners: tuple[str, ...] = ()
+    ) -> list[ProposedAction]:
+        """Read an item that may be several: "Anna to ask; Piet to answer"."""
+        starts = [0]
+        for end in _CLAUSE_END.finditer(text[:MAX_ITEM_LENGTH]):
+            named, rest = self.people.leading(text[end.end() :])
+            if named and starts_with_verb(rest) and self.people.leading(text)[0]:
+                starts.append(end.end())
+        if not starts[1:]:
+            return [self.read(text, owners)]
+        return [
+            self.read(text[start:end]) for start, end in pairwise([*starts, len(text)])
+        ]
 
     def due(self, written: str) -> date | None:
         """Return the day that a cell or a labelled field means."""
@@ -141,6 +163,14 @@ def is_done(status: str) -> bool:
 def is_reported_done(text: str) -> bool:
     """Whether a review says something like "this has been completed"."""
     return bool(pattern(_REPORTED_DONE).search(fold(text[:MAX_ITEM_LENGTH])))
+
+
+def done_by_number(text: str) -> list[ProposedAction]:
+    """Return the actions that a text reports done by number: "A-13 is done"."""
+    return [
+        ProposedAction(text=f"A-{n}", number=int(n), is_done=True, selected=False)
+        for n in pattern(_NUMBER_DONE).findall(fold(text))[:MAX_ITEMS]
+    ]
 
 
 def as_sentence(text: str) -> str:

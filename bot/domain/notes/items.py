@@ -8,6 +8,7 @@ from bot.domain.notes import vocabulary as words
 from bot.domain.notes.actions import (
     ActionReader,
     as_sentence,
+    done_by_number,
     is_done,
     is_reported_done,
 )
@@ -85,6 +86,11 @@ class ItemCollector:
     def _add_line(self, line: Line) -> None:
         item = self._item
         is_beneath = item and line.indent > item.indent and line.checked is None
+        if done := done_by_number(line.text):
+            for action in done:
+                self._keep(action, line)
+            self._add_marked(line)
+            return
         if self._add_marked(line) or (item and self._add_detail(line)):
             return
         is_own = self._section in _LISTS and self._is_commitment(line.text)
@@ -135,7 +141,8 @@ class ItemCollector:
         if (owners := self._subheading_owners(line)) is not None:
             self._subheading, self._item = (line, owners), None
             return
-        section, action = self._section, self._reader.read(line.text)
+        section, several = self._section, self._reader.read_each(line.text)
+        action = several[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
         if self._subheading and not action.owners and (line.is_bullet or is_task):
             action = replace(action, owners=self._subheading[1])
@@ -158,7 +165,8 @@ class ItemCollector:
             is_new = is_item and section is not Section.REVIEW
             if self._subheading and is_done(self._subheading[0].text):  # "Completed"
                 action = replace(action, is_done=True)
-            self._keep(replace(action, selected=is_new), line)
+            for each in several if several[1:] else [action]:
+                self._keep(replace(each, selected=is_new), line)
 
     def _subheading_owners(self, line: Line) -> tuple[str, ...] | None:
         """Return the owners, if any, that a subheading names; None for an item."""

@@ -151,7 +151,7 @@ def _line(raw: str, *, is_apart: bool, follows_rule: bool) -> Line:
     cells: list[str] = []
     if text.startswith("|") or (text.count(" | ") > 1 and not bullet):
         cells = re.split(r"(?<!\\)\|", text.removeprefix("|").removesuffix("|"))
-    elif "\t" in text and not (bullet or heading):
+    elif "\t" in text and not (box or heading):
         cells = text.split("\t")
     return Line(
         text=_plain(text),

@@ -63,7 +63,10 @@ def marked_items(
                 text=as_sentence(body.removeprefix("that ") or sentence)
             )
         else:
-            yield _action(body, sentence, marker, reader)
+            several = reader.read_each(body, marker.owners)
+            yield from (
+                several if several[1:] else [_action(body, sentence, marker, reader)]
+            )
 
 
 def _action(

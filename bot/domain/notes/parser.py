@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 from datetime import date, timedelta
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from bot.domain import dates
 from bot.domain.notes import exports
@@ -30,6 +30,7 @@ _DATE = re.compile(
 _MARKED_LINE = (
     rf"(?m)^[^\w\n]{{0,9}}(?:{words.ACTIONS}|{words.DECISION})[ *_]{{0,3}}(?::|$)"
 )
+_DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
 _SHORT_TEXT = 5000
 _SAMPLE = 60_000
 _ANY_DAY = date(2000, 1, 1)
@@ -120,9 +121,10 @@ def _parse(lines: list[Line], held_on: date, group: OwnerIndex | None) -> Parsed
 
 def _head(lines: Sequence[Line]) -> list[str]:
     """Return the first lines, without those about other meetings or the e-mail."""
-    head = [line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES]]
+    texts = (line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES])
+    head = list(takewhile(lambda t: not pattern(_MARKED_LINE).match(fold(t)), texts))
     is_mail = any(pattern(rf"{words.MAIL_SENDER} ?:").match(fold(h)) for h in head)
-    skipped = rf"\b(?:{words.OTHER_MEETING}|{words.ACTION})\b"
+    skipped = rf"\b(?:{words.OTHER_MEETING}|{words.ACTION}|{_DEADLINE})\b"
     skipped += rf"|^{words.MAIL_DATE} ?:.*\d:\d\d" if is_mail else ""
     return [line for line in head if not pattern(skipped).search(fold(line))]
 
@@ -138,6 +140,8 @@ def _meeting_date(lines: Sequence[Line], around: date) -> date | None:
         for match in _DATE.finditer(line):
             day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
             for reading in (dates.read(day_first, now), dates.read(match[0], now)):
-                if isinstance(reading, dates.Understood | dates.Past):
+                if isinstance(reading, dates.Past):
+                    return reading.instead or reading.day
+                if isinstance(reading, dates.Understood):
                     return reading.day
     return None

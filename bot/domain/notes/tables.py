@@ -74,11 +74,7 @@ def row_items(
         return
     due = reader.due(row.get("due") or row.get("date", ""))
     reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
-    # The paragraphs of a cell are separate actions if each has its own owner.
-    parts = text.split("; ", maxsplit=20)
-    is_several = parts[1:] and all(reader.people.leading(part)[0] for part in parts)
-    for part in parts if is_several else [text]:
-        action = reader.read(part, () if is_several else owners)
+    for action in reader.read_each(text, owners):
         yield replace(
             action,
             due=due or action.due,

@@ -195,7 +195,7 @@ NOT_NAMES = VERBS | _set("""a an the this that these those there it its we i you
     why which where some someone somebody anyone nobody need needs maybe perhaps please
     let's in on at for to by with from as after before next new note notes status action
     actions item topic question answer idea goal issue problem proposal option example
-    result reminder optional ongoing done pending urgent general other required needed
-    taken plan list log here thanks welcome tbd tbc pr ai asap monday tuesday wednesday
-    thursday friday il elle nous ce cela le la les un une es wir ich der die das ein
-    eine bitte wij het de een er el los las se""")
+    result reminder optional ongoing done pending urgent general other owner required
+    needed taken plan list log here thanks welcome tbd tbc pr ai asap monday tuesday
+    wednesday thursday friday il elle nous ce cela le la les un une es wir ich der die
+    das ein eine bitte wij het de een er el los las se""")
