@@ -27,12 +27,8 @@ def classify(name: str, data: bytes) -> Classification:
     Raises:
         InvalidInputError: it is nothing that can be read.
     """
-    if looks_like_a_draft(data) or snapshot_of(data):
-        return Classification(kind=ContentKind.PAPER)
-    if name and _is_export(data):
-        return Classification(kind=ContentKind.EXPORT)
-    if name and (workbooks.is_form(data) or _is_partial_form(name, data)):
-        return Classification(kind=ContentKind.FORM)
+    if own := _own_kind(name, data):
+        return Classification(kind=own)
     is_table = workbooks.is_table(data)
     try:
         text = read_text(name, data)
@@ -51,6 +47,15 @@ def classify(name: str, data: bytes) -> Classification:
 def read_as(kind: ContentKind, name: str, data: bytes) -> str:
     """Return the text of content whose sender has said what it is."""
     return "" if kind is ContentKind.TABLE else read_text(name, data)
+
+
+def _own_kind(name: str, data: bytes) -> ContentKind | None:
+    if looks_like_a_draft(data) or snapshot_of(data):
+        return ContentKind.PAPER
+    if name and _is_export(data):
+        return ContentKind.EXPORT
+    is_form = name and (workbooks.is_form(data) or _is_partial_form(name, data))
+    return ContentKind.FORM if is_form else None
 
 
 def _is_export(data: bytes) -> bool:

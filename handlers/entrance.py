@@ -11,11 +11,10 @@ from typing import Any
 
 from bot import slack_files, slack_history
 from bot.classification import classify, read_as
-from bot.domain.content import ContentKind, Source
+from bot.domain.content import ContentKind, Source, require_size
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.markers import require_size
 from bot.services import home, members, practices
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking

@@ -4,9 +4,12 @@ import re
 from dataclasses import dataclass
 from enum import StrEnum
 
+from bot.domain.errors import InvalidInputError
 from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.extraction import extract_practice
 
+# Brochures and slides with photographs are the largest files that people bring.
+MAX_BYTES = 25_000_000
 # Scores of ``looks_like_notes``: probably notes, and possibly.
 NOTES, _MAYBE_NOTES = 0.5, 0.3
 # Words from which a text is more than a search, a request, or even a long request.
@@ -70,6 +73,20 @@ class Source:
     def is_known(self) -> bool:
         """Whether it can be fetched again; what is pasted into a form cannot."""
         return bool(self.file_id or self.ts)
+
+
+def require_size(size: int) -> None:
+    """Refuse a file that is too large for any kind; ``size`` is in bytes.
+
+    Raises:
+        InvalidInputError: it is.
+    """
+    if size > MAX_BYTES:
+        sentence = (
+            f"This file is larger than {MAX_BYTES // 1_000_000} MB, which is the most "
+            "I can read. Please send it without its pictures, or paste its text."
+        )
+        raise InvalidInputError({"file": sentence})
 
 
 def is_description(text: str) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot import sandbox, slack_files, workbooks
-from bot.domain.content import ContentKind
+from bot.domain.content import ContentKind, require_size
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.practices import outside
@@ -17,7 +17,6 @@ from bot.domain.practices.outside import Reading
 from bot.domain.rich_text import Document, readable
 from bot.domain.rich_text.blocks import Names
 from bot.domain.sigs import Sig
-from bot.domain.whitepaper.markers import require_size
 from bot.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.services import practices
 from bot.slack_files import SharedFile

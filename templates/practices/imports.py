@@ -177,7 +177,7 @@ def _line(each: Outside) -> str:
     title = cut(mrkdwn(each.content.title), _TITLE) or "_without a title_"
     if not each.missing:
         return f"{title}: complete."
-    return f"{title}: still needed are {mrkdwn('; '.join(each.missing))}."
+    return f"{title}: still needed are {mrkdwn('; '.join(each.missing))}"
 
 
 def _next(reading: Reading) -> list[str]:

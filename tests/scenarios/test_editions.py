@@ -45,8 +45,8 @@ def test_the_paper_is_published_with_its_citation_and_withdrawn(slack, convenor)
     accepted(slack, member, chair)
 
     question = ask(slack, chair, "publish", "*Publish edition 1.0?*")
-    chair.press(question, "Publish all the same")
-    slack.wait_until(lambda: seen(member, CHANNEL, "is published*"))
+    chair.press(question, "Publish anyway")
+    slack.wait_until(lambda: seen(member, CHANNEL, "is published:*"))
     slack.wait_until(lambda: "CITATION.cff" in {each.name for each in files(member)})
     chair.command("/whitepaper", "withdraw", channel=CHANNEL)
     slack.wait_until(lambda: chair.view is not None)
@@ -66,7 +66,7 @@ def test_the_status_tells_everybody_what_is_missing_and_what_is_next(slack, conv
     text = str(post.blocks)
     assert post.ephemeral
     assert "needs an owner" in text
-    assert "No practice may be printed yet" in text
+    assert "no accepted practice yet" in text
 
 
 def test_a_member_cannot_publish(slack, convenor):

@@ -87,7 +87,7 @@ def test_the_same_edit_delivered_twice_is_no_conflict(slack, convenor):
     slack.faults.duplicate_next()
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: len(seen(member, CHANNEL, "with your changes")) == 2)
+    slack.wait_until(lambda: len(seen(member, CHANNEL, "Your changes to")) == 2)
     assert seen(member, CHANNEL, "went wrong") == []
 
 

@@ -243,8 +243,8 @@ def test_the_description_comes_from_a_file_and_all_else_is_kept(
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
         ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "not a text file"),
         ("long.txt", b"word " * 9000, "44,999 characters; 40,000 fit"),
-        ("huge.md", b"x" * 96_001, "96 kB fit"),
-        ("gigantic.md", b"x" * 3_000_000, "96 kB fit"),
+        ("huge.md", b"x" * 320_001, "320 kB fit"),
+        ("gigantic.md", b"x" * 3_000_000, "320 kB fit"),
         ("empty.txt", b" ", "no text in this file"),
     ],
 )

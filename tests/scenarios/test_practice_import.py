@@ -108,7 +108,7 @@ def test_what_is_still_needed_is_said_and_does_not_stand_in_the_way(slack, conve
     member.press(post, "Import")
     slack.wait_until(lambda: direct(member, "*1 draft is saved.*"))
 
-    assert "Half: still needed are Summary; Which problem does it solve?" in post.text
+    assert "Half: still needed are What is done?; Country" in post.text
 
 
 def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
@@ -130,14 +130,14 @@ def test_letters_that_can_be_read_in_two_ways_are_chosen(slack, convenor):
 @pytest.mark.parametrize(
     ("name", "data", "answer"),
     [
-        ("form.docx", b"PK\x03\x04", "I cannot open this."),
-        ("form.pdf", b"%PDF", "I read "),
-        ("form.md", b"PK\x03\x04" + bytes(50), "I cannot open this."),
+        ("form.docx", b"PK\x03\x04", "I can't open this."),
+        ("form.pdf", b"%PDF-1.7 broken", "PDF"),
+        ("form.md", b"PK\x03\x04" + bytes(50), "I can't open this."),
         ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is a picture"),
         ("form.md", bytes(range(128)) * 9, "This is not a text file"),
         ("form.md", bytes(range(256)) * 9, "I cannot read the letters of this"),
-        ("form.md", b"x" * (MAX_BYTES + 1), "This file has 200 kB"),
-        ("form.md", b"", "No question of this form is answered yet."),
+        ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
+        ("form.md", b"", "There is no text in this file."),
         ("<!here>.md", b"## Title\n" + b"<@U1>" * 9, "1 practice, no problems"),
     ],
 )
@@ -205,7 +205,7 @@ def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, ca
     slack.wait_until(lambda: member.view is not None)
     come_in(slack, member)
 
-    assert member.submit().errors == {"file": "Please add the form, or paste a table."}
+    assert member.submit().errors == {"file": "Please add a file, or paste a table."}
     member.fill({"file": [member.new_file("form.md", FORM)]})
     member.submit()
     slack.wait_until(lambda: seen(member, CHANNEL, "*form.md*: 1 practice"))
@@ -214,12 +214,12 @@ def test_a_modal_that_is_sent_back_is_followed_by_no_apology(slack, convenor, ca
     assert "KeyError" not in caplog.text
 
 
-def test_a_file_of_another_kind_is_refused_beside_the_field(slack, convenor):
+def test_a_file_that_is_too_large_is_refused_beside_the_field(slack, convenor):
     member = slack.person("UMEMBER")
 
-    outcome = add(slack, member, data=b"x" * (MAX_BYTES + 1))
+    outcome = add(slack, member, data=b"x" * 26_000_000)
 
-    assert "This file has 200 kB" in outcome.errors["file"]
+    assert "larger than 25 MB" in outcome.errors["file"]
     assert member.view is not None
 
 
@@ -281,8 +281,8 @@ def test_who_may_not_submit_or_is_new_hears_why(slack, convenor):
     seat(convenor.deps.db, CHANNEL, "UOTHER", Role.OBSERVER)
 
     share(slack, slack.person("UOTHER"), answer="can submit a practice")
-    share(slack, slack.person("UNEW"), answer="in the channel of your group")
-    share(slack, slack.person("UGUEST"), answer="You are in no group yet")
+    share(slack, slack.person("UNEW"), answer="Please join")
+    share(slack, slack.person("UGUEST"), answer="Guests take part")
 
 
 def test_somebody_new_comes_in_by_the_command(slack, convenor):
@@ -293,15 +293,17 @@ def test_somebody_new_comes_in_by_the_command(slack, convenor):
     slack.wait_until(lambda: seen(newcomer, CHANNEL, "*form.md*: 1 practice"))
 
 
-def test_who_is_in_two_groups_is_sent_to_a_channel(slack, convenor):
+def test_who_is_in_two_groups_is_asked_which(slack, convenor):
     with convenor.deps.db.begin() as session:
         sig = sigs.add(session, Sig(name="Second"))
         sigs.bind(session, sig.id, team_id=TEAM, channel_id="CELSE")
     onboard(convenor.deps.db, "CELSE", "UMEMBER")
 
-    post = share(slack, slack.person("UMEMBER"), answer="You are in several groups")
+    member = slack.person("UMEMBER")
 
-    assert "/practice import" in post.text
+    member.press(share(slack, member, answer="in several groups"), "Second")
+
+    slack.wait_until(lambda: direct(member, "*form.md*: 1 practice"))
 
 
 def test_hostile_files_at_once_do_not_stop_the_bot(slack, convenor):

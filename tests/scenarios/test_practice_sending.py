@@ -123,7 +123,7 @@ def test_an_edit_is_asked_about_only_what_is_new(slack, convenor, member, first)
     slack.wait_until(lambda: seen(member, CHANNEL, "Your changes to"))
 
     edit("Please write to doctor@example.org.")
-    slack.wait_until(lambda: len(seen(member, CHANNEL, "with your changes")) == 2)
+    slack.wait_until(lambda: len(seen(member, CHANNEL, "Your changes to")) == 2)
     assert newest(convenor, 1).revision == 3
 
 

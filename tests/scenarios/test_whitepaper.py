@@ -12,6 +12,7 @@ from bot.domain.whitepaper.editions import Format
 from scenarios_forms import STEP_1, STEP_2, seen, share
 
 CHANNEL = "CSIG"
+MAIN = ["pdf", "docx", "md"]
 
 
 def test_the_paper_says_what_was_typed(slack, convenor):
@@ -100,7 +101,7 @@ def test_without_file_uploads_the_edition_is_kept_and_said(slack, convenor, capl
     chair = slack.person("UCHAIR")
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
-    slack.wait_until(lambda: seen(chair, CHANNEL, "I may not upload files"))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "not allowed to upload files"))
 
     assert caplog.text.count("Files cannot be uploaded here") == 1
 
@@ -113,7 +114,7 @@ def test_a_lost_answer_does_not_leave_the_work_undone(slack, convenor, method):
     chair.command("/whitepaper", "draft", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "*Edition 0.1*"))
 
-    assert len(files(chair)) == 3
+    assert [each.name.rpartition(".")[2] for each in files(chair)][:3] == MAIN
     unconfirmed = bool(seen(chair, CHANNEL, "Slack did not confirm the upload"))
     assert unconfirmed is (method != "chat.update")
 
@@ -124,7 +125,7 @@ def test_without_changing_messages_the_files_still_come(slack, convenor):
 
     chair.command("/whitepaper", "draft", channel=CHANNEL)
 
-    slack.wait_until(lambda: len(files(chair)) == 3)
+    slack.wait_until(lambda: len(files(chair)) == 4)
 
 
 def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
@@ -142,7 +143,7 @@ def test_what_goes_wrong_while_drafting_is_said_where_the_progress_stood(
         )
     )
 
-    assert seen(chair, CHANNEL, "uploading the files") == []
+    assert seen(chair, CHANNEL, "Assembling the white paper") == []
 
 
 def test_help_is_private(slack, convenor):
