@@ -27,6 +27,7 @@ _NEWER = (
     "This database was made by a newer version of Convenor. Please install that "
     "version."
 )
+_NO_ACCESS = ("unable to open", "attempt to write a readonly")
 _FAILED = "The database {name} could not be prepared: {reason}"
 
 
@@ -150,6 +151,9 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
             yield connection
     except (sa.exc.DatabaseError, sa.exc.InterfaceError) as error:
         reason = str(error.orig).strip().splitlines()[0]
+        if engine.dialect.name == "sqlite" and reason.startswith(_NO_ACCESS):
+            folder = Path(str(engine.url.database)).absolute().parent
+            reason += f". Check that this user can write to {folder} and its files."
         name = printable(engine.url)
         raise NotSavedError(_FAILED.format(name=name, reason=reason)) from error
     finally:

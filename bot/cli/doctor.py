@@ -1,6 +1,7 @@
 """`convenor doctor`: is everything in place, and if not, what to do."""
 
 import logging
+import sys
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import closing
 from email.utils import parsedate_to_datetime
@@ -55,7 +56,9 @@ def doctor() -> None:
     if failed:
         typer.echo(f"\n{failed} to fix. Run convenor doctor again afterwards.")
         raise typer.Exit(1)
-    typer.echo("\nAll in order. Start the bot with: convenor run")
+    # In a virtual environment that is not activated, the bare name is not found.
+    program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"
+    typer.echo(f"\nAll in order. Start the bot with: {program} run")
 
 
 def findings() -> Iterator[Finding]:
