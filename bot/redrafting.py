@@ -10,7 +10,14 @@ from bot.domain.pictures import Picture
 from bot.domain.whitepaper import unmarked
 from bot.domain.whitepaper.conflicts import as_note
 from bot.domain.whitepaper.losses import Loss
-from bot.domain.whitepaper.markers import decoded, looks_like_a_draft, read
+from bot.domain.whitepaper.markers import (
+    Region,
+    decoded,
+    looks_like_a_draft,
+    read,
+    split,
+    with_bodies,
+)
 from bot.domain.whitepaper.roundtrip import GeneratedEdit
 from bot.services import pictures
 from bot.services.whitepaper import bases
@@ -44,7 +51,7 @@ def received(
     from templates.documents import manuscript  # noqa: PLC0415 - not at the start
 
     is_word = is_packed(data)
-    if snapshot := snapshot_of(data):
+    if is_word and (snapshot := sandbox.run(snapshot_of, data)):
         return _returned(db, sig_id, data, bases.went_out(db, sig_id, snapshot))
     if not is_word and looks_like_a_draft(text := decoded(data).encode()):
         recall(db, sig_id, text, custom)
@@ -101,11 +108,17 @@ def recall(db: Database, sig_id: int, data: bytes, custom: Custom = NONE) -> Non
     Raises:
         ImportRejectedError: the file is no draft, or its markers are broken.
     """
-    incoming = read(data)
-    material = bases.lacking(db, sig_id, incoming)
-    facts, _ = read_facts(decoded(data))
-    if material is None or facts.as_of is None:
+    incoming = sandbox.run(read, data)
+    lacking, text = bases.lacking(db, sig_id, incoming), decoded(data)
+    facts, _ = read_facts(text)
+    if lacking is None or facts.as_of is None:
         return
+    material, bodies = lacking
     edition = documents.draft(material, as_of=facts.as_of, custom=custom).edition
-    is_exact = edition.fingerprint.startswith(incoming.snapshot)
-    bases.keep(db, sig_id, edition.markdown, of=incoming, is_exact=is_exact)
+    base, is_exact = edition.markdown, edition.fingerprint.startswith(incoming.snapshot)
+    keys = [each.key for each in split(base) if isinstance(each, Region)]
+    if not is_exact and (
+        keys != [*bodies] or facts.layout != read_facts(base)[0].layout
+    ):
+        base = with_bodies(text, bodies)  # it had another outline, or other templates
+    bases.keep(db, sig_id, base, of=incoming, is_exact=is_exact)

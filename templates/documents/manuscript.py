@@ -31,13 +31,14 @@ _TOO_MANY = (
     "It has {} chapters, and I can import up to {}. Make the less important headings "
     "subheadings and send it again."
 )
-_NO_TEXT = "It has no text."
+_NO_TEXT = "It has no text to import."
 _CITED = re.compile(r"\[\^([^\[\]\s]+)\]")
 _BRACKETS = re.compile(r"\[([^\[\]]+)\]")
 _IMAGE = re.compile(
     r"(?<!\\)!\[(?P<alt>(?:\\.|[^\[\]\\])*)\]"
     r"(?:\((?P<address><[^<>\n]*>|[^()\s]*)(?:\s+\"[^\"\n]*\")?\)|\[(?P<label>[^\[\]]*)\])"
 )
+_LINK_BELOW = re.compile(r"\n(?=\[[^^\]\n]+\]:)")
 _ADDRESS = re.compile(r"[/.#:@]")
 _NUMBERED = re.compile(
     r"(?:\d{1,2}(?:\.0)?[.)]|[IVX]{1,4}[.)]|\d(?= [^\Wa-z\d]))\s+(?=\S)"
@@ -218,8 +219,9 @@ class _Text:
     def _set_aside(self, match: re.Match[str]) -> str:
         if match["label"] is None or match["label"] in self.notes:
             return match[0]
-        self.notes[match["label"]] = match[0].strip()
-        return "\n" * match[0].count("\n")
+        note, *links = _LINK_BELOW.split(match[0], 1)
+        self.notes[match["label"]] = note.strip()
+        return "\n".join(["\n" * note.count("\n"), *links])
 
     def headings(self) -> list[_Heading]:
         """Return the headings; in a text with hardly any, bold lines are too."""

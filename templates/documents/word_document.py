@@ -22,6 +22,7 @@ from templates.documents.photos import printed_width, size_of
 from templates.documents.typesetting import Typesetter
 from templates.documents.word_markup import (
     BOX,
+    BOX_FACTS,
     BOX_SHAPE,
     BULLETS,
     NAMESPACES,
@@ -33,7 +34,6 @@ from templates.documents.word_markup import (
 _NO_DATE = date(1980, 1, 1)
 _BODY = "<w:body>"  # of python-docx's own empty document
 _WIDTH = 5_800_000  # EMU: 16.1 cm, the width of the text
-_LEVELS = 3
 _FOOTNOTES = (
     "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
 )
@@ -77,11 +77,15 @@ class Paper:
         title, lines = setter.cover(content.header)
         text = self.writer.blocks(setter.body())
         first = [_styled("Title", self.writer.line(title or [facts.title or UNTITLED]))]
-        first += [_styled("Subtitle", self.writer.line(line)) for line in lines]
+        first += [
+            _styled("CoverLine" if at else "Subtitle", self.writer.line(line))
+            for at, line in enumerate(lines)
+        ]
         is_booklet = facts.layout == Publication.BOOKLET
-        if facts.layout != Publication.POSITION:
-            contents = _contents(self.writer.headings)
-            first += [_PAGE_BREAK, contents, "" if is_booklet else _PAGE_BREAK]
+        if content.depth:
+            first += [_PAGE_BREAK, _contents(self.writer.headings, content.depth)]
+        if facts.layout != Publication.POSITION and not is_booklet:
+            first.append(_PAGE_BREAK)
         self._fill("".join([*first, text]))
         if is_booklet:
             self.document.styles["Heading 1"].paragraph_format.page_break_before = True
@@ -158,16 +162,16 @@ def _styled(style: str, words: str) -> str:
     return f'<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr>{words}</w:p>'
 
 
-def _contents(headings: Sequence[tuple[int, str, str]]) -> str:
+def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
     """Return Word's own contents, filled in; Word adds the numbers of the pages."""
-    begin = _FIELD.format(' w:dirty="true"', r'TOC \o "1-3" \h \z \u')
+    begin = _FIELD.format(' w:dirty="true"', rf'TOC \o "1-{depth}" \h \z \u')
     entries = [
         f'<w:hyperlink w:anchor="{name}" w:history="1">'
         f'<w:r><w:t xml:space="preserve">{word_text(text)}</w:t></w:r></w:hyperlink>'
         for level, name, text in headings
-        if level <= _LEVELS
+        if level <= depth
     ] or [""]
-    levels = [level for level, _, _ in headings if level <= _LEVELS] or [1]
+    levels = [level for level, _, _ in headings if level <= depth] or [1]
     entries[0] = begin + entries[0]
     entries[-1] += _END
     lines = [
@@ -237,9 +241,12 @@ def _own_styles() -> list[str]:
     shade = '<w:shd w:val="clear" w:color="auto" w:fill="F3F6FA"/>'
     typed = '<w:rFonts w:ascii="Consolas" w:hAnsi="Consolas"/><w:sz w:val="19"/>'
     contents = '<w:spacing w:after="40"/><w:ind w:left="{}"/>'
+    quiet = f'<w:color w:val="{_QUIET}"/>'
     link = f'<w:color w:val="{ACCENT}"/><w:u w:val="single"/>'
     return [
         _paragraph(BOX, "Box", BOX_SHAPE),
+        _paragraph(BOX_FACTS, "Box Facts", BOX_SHAPE, quiet + _SMALL),
+        _paragraph("CoverLine", "Cover Line", "", quiet),
         _paragraph("Listing", "Listing", shade, typed),
         _paragraph("TableText", "Table Text", small, _SMALL),
         _paragraph("FootnoteText", "footnote text", small, _SMALL, custom=0),

@@ -16,7 +16,7 @@ NAMESPACES = (
     'xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"'
 )
 BULLETS = 1
-BOX = "Box"
+BOX, BOX_FACTS = "Box", "BoxFacts"
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
 _EDGES = {"own": OWN, "own.end": END}
@@ -79,7 +79,7 @@ class WordWriter:
             "quote": lambda _, body: self.blocks(body, Place("Quote")),
             "listing": self._listing,
             "rule": lambda _: _RULE,
-            "box": lambda _, __, body: self.blocks(body, Place(BOX)),
+            "box": self._box,
             "picture": lambda place, name, alt: _par(draw(name, alt), place),
             "table": self._table,
         }
@@ -153,6 +153,13 @@ class WordWriter:
         shape = BOX_SHAPE if place.style == BOX else ""
         marked = self.bookmark(anchor) + self.line(words)
         return _par(marked, Place(f"Heading{level}"), shape)
+
+    def _box(self, _: Place, look: str, body: list[Node]) -> str:
+        """Return a box; below a practice's heading stands where it is from."""
+        if look != "case" or [node[0] for node in body[:2]] != ["heading", "par"]:
+            return self.blocks(body, Place(BOX))
+        parts = (body[:1], BOX), (body[1:2], BOX_FACTS), (body[2:], BOX)
+        return "".join(self.blocks(nodes, Place(style)) for nodes, style in parts)
 
     def _numbered(self, place: Place, start: int, items: list[list[Node]]) -> str:
         self.numberings.append(start)

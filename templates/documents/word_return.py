@@ -18,7 +18,7 @@ from bot.domain.whitepaper.aligning import Span, paired
 from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import Region, split, with_bodies
 from bot.domain.whitepaper.pasting import as_markdown
-from bot.domain.whitepaper.roundtrip import GeneratedEdit
+from bot.domain.whitepaper.roundtrip import GeneratedEdit, is_prompt, without_prompt
 from templates.documents.handwritten import NOTE_TEXT, reader
 from templates.documents.word import render_docx
 from templates.documents.word_changes import Album, WordFile, read_word
@@ -97,8 +97,12 @@ def returned(data: bytes, markdown: str, sent: Sent | None = None) -> Returned:
     regions = [part for part in split(markdown) if isinstance(part, Region)]
     for region, (start, end) in zip(regions, base.own, strict=True):
         places[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
-        theirs = edits.take(start, end)
-        bodies[region.key] = _edited(region.body, old[start:end], theirs)
+        if start == end and start and is_prompt(prompt := old[start - 1].text):
+            typed = "\n\n".join(edits.take(start - 1, end).texts(0, 1))
+            text = with_notes(without_prompt(typed, prompt))
+        else:
+            text = _edited(region.body, old[start:end], edits.take(start, end))
+        bodies[region.key] = text if text or start < end else region.body
     notes = [
         replace(places[at], before=_shown([old[at]]), after=_shown(new))
         for at, new in sorted(edits.changed.items())
@@ -237,9 +241,12 @@ def _edited(body: str, pieces: Sequence[Piece], edits: Edits) -> str:
         if added or not edits.changed.keys().isdisjoint(range(first, last)):
             text = "\n\n".join(Edits(edits.changed, added).texts(first, last, pieces))
             made += _as_wide(lines[start:end], text) if text else []
+            # A deleted paragraph takes the empty line after it along.
+            at = end + (not text and lines[end : end + 1] == [""])
         else:
             made += lines[start:end]
-        at, seen = end, last
+            at = end
+        seen = last
     for text in edits.texts(seen, len(pieces)):
         made += ["", text]
     return with_notes("\n".join(made + lines[at:]), body, pieces)

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from bot.domain.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, holds_marker
+from bot.domain.whitepaper.losses import LossKind
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, read
 from bot.domain.whitepaper.roundtrip import UNPLACED, Fate, plan
 from templates import documents
@@ -153,13 +154,42 @@ def test_any_edit_inside_a_region_survives(body):
     assert [edit.result for edit in edits] == [body]
 
 
+def composed():
+    """Return a draft whose summary nobody has written, its sections, and that text."""
+    sections = now("executive_summary", None)
+    edition = drafted(sections)
+    (region,) = (
+        e for e in read(edition.markdown.encode()).bodies if "summary" in e.key
+    )
+    assert region.is_composed
+    return edition, sections, region.body
+
+
+def test_composed_text_that_is_edited_becomes_the_sections_own():
+    edition, sections, text = composed()
+
+    found = planned(edition.markdown.replace(text, f"{text} So!", 1), sections, edition)
+
+    assert [(e.fate, e.result) for e in found.bodies] == [(Fate.CHANGED, f"{text} So!")]
+
+
+def test_composed_text_that_is_deleted_is_said_to_stay():
+    edition, sections, text = composed()
+
+    found = planned(edition.markdown.replace(text, "", 1), sections, edition)
+
+    assert found.changes_nothing
+    assert [each.kind for each in found.losses] == [LossKind.COMPOSED]
+
+
 def test_every_region_of_the_sample_paper_comes_back_byte_for_byte():
     edition = documents.draft(corpus_snapshot(), as_of=AS_OF).edition
     sections = corpus_snapshot().paper.sections
 
     incoming = read(edition.markdown.encode())
 
-    assert {body.key: body.body for body in incoming.bodies} == {
+    written = [each for each in incoming.bodies if not each.is_composed]
+    assert {body.key: body.body for body in written} == {
         each.key: each.body or "" for each in sections if each.is_protected
     }
     assert plan(incoming, edition, sections).changes_nothing
@@ -210,25 +240,26 @@ def test_spaces_that_a_program_stripped_come_back_with_an_edit_beside_them():
 
 def test_an_edit_in_an_assembled_part_is_told_with_its_record_and_line():
     title = a_practice(7).content.title
-    edited = DRAFT.replace(f"P-7: {title}", "P-7: A better title")
+    edited = DRAFT.replace(f"{title} (P-7) {{", "A better title (P-7) {")
 
     result = planned(edited)
 
     (edit,) = result.generated
     assert result.changes_nothing
     assert edit.anchor == "p-7"
-    assert edit.line == line_of(edited, "P-7: A better")
+    assert edit.line == line_of(edited, "A better title")
     assert "A better title" in edit.after
     assert title in edit.before
 
 
 def test_what_was_deleted_from_an_assembled_part_is_told():
-    begin = DRAFT.index("## Practices")
+    begin = DRAFT.index(f"# {a_practice(7).content.title}")
 
-    (edit, *_) = planned(DRAFT[:begin]).generated
+    (edit, *_) = planned(DRAFT[: DRAFT.rindex("\n", 0, begin)]).generated
 
     assert edit.after == ""
-    assert edit.before.startswith("## Practices")
+    assert edit.anchor == "p-7"
+    assert a_practice(7).content.description in edit.before
 
 
 def test_a_paragraph_outside_of_all_regions_is_kept_as_unplaced():

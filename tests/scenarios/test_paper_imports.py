@@ -4,6 +4,7 @@ from io import BytesIO
 
 import docx
 import pytest
+import word_builder as w
 from paper_group import INTRODUCTION
 from scenarios_papers import draft, files
 from word_editor import WordEditor
@@ -210,20 +211,22 @@ def test_an_empty_word_file_is_refused(slack, convenor):
     chair.fill({"file": [chair.new_file("notes.docx", made.getvalue())]})
     chair.submit()
 
-    slack.wait_until(lambda: seen(chair, CHANNEL, "It has no text."))
+    slack.wait_until(lambda: seen(chair, CHANNEL, "It has no text to import."))
 
 
 def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
     chair = slack.person("UCHAIR")
-    before, after = "The group has not met yet.", "We met twice."
+    before, after = "brings together", "unites"
 
     add(slack, chair, paper.replace(before, after, 1))
     slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to import"))
     preview = seen(chair, CHANNEL, "There is nothing to import")[0]
     chair.press(preview, "Keep as comments")
-    slack.wait_until(lambda: seen(chair, CHANNEL, "Kept as comments on: How this"))
+    slack.wait_until(
+        lambda: seen(chair, CHANNEL, "Kept as comments on: About the group")
+    )
 
-    chair.command("/whitepaper", "comments methodology", channel=CHANNEL)
+    chair.command("/whitepaper", "comments about", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, after))
 
 
@@ -233,3 +236,36 @@ def test_who_is_no_editor_is_told_who_may(slack, convenor):
     member.command("/whitepaper", "import", channel=CHANNEL)
 
     slack.wait_until(lambda: seen(member, CHANNEL, "take an edited draft"))
+
+
+def test_a_new_group_sends_its_own_paper_and_gets_a_draft(slack, convenor):
+    chair = slack.person("UCHAIR")
+    place = slack.workspace.direct_channel(chair.id).id
+    data = w.WordBuilder().saved(
+        w.para("Care at a distance", style="Title"),
+        w.para("By <!channel> and others"),
+        w.heading("Introduction"),
+        w.para("It began in 2024.", w.run("Not for print.", "<w:vanish/>")),
+        w.heading("Barriers"),
+        w.table(w.row("Name", "Country"), w.row("Night line", "Estonia")),
+    )
+
+    chair.upload(place, "Our position paper.docx", data)
+    slack.wait_until(lambda: seen(chair, place, "New section “Barriers”"))
+    (preview,) = seen(chair, place, "New section “Barriers”")
+    assert "Hidden text is left out: “Not for print.”" in str(preview.blocks)
+    assert "<!channel>" not in str(preview.blocks)
+    chair.press(preview, "Import")
+    slack.wait_until(lambda: seen(chair, place, "*Imported:*"))
+    (done,) = seen(chair, place, "*Imported:*")
+    chair.press(done, "Make a draft")
+
+    slack.wait_until(lambda: any(e.name.endswith(".md") for e in files(chair)))
+    (file,) = [each for each in files(chair) if each.name.endswith(".md")]
+    markdown = chair.download(file).decode()
+    assert 'title: "Care at a distance"' in markdown
+    assert "| Night line | Estonia |" in markdown
+    assert "Not for print." not in markdown
+    chair.press(done, "Edit unplaced text")
+    slack.wait_until(lambda: "and others" in str(chair.view))
+    assert slack.complaints == []

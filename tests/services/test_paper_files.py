@@ -5,10 +5,10 @@ from paper_group import INTRODUCTION, a_desk
 from typer.testing import CliRunner
 
 from bot.cli import app, papers
-from bot.domain.registers.themes import Theme
 from bot.domain.whitepaper.editions import Format
 from bot.domain.whitepaper.roundtrip import UNPLACED
-from storage import themes
+from storage.statements import update_rows
+from storage.tables import SigRow
 from storage.whitepaper import editions
 
 
@@ -66,11 +66,10 @@ def test_drafting_on_the_command_line_makes_no_edition(desk, draft):
         assert editions.all_editions(session, desk.group.sig.id) == ()
 
 
-def add_a_theme(desk):
+def set_purpose(desk, text):
     """Let the group's records change, so that other words are assembled."""
-    new = Theme(slug="new", label="New", position=1)
     with desk.group.database.begin() as session:
-        themes.add_theme(session, desk.group.sig.id, new)
+        update_rows(session, SigRow, {"objectives": text}, id=desk.group.sig.id)
 
 
 @pytest.fixture(params=["kept", "forgotten"])
@@ -86,7 +85,7 @@ def test_what_was_written_in_the_file_and_in_slack_is_brought_together(
     desk, old_draft, bring
 ):
     desk.write("introduction", INTRODUCTION.replace("thanks", "cordial thanks"))
-    add_a_theme(desk)
+    set_purpose(desk, "To learn from each other.")
 
     said = bring(old_draft, ("Our method.", "Our way."))
 
@@ -105,18 +104,16 @@ def test_a_paragraph_outside_of_the_marks_is_kept(desk, old_draft, bring):
 
 
 def test_old_records_are_no_new_text(desk, draft, bring):
-    """A practice that was withdrawn since must not come back as text of the paper."""
-    add_a_theme(desk)
+    """A record that was removed since must not come back as text of the paper."""
+    set_purpose(desk, "To learn from each other.")
     file = draft()
     forget(desk)
-    with desk.group.database.begin() as session:
-        (theme,) = themes.themes(session, desk.group.sig.id)
-        themes.remove(session, theme)
+    set_purpose(desk, "")
 
     said = bring(file, ("Our method.", "Our way."))
 
     assert "Our way." in desk.body("introduction")
-    assert "edits to generated text, not imported" in said
+    assert "is generated: “**Purpose.** To learn" in said
     assert UNPLACED not in desk.bodies()
 
 

@@ -336,24 +336,24 @@ def remarks(desk, key):
 
 
 def test_edits_in_assembled_parts_are_kept_as_comments_once(desk):
-    edited = desk.draft().replace("The group has not met yet.", "We met twice.", 1)
+    edited = desk.draft().replace("brings together", "unites", 1)
     looked = desk.look(edited)
     again = desk.look(edited)
 
     for each in (looked, looked, again):
         kept = desk.do(importing.keep_as_comments, import_id=each.import_id)
 
-    ((text, proposal),) = remarks(desk, "methodology")
-    assert kept.titles == (desk.kept("methodology").section.title,)
+    ((text, proposal),) = remarks(desk, "about")
+    assert kept.titles == (desk.kept("about").section.title,)
     assert "Edited in draft.md, line" in text
-    assert "The group has not met yet." in text
-    assert "We met twice." in proposal
+    assert "brings together" in text
+    assert "unites" in proposal
 
 
 def test_a_comment_for_a_section_that_is_gone_stands_at_the_title(desk):
-    edited = desk.draft().replace("The group has not met yet.", "We met twice.", 1)
+    edited = desk.draft().replace("brings together", "unites", 1)
     looked = desk.look(edited)
-    desk.change("methodology", removed_at=desk.group.clock())
+    desk.change("about", removed_at=desk.group.clock())
 
     kept = desk.do(importing.keep_as_comments, import_id=looked.import_id)
 
@@ -362,7 +362,7 @@ def test_a_comment_for_a_section_that_is_gone_stands_at_the_title(desk):
 
 
 def test_of_very_many_edits_the_first_are_kept_and_the_others_counted(desk):
-    edited = desk.draft().replace("has not met yet", "met").replace("## ", "## The ")
+    edited = desk.draft().replace("brings together", "unites").replace("## ", "## The ")
     looked = desk.look(edited)
 
     kept = desk.do(importing.keep_as_comments, import_id=looked.import_id, most=2)
@@ -372,7 +372,7 @@ def test_of_very_many_edits_the_first_are_kept_and_the_others_counted(desk):
 
 
 def test_a_draft_that_was_discarded_makes_no_comments(desk):
-    looked = desk.look(desk.draft().replace("has not met yet", "met twice"))
+    looked = desk.look(desk.draft().replace("brings together", "unites"))
     desk.do(importing.discard, import_id=looked.import_id)
 
     with pytest.raises(InvalidTransitionError):

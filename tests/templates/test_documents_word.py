@@ -54,17 +54,15 @@ def test_the_headings_are_words_own(document):
         ("Heading 1", "Analysis"),
         ("Heading 2", "What helps"),
     ]
-    assert ("Heading 3", f"P-1: {GREEK}") in found
+    assert ("Heading 3", f"{GREEK} (P-1)") in found
     levels = [int(name[-1]) for name, _ in found]
     assert all(after <= before + 1 for before, after in pairwise(levels))
 
 
 def test_the_cover_has_title_and_lines(document):
     assert styled(document, "Title") == [("Title", "The printed paper")]
-    assert [text for _, text in styled(document, "Subtitle")][:2] == [
-        "With a subtitle",
-        "A group",
-    ]
+    assert styled(document, "Subtitle") == [("Subtitle", "With a subtitle")]
+    assert styled(document, "Cover Line")[0] == ("Cover Line", "A group")
 
 
 def test_the_words_are_all_there(document):
@@ -74,10 +72,17 @@ def test_the_words_are_all_there(document):
         assert words in text
 
 
-def test_the_contents_are_words_own_and_filled_in(document, parts):
+def test_a_short_paper_has_no_contents(document):
+    assert styled(document, "toc") == []
+
+
+def test_the_contents_are_words_own_and_filled_in():
+    document = docx.Document(
+        BytesIO(render_docx(paper("A long text. " * 2000)).content)
+    )
     entries = [text for _, text in styled(document, "toc")]
 
-    assert ' TOC \\o "1-3" \\h \\z \\u ' in parts["word/document.xml"]
+    assert ' TOC \\o "1-3" \\h \\z \\u ' in document.element.xml
     assert entries == [
         text for name, text in styled(document, "Heading") if name[-1] in "123"
     ]
@@ -166,7 +171,7 @@ def test_hostile_texts_everywhere_leave_a_document_that_opens():
     made = render_docx(paper(analysis=body, practices=practices))
 
     document = docx.Document(BytesIO(made.content))
-    boxes = [text for _, text in styled(document, "Heading 3") if text.startswith("P-")]
+    boxes = [e for _, e in styled(document, "Heading") if re.search(r"\(P-\d+\)$", e)]
     assert len(boxes) == len(hostile)
     assert not [
         rel for rel in document.part.rels.values() if "javascript" in rel.target_ref

@@ -122,13 +122,13 @@ def test_paragraphs_come_and_go(word, markdown):
 
 
 def test_edits_in_assembled_parts_are_told_with_their_place(word, markdown):
-    word.replace("Doctors on screens", "P-2: Doctors on television")
+    word.replace("Doctors on screens (P-2)", "Doctors on television (P-2)")
 
     (told,) = returned(word.saved(), markdown).notes
 
     assert (told.before, told.after) == (
-        "#### P-2: Doctors on screens",
-        "#### P-2: Doctors on television",
+        "#### Doctors on screens (P-2)",
+        "#### Doctors on television (P-2)",
     )
     assert (told.anchor, told.section) == ("p-2", "practices")
 

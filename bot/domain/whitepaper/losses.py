@@ -24,6 +24,11 @@ class LossKind(StrEnum):
     NUMBERING = "These list labels become numbers"
     HEADING_NUMBER = "Headings lose their numbers"
     LONG_TITLE = "Long titles are shortened"
+    COMPOSED = "The composed text stays until somebody writes their own in"
+    NO_BASE = (
+        "I no longer have the draft that this file was made from, so I may have missed "
+        "edits outside the marked sections"
+    )
     TITLE = "The paper keeps its own title and subtitle instead of"
     ENDNOTE = "Endnotes become footnotes"
     MARGIN = "Page headers and footers are left out"

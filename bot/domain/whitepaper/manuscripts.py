@@ -35,6 +35,7 @@ _SYNONYMS = {
     "practices": "Practices, Best practices, Good practices",
     "recommendations": "Recommendations, Policy recommendations, Our recommendations, "
     "Empfehlungen, Recommandations, Recomendaciones, Raccomandazioni, Aanbevelingen",
+    "about": "About us, Who we are, About the group",
     "outlook": "Outlook, Ausblick",
     "annex_glossary": "Glossary, Glossar, Glossaire, Glosario",
     "annex_references": "References, Bibliography, Sources, Literatur, Références",

@@ -11,6 +11,7 @@ differ without anybody meaning it: line endings, a byte order mark, markers brok
 two lines.
 """
 
+import math
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -45,6 +46,11 @@ class Region:
     sha: str
     body: str
     line: int = 0
+
+    @property
+    def is_composed(self) -> bool:
+        """Whether an exported region shows composed text, as nobody has written any."""
+        return bool(self.body) and self.sha == short_sha("")
 
     @property
     def marked(self) -> str:
@@ -151,7 +157,7 @@ def decoded(data: bytes) -> str:
     """
     require_size(len(data))
     try:
-        text = text_of(data, "Please save it as Markdown in UTF-8.")
+        text = text_of(data, "Please send a Word (.docx) or Markdown (UTF-8) file.")
     except InvalidInputError as error:
         raise rejected(str(error)) from None
     if "\0" in text:
@@ -168,8 +174,8 @@ def require_size(size: int) -> None:
         ImportRejectedError: it is.
     """
     if size > MAX_BYTES:
-        has, most = size // 1_000_000, MAX_BYTES // 1_000_000
-        raise rejected(f"The file has {has} MB; up to {most} MB can be read.")
+        has, most = math.ceil(size / 100_000) / 10, MAX_BYTES // 1_000_000
+        raise rejected(f"The file has {has:g} MB; up to {most} MB can be read.")
 
 
 def rejected(*problems: str) -> ImportRejectedError:

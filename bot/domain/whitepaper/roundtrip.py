@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import Self
 
 from bot.domain.whitepaper.aligning import changed, merge, unchanged
-from bot.domain.whitepaper.losses import Loss
+from bot.domain.whitepaper.losses import Loss, LossKind
 from bot.domain.whitepaper.markers import Incoming, Region, Text, rejected, split
 from bot.domain.whitepaper.values import TITLE_PAGE, Edition, Section
 
@@ -20,6 +20,8 @@ UNPLACED = "unplaced"
 _ANCHOR = re.compile(r"\{#(?P<id>[A-Za-z0-9_-]+)\}")
 _SECTION = "sec-"
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+")
+_ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
+_EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
 _SPACE_AT_END = re.compile(r"[ \t]$", re.MULTILINE)
 
 
@@ -173,6 +175,7 @@ def plan(
     regions = [part for part in parts if isinstance(part, Region)]
     texts = [part for part in parts if isinstance(part, str)]
     _require_same_regions(incoming, regions)
+    incoming = _with_prompts_answered(incoming, regions, texts)
     habits = _habits(incoming, edition.markdown, texts)
     today = {section.key: section for section in sections}
     pairs = zip(incoming.bodies, regions, strict=True)
@@ -190,12 +193,50 @@ def plan(
             generated.append(GeneratedEdit(line=each.line, after=each.text))
         elif each.text not in known:
             added.append(each.text)
+    # A section without text of its own always shows the composed one.
+    composed = {each.key for each in regions if each.is_composed}
+    emptied = [e for e in edits if e.key in composed and not e.edited.strip()]
+    losses = [Loss(LossKind.COMPOSED, each.title) for each in emptied]
     return Plan(
         version=edition.version,
-        bodies=tuple(edit for edit in edits if edit.edited != edit.current),
+        bodies=tuple(e for e in edits if e.edited != e.current and e not in emptied),
+        losses=(*losses, *([] if is_exact else [Loss(LossKind.NO_BASE)])),
         generated=tuple(generated),
         unplaced="\n\n".join(added),
     )
+
+
+def is_prompt(block: str) -> bool:
+    """Whether a paragraph is the prompt that stands before an empty region."""
+    return block.startswith("*To be written") and block.endswith("*")
+
+
+def without_prompt(text: str, prompt: str) -> str:
+    """Return what was typed over or beside a prompt, without the prompt's italics."""
+    blocks = []
+    for block in text.replace(prompt, "").split("\n\n"):
+        is_italic = _ITALIC.fullmatch(block)
+        plain = _EMPHASIS.sub("", block) if is_italic else block
+        blocks.append(
+            plain.replace(prompt.strip("*"), "").strip() if is_italic else plain
+        )
+    return "\n\n".join(filter(str.strip, blocks)).strip()
+
+
+def _with_prompts_answered(
+    incoming: Incoming, regions: Sequence[Region], exported: Sequence[str]
+) -> Incoming:
+    """Move what stands in a prompt's place into the region that it is about."""
+    texts, bodies = [*incoming.texts], [*incoming.bodies]
+    for at, region in enumerate(regions):
+        prompt = exported[at].rstrip().rpartition("\n")[2]
+        anchor = f"{{#{_SECTION}{region.key}}}"
+        above, found, below = texts[at].text.partition(anchor)
+        if found and is_prompt(prompt) and below.split() != prompt.split():
+            typed = [without_prompt(below.strip(), prompt), bodies[at].body]
+            bodies[at] = replace(bodies[at], body="\n\n".join(filter(None, typed)))
+            texts[at] = Text(texts[at].line, f"{above}{found}\n\n{prompt}\n\n")
+    return replace(incoming, texts=tuple(texts), bodies=tuple(bodies))
 
 
 def _require_same_regions(incoming: Incoming, regions: Sequence[Region]) -> None:
@@ -257,6 +298,8 @@ def _words(text: str) -> list[list[str]]:
 
 def _body_edit(region: Region, edited: str, section: Section | None) -> BodyEdit:
     current = (section.body or "") if section else region.body
+    if region.is_composed and not current.strip():
+        current = region.body
     merged = merge(region.body, current, edited)
     fate = _fate(region.body, current, merged, section)
     return BodyEdit(

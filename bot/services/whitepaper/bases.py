@@ -5,9 +5,11 @@ from datetime import date
 
 from sqlmodel import Session
 
-from bot.domain.whitepaper import Edition, Section, Snapshot
+from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
 from bot.domain.whitepaper.editions import before
 from bot.domain.whitepaper.markers import Incoming, protect, rejected, short_sha
+from bot.domain.whitepaper.values import opening_key
+from storage import themes
 from storage import whitepaper as papers
 from storage.database import Database
 from storage.whitepaper import editions, sections
@@ -47,6 +49,30 @@ def went_out(db: Database, sig_id: int, snapshot: str) -> str:
     raise rejected(_UNKNOWN)
 
 
+def writable(session: Session, sig_id: int) -> list[Section]:
+    """Return the sections that an edited draft may have text for.
+
+    Beside the outline, these are those that ``ensure`` adds when they get a text.
+    """
+    found = _all(session, sig_id).values()
+    return [
+        replace(e, is_removed=False)
+        for e in found
+        if not e.is_removed or e.body is None
+    ]
+
+
+def _all(session: Session, sig_id: int) -> dict[str, Section]:
+    """Return all sections by key, with the themes' openings that have no row yet."""
+    by_hand = SectionMode.HANDWRITTEN
+    openings = (
+        Section(key=opening_key(each), title=each.label, position=0, mode=by_hand)
+        for each in themes.themes(session, sig_id)
+    )
+    paper = papers.paper(session, sig_id, with_removed=True)
+    return {each.key: each for each in (*openings, *(paper.sections if paper else ()))}
+
+
 def drafts(db: Database, sig_id: int) -> list[str]:
     """Return the recent drafts that may have gone out as files, oldest first."""
     with db.read() as session:
@@ -67,11 +93,13 @@ def keep(
             editions.add_base(session, sig_id, markdown, of, is_exact=is_exact)
 
 
-def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
+def lacking(
+    db: Database, sig_id: int, incoming: Incoming
+) -> tuple[Snapshot, dict[str, str]] | None:
     """Return what to draft again, because nothing is kept that the file was made from.
 
     That is today's records with the texts that people had written when the file was
-    made. None: the base is known, or the file is of another group.
+    made, and those texts by key. None: the base is known, or the file is of another group.
     """
     version, snapshot = incoming.version, incoming.snapshot
     with db.read() as session:
@@ -83,7 +111,8 @@ def lacking(db: Database, sig_id: int, incoming: Incoming) -> Snapshot | None:
     then = {each.key: each for each in found}
     written = tuple(then.get(each.key, each) for each in today.paper.sections)
     paper = replace(today.paper, sections=written)
-    return replace(today, paper=paper, editions=before(today.editions, version))
+    material = replace(today, paper=paper, editions=before(today.editions, version))
+    return material, {key: each.body or "" for key, each in then.items()}
 
 
 def _known(
@@ -106,11 +135,7 @@ def _sections(
     session: Session, sig_id: int, incoming: Incoming
 ) -> list[Section] | None:
     """Return the file's sections with their texts of that time, if they are ours."""
-    there = {
-        kept.section.key: kept.section
-        for is_removed in (True, False)
-        for kept in sections.listed(session, sig_id, is_removed=is_removed)
-    }
+    there = _all(session, sig_id)
     found = []
     for body in incoming.bodies:
         if (part := there.get(body.key)) is None:

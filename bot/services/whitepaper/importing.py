@@ -26,14 +26,14 @@ from bot.domain.whitepaper.conflicts import (
 )
 from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decoded, read
-from bot.domain.whitepaper.outline import first_paper
+from bot.domain.whitepaper.outline import first_paper, has_default_title
 from bot.domain.whitepaper.roundtrip import UNPLACED, GeneratedEdit, Plan, plan
 from bot.domain.whitepaper.sections import REASON_LIMIT, Kept, StaleTextError
-from bot.domain.whitepaper.values import TITLE_PAGE
+from bot.domain.whitepaper.values import THEME_PREFIX, TITLE_PAGE
 from bot.services.callers import Caller, require_permission
 from bot.services.whitepaper import bases, windows
 from bot.services.whitepaper.commenting import say
-from bot.services.whitepaper.common import ensure, listed, write
+from bot.services.whitepaper.common import ensure, listed, set_title, write
 from bot.services.work import Asked, Work, reads, saves
 from storage import sigs
 from storage import whitepaper as papers
@@ -166,16 +166,16 @@ def planned(
     """
     notes, losses = parted(notes)
     if manuscript := Manuscript.from_stored(data):
-        default = first_paper(sigs.get(session, sig_id))
-        paper = papers.paper(session, sig_id, with_removed=True) or default
-        has_title = paper.title != default.title
+        sig = sigs.get(session, sig_id)
+        paper = papers.paper(session, sig_id, with_removed=True) or first_paper(sig)
+        has_title = not has_default_title(paper, sig.name)
         found = plan_chapters(manuscript, paper, notes, has_title=has_title)
         return replace(found, losses=(*losses, *found.losses))
     incoming = read(data)
-    current = [kept.section for kept in sections.listed(session, sig_id)]
     edition, is_exact = bases.find(session, sig_id, incoming)
-    found = plan(incoming, edition, current, is_exact=is_exact)
-    return replace(found, generated=(*found.generated, *notes), losses=tuple(losses))
+    found = plan(incoming, edition, bases.writable(session, sig_id), is_exact=is_exact)
+    generated = (*found.generated, *notes)
+    return replace(found, generated=generated, losses=(*losses, *found.losses))
 
 
 def kept_file(work: Work, import_id: int) -> tuple[PaperImport, Plan]:
@@ -204,7 +204,8 @@ def _take(work: Work, import_id: int) -> Looked:
 
 
 def _store(work: Work, kept: PaperImport, found: Plan) -> None:
-    paper_id = ensure(work.session, work.sig)
+    edited = [each.key for each in found.taken if not each.chapter]
+    paper_id = ensure(work.session, work.sig, written=edited)
     _change_outline(work, paper_id, found)
     there = {each.section.key: each for each in listed(work)}
     source = f"Edited draft {found.version}:" if found.version else "Imported from"
@@ -230,9 +231,7 @@ def _change_outline(work: Work, paper_id: int, found: Plan) -> None:
     if (found.title or found.subtitle) and (
         paper := papers.paper(work.session, work.sig.id)
     ):
-        title, subtitle = found.title or paper.title, found.subtitle or paper.subtitle
-        named = replace(paper, title=title, subtitle=subtitle, sections=())
-        papers.update_paper(work.session, work.sig.id, named)
+        set_title(work, found.title or paper.title, found.subtitle or paper.subtitle)
     if not found.sections:
         return
     held = {e.section.key: e for e in listed(work) + listed(work, is_removed=True)}
@@ -318,7 +317,8 @@ def keep_as_comments(
     there = {each.section.key: each for each in here}
     for edit in found.generated[:most]:
         # A section that was taken out since has no comments any more.
-        about = there.get(edit.section) or there.get(TITLE_PAGE) or here[0]
+        parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
+        about = there.get(edit.section) or there.get(parent) or here[0]
         said = remark(edit, file_name=kept.name)
         made = say(work, about, said=said, nonce=nonce(edit, version=found.version))
         windows.pass_on(work, made, anchor=edit.anchor)
