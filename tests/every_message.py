@@ -18,7 +18,7 @@ from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState, SigState
 from bot.rendering import RENDER
-from storage import actions, meetings, members, sigs
+from storage import actions, meetings, members, outbox, pulse, sigs
 from storage.actions import reminders
 from storage.directory import directory
 from storage.tables import OutboxRow
@@ -161,6 +161,11 @@ def _changed(kind: MessageKind, name: str, sequence: int) -> Say:
 def _question(scene: Scene) -> Message:
     """Return what an author hears once a week about what an idea lacks."""
     person = scene.callers["author"].person
+    asked = _of(
+        K.PRACTICE_PERMISSION, "idea", key=f"practice:{scene.ids.idea}:permission"
+    )
+    with scene.database.begin() as session:
+        outbox.enqueue(session, replace(asked(scene), state=MessageState.SENT))
     return Message(
         key="practice:question:a week",
         kind=MessageKind.PRACTICE_QUESTION,
@@ -169,6 +174,12 @@ def _question(scene: Scene) -> Message:
         recipient=str(person.user_id),
         due_at=NOW + timedelta(days=7),
     )
+
+
+def _backup_failed(scene: Scene) -> Message:
+    with scene.database.begin() as session:
+        pulse.note_backup(session, NOW, error="The folder is read-only.")
+    return _of(K.BACKUP_FAILED, _any_row, to="chair")(scene)
 
 
 K = MessageKind
@@ -185,6 +196,7 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.PRACTICE_PUBLISHED: _of(K.PRACTICE_PUBLISHED, "published"),
     K.PRACTICE_SUPERSEDED: _of(K.PRACTICE_SUPERSEDED, "replaced"),
     K.PRACTICE_QUESTION: _question,
+    K.PRACTICE_PERMISSION: _of(K.PRACTICE_PERMISSION, "idea"),
     K.PRACTICE_IMPORTED: _of(K.PRACTICE_IMPORTED, "imported"),
     K.REVIEW_ASKED: _of(K.REVIEW_ASKED, _review, to="reviewer"),
     K.REVIEW_NUDGE: _of(K.REVIEW_NUDGE, _review, to="reviewer"),
@@ -277,6 +289,7 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.ROUND_ENDED: _of(K.ROUND_ENDED, "advice_asked_id", to="channel"),
     K.ROUND_DISPUTED: _of(K.ROUND_DISPUTED, "advice_asked_id", to="channel"),
     K.RECOMMENDATION_RULED: _of(K.RECOMMENDATION_RULED, "advice_id", to="channel"),
+    K.RECOMMENDATION_PROPOSED: _of(K.RECOMMENDATION_PROPOSED, "advice_id", to="chair"),
     K.COMMENTS_OPENED: _of(K.COMMENTS_OPENED, "window", to="channel"),
     K.COMMENTS_REMINDER: _of(K.COMMENTS_REMINDER, "window", to="channel"),
     K.COMMENT_ANSWERED: _of(K.COMMENT_ANSWERED, "comment_answered"),
@@ -300,6 +313,7 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.MEETING_NUDGE: _of(K.MEETING_NUDGE, "moved_id", to="member"),
     K.ABSENCE: _of(K.ABSENCE, _any_row, to="chair", key="absence:1:1790000000"),
     K.DRAFT_INTERRUPTED: _of(K.DRAFT_INTERRUPTED, _any_row, to="channel"),
+    K.BACKUP_FAILED: _backup_failed,
     K.RETENTION: _of(K.RETENTION, _any_row, to="chair"),
     K.DELIVERY_FAILED: _of(K.DELIVERY_FAILED, _any_row, to="chair"),
 }

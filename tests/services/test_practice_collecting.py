@@ -47,7 +47,7 @@ def a_reading(*answers):
 
 def collect(group, caller, nonce="n1", **changes):
     content = a_content(themes=(), **changes)
-    return group.do(practices.collect, caller, nonce=nonce, content=content)
+    return group.do(practices.draft_from_text, caller, text=nonce, content=content)
 
 
 def stored(group):

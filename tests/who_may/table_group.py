@@ -134,10 +134,10 @@ MEMBERS: Table = {
         ),
     ),
     "members.inviting.let_end": (asks(INVITE, arguments=one("person_id", "guest")),),
-    "members.joining.accept_cluster": (
+    "members.proposals.accept_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
-    "members.joining.decline_cluster": (
+    "members.proposals.decline_cluster": (
         asks(MANAGE_CLUSTERS, arguments=one("proposal_id", "proposal", version=1)),
     ),
     "members.people.listed": (asks(READ_MEMBERS),),

@@ -1,8 +1,13 @@
 """What each use case asks that App Home is made of, or that keeps forms."""
 
-from who_may.asking import Case, Table, Theirs
+from who_may.asking import Case, Sifts, Table, Theirs, asks
+
+from bot.domain.permissions import Permission
 
 _TYPED = Theirs(words="what one types oneself into a form of the group")
+_INBOX = Sifts(
+    (Permission.ACCEPT_PRACTICE,), shows="About waiting", words="what one may decide"
+)
 
 HOME: Table = {
     "unsent.find": (Case(_TYPED, lambda _scene, _who: {"form": "form:"}),),
@@ -10,6 +15,11 @@ HOME: Table = {
         Case(_TYPED, lambda _scene, _who: {"form": "form:", "view": "V", "typed": {}}),
     ),
     "unsent.forget": (Case(_TYPED, lambda _scene, _who: {"view": "V"}),),
+    "first_steps.read": (asks(Permission.MANAGE_MEMBERS),),
+    "first_steps.invite": (
+        asks(Permission.MANAGE_MEMBERS, arguments=lambda *_: {"user_ids": ["UNEW"]}),
+    ),
+    "inbox.read": (Case(_INBOX),),
     "home.read": (
         Case(
             Theirs(words="one's own things of the group"),

@@ -137,9 +137,17 @@ READING: Table = {
 }
 
 WRITING: Table = {
-    "practices.collecting.collect": (
-        asks(SUBMIT, arguments=lambda s, _: {"nonce": "new", "content": a_text(s)}),
+    "practices.sharing.draft_from_text": (
+        asks(SUBMIT, arguments=lambda s, _: {"text": "new", "content": a_text(s)}),
     ),
+    "practices.sharing.complete": (
+        Case(MINE, lambda s, who: own_idea(revision=1)(s, who) | idea(s, who)),
+    ),
+    "practices.questions.remind_author": (asks(ACCEPT, arguments=about("idea")),),
+    "practices.deciding.accept_all": (
+        asks(ACCEPT, arguments=lambda s, _: {"revisions": {s.ids.waiting: 1}}),
+    ),
+    "reviews.has_reviewers": (Case(Theirs(words="a fact about one's own group")),),
     "practices.collecting.take_in": (
         asks(SUBMIT, arguments=lambda s, _: {"reading": read(s)}),
     ),
@@ -188,7 +196,7 @@ WRITING: Table = {
         Case(Theirs((SUBMIT,), words=OWN), own(change=shorter)),
     ),
     "practices.writing.doubts_of_idea": (asks(SUBMIT, arguments=idea),),
-    "practices.writing.share": (
+    "practices.sharing.share": (
         asks(SUBMIT, arguments=lambda s, who: idea(s, who) | {"nonce": "new"}),
     ),
     "practices.questions.answer": (Case(MINE, own_idea(change=shorter)),),

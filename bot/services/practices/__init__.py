@@ -2,7 +2,6 @@
 
 from bot.services.practices.collecting import (
     Kept,
-    collect,
     form_for,
     groups,
     imported_for_message,

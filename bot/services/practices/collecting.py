@@ -75,15 +75,6 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
 
 
 @saves(Permission.SUBMIT_PRACTICE)
-def collect(work: Asked, *, nonce: str, content: PracticeContent) -> Kept:
-    """Keep a text as a draft of the caller's; the same nonce again is the same draft.
-
-    What its author made of it meanwhile stays.
-    """
-    return keep_draft(work, work.caller.person.id, nonce, content)
-
-
-@saves(Permission.SUBMIT_PRACTICE)
 def take_in(work: Asked, *, reading: Reading) -> tuple[Kept, ...]:
     """Make drafts of the caller's of a whole form, or of nothing of it."""
     return _take_in(work, work.caller.person.id, reading)
