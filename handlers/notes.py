@@ -11,14 +11,13 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot import documents, slack_files
 from bot.delivery.posting import history
-from bot.domain.content import ContentKind
+from bot.domain.content import ContentKind, require_size
 from bot.domain.errors import InvalidInputError
 from bot.domain.meetings import Meeting
 from bot.domain.minutes_drafts import NotesDraft, Preview
 from bot.domain.permissions import Permission
 from bot.domain.rich_text.blocks import from_slack, readable
 from bot.domain.text import MENTION
-from bot.domain.whitepaper.markers import require_size
 from bot.services import holding
 from bot.services.notes import drafts, saving, threads
 from bot.services.notes.threads import Reply, Thread

@@ -7,9 +7,10 @@ from bot.domain.actions.drafts import Draft
 from bot.domain.decisions import Choice, DecisionKind, Proposal
 from bot.domain.meetings import AgendaItem, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.minutes import TakesIn
+from bot.domain.minutes_drafts import Item, ItemKind, NotesDraft
 from bot.services import actions, decisions, holding, minutes
 from storage import decisions as decision_rows
-from storage import meetings
+from storage import meetings, members, minutes_drafts
 
 from factories import NOW
 
@@ -30,6 +31,26 @@ def write(scene):
     _settle(scene)
     _run(scene)
     _decide(scene)
+    ids.unattended = _meeting(scene, "unattended", days=-90)
+    _draft_notes(scene)
+
+
+def a_draft(scene):
+    """Return notes with one action, as they wait in a preview."""
+    item = Item(kind=ItemKind.ACTION, text=scene.say("Drafted action"))
+    return NotesDraft(
+        token=f"draft{scene.sig.id}",
+        text=scene.say("Drafted notes"),
+        meeting=scene.ids.circulated_meeting,
+        held_on=NOW.date(),
+        items=(item,),
+    )
+
+
+def _draft_notes(scene):
+    with scene.database.begin() as session:
+        for each in members.roster(session, scene.sig.id):
+            minutes_drafts.save(session, scene.sig.id, each.person.id, a_draft(scene))
 
 
 def _meeting(scene, name, *, days):

@@ -51,6 +51,15 @@ MEETINGS: Table = {
     "meetings.changing.cancel": (
         asks(SCHEDULE, arguments=numbered("planned", version=1, typed=WHY)),
     ),
+    "meetings.changing.mark_not_held": (
+        asks(SCHEDULE, arguments=numbered("unattended")),
+    ),
+    "meetings.changing.set_link": (
+        asks(
+            SCHEDULE,
+            arguments=numbered("planned", typed={"join_url": "https://example.org/a"}),
+        ),
+    ),
     "meetings.changing.reopen": (asks(SCHEDULE, arguments=named("off")),),
     "meetings.reshaping.preview": (asks(SCHEDULE, arguments=reshaped()),),
     "meetings.reshaping.save": (

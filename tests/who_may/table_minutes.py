@@ -2,13 +2,16 @@
 
 from datetime import timedelta
 
-from who_may.asking import Table, asks
+from who_may.asking import Case, Table, Theirs, asks
+from who_may.meeting_doings import a_draft
 from who_may.scene import TODAY
 
 from bot.domain.decisions import Choice, DecisionKind, Proposal
 from bot.domain.minutes import TakesIn
+from bot.domain.minutes_drafts import NotesDraft
 from bot.domain.permissions import Permission
 from storage import clusters
+from templates.minutes.document import compose
 
 RUN, NOTE = Permission.RUN_MEETING, Permission.TAKE_NOTES
 READ, WRITE = Permission.READ_MINUTES, Permission.WRITE_MINUTES
@@ -121,4 +124,48 @@ WRITING_MINUTES: Table = {
         asks(APPROVE, arguments=named("approved_meeting", revision=1)),
     ),
 }
-MINUTES: Table = HOLDING | DECIDING | WRITING_MINUTES
+
+
+def drafted(**more):
+    """Return what names the caller's draft of notes."""
+    return lambda s, _: {"token": a_draft(s).token} | more
+
+
+def other_meeting(s, _):
+    return {"token": a_draft(s).token, "typed": {"day": "2020-01-01"}}
+
+
+NOTES: Table = {
+    "minutes.waive": (asks(WRITE, arguments=named("circulated_meeting")),),
+    "notes.drafts.read": (
+        asks(READ, arguments=lambda _s, _w: {"text": "Notes", "names": {}}),
+    ),
+    "notes.drafts.keep": (
+        asks(
+            READ,
+            arguments=lambda _s, _w: {"draft": NotesDraft(token="new", held_on=TODAY)},
+        ),
+    ),
+    "notes.drafts.tick": (asks(WRITE, arguments=drafted(ticks={0: False})),),
+    "notes.drafts.choose_owner": (asks(WRITE, arguments=drafted(index=0, key="x")),),
+    "notes.drafts.correct": (
+        asks(WRITE, arguments=drafted(index=0, typed={"text": "Other"})),
+    ),
+    "notes.drafts.change_meeting": (asks(WRITE, arguments=other_meeting),),
+    "notes.drafts.discard": (
+        asks(
+            READ, arguments=drafted(), shared="it deletes only the caller's own draft"
+        ),
+    ),
+    "notes.drafts.forward": (asks(READ, arguments=drafted()),),
+    "notes.drafts.owner_choices": (
+        asks(WRITE, arguments=lambda _s, _w: {"names": {}}),
+    ),
+    "notes.saving.save": (asks(WRITE, arguments=drafted(compose=compose)),),
+    "notes.threads.of_meeting": (asks(READ, arguments=named("circulated_meeting")),),
+    "notes.threads.keep": (
+        asks(WRITE, arguments=named("circulated_meeting", replies=())),
+    ),
+    "owners.accounts": (Case(Theirs(words="who is in their group")),),
+}
+MINUTES: Table = HOLDING | DECIDING | WRITING_MINUTES | NOTES

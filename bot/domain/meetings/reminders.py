@@ -55,6 +55,7 @@ class Occasion:
     minutes_waived: bool = False
     mode: str = ""
     join_url: str = ""
+    ended_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -123,7 +124,8 @@ def reminders(occasion: Occasion) -> Iterator[Due]:
 
     Each is of use until the next one says the same, the last until the meeting begins.
     """
-    if occasion.status not in COMING:
+    # Those of a meeting that passed during an outage stay, to be logged as missed.
+    if occasion.status not in COMING and occasion.ended_at != occasion.ends_at:
         return
     steps = sorted({each for each in occasion.ladder if each > 0}, reverse=True)
     times = [occasion.starts_at - timedelta(minutes=each) for each in (*steps, 0)]

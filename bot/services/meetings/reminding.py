@@ -117,15 +117,7 @@ def _plan(
     roster = work.roster()
     wanted = [message for each in found for message in _wanted(work, each, roster)]
     planned = still_waiting(session, sig.id, rows.KINDS, [each.id for each in found])
-    # What expired during an outage is left to the worker, who logs it as missed.
-    current = [
-        e
-        for e in planned
-        if e.kind != MessageKind.MEETING_REMINDER
-        or not e.not_after
-        or e.not_after >= now
-    ]
-    return compared(session, wanted, current, change=changes, now=now)
+    return compared(session, wanted, planned, change=changes, now=now)
 
 
 def _wanted(
