@@ -26,12 +26,13 @@ class Chores(Upkeep):
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
         """Yield each thing to do alone."""
         given, keeping = self._deps.given, self._deps.keeping
-        for work in (
+        works: list[Work] = [
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             self._back_up,
             partial(self._daily, "sweep", partial(privacy.sweep, *given, keeping)),
-        ):
+        ]
+        for work in works:
             yield partial(self._in_turn, work)
 
     def _in_turn(self, work: Work) -> None:

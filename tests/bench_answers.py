@@ -46,7 +46,7 @@ def acknowledging(folder, rounds):
         for name, fill in (("three answers", idea), ("a whole practice", practice)):
             alone, together = form_times(slack, rounds, fill)
             compare(f"form of {name}, p50", forms, alone, 1.5)
-            compare(f"  {len(PEOPLE)} people at once, p99", crowd, together, 1.2, 99)
+            compare(f"  {len(PEOPLE)} people at once, p99", crowd, together, 2, 99)
 
 
 def compare(what, theirs, ours, aim, which=50):

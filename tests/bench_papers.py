@@ -2,8 +2,10 @@
 
 import gc
 import itertools
+import resource
 import shutil
 import subprocess
+import sys
 import tracemalloc
 from dataclasses import replace
 from functools import partial
@@ -67,6 +69,15 @@ def growth(_folder, _rounds):
     head("draft of 10,000 practices, for each", "of 100")
     row("ms", time, more_time, 1)
     row("kB at the peak", memory, more_memory, 1)
+    head("PDF of 1,000 practices", "aim")
+    row("the typesetter's memory, MB", 1000, typesetter_megabytes(1000), 1)
+
+
+def typesetter_megabytes(size):
+    """Return the peak of the largest child process so far, which is this one."""
+    export(documents.draft(with_practices(size), as_of=AS_OF).edition, Format.PDF)
+    peak = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss
+    return peak / (2**20 if sys.platform == "darwin" else 2**10)
 
 
 def _cost(size, rounds):
