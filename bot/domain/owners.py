@@ -5,13 +5,14 @@ name, initials, a country or city, and last part of a cluster's name.
 """
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
 from anyascii import anyascii
 
 from bot.domain import country_names, names
 from bot.domain.clusters import Cluster
+from bot.domain.errors import NotFoundError
 from bot.domain.members import Member
 from bot.domain.sigs import Person, Role
 
@@ -225,6 +226,28 @@ class OwnerIndex:
             for m in members
         ]
         return people + [Owner(cluster=cluster) for cluster in clusters]
+
+
+@dataclass(frozen=True, slots=True)
+class OwnerKeys:
+    """Looks up the one owner in a table's cell; ``people`` are keys by id."""
+
+    index: OwnerIndex
+    people: Mapping[int, str]
+
+    def find(self, written: str) -> str | None:
+        """Return the owner's key, or None if the name is unknown.
+
+        Raises:
+            NotFoundError: the name fits several.
+        """
+        match = self.index.resolve(written)
+        if match.is_ambiguous:
+            several = " or ".join(each.name for each in match.candidates)
+            raise NotFoundError(f"“{written}” could be {several}. Please write which.")
+        if match.owner and match.owner.person:
+            return self.people.get(match.owner.person.id)
+        return match.owner.cluster.key if match.owner and match.owner.cluster else None
 
 
 def name_words(name: str) -> list[str]:

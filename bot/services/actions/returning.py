@@ -4,16 +4,19 @@ from collections.abc import Mapping
 from functools import partial
 from typing import Any
 
-from bot.domain.actions import ActionItem
+from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.actions.drafts import Draft
 from bot.domain.actions.states import changed, verb_of
 from bot.domain.clock import Clock
+from bot.domain.owners import OwnerKeys
 from bot.domain.permissions import Permission
 from bot.domain.returned import Change
+from bot.services import owners
 from bot.services.actions import common, working
 from bot.services.actions.recording import record
 from bot.services.callers import require_permission
 from bot.services.members import Caller
+from bot.services.owners import SlackNames
 from bot.services.work import Asked, reads, saves
 from storage.database import Database
 
@@ -24,6 +27,12 @@ _DRAFTED = ("title", "detail", "due_on")
 def parties(work: Asked) -> Mapping[str, str]:
     """Return the printed names of who may own an action item, by key."""
     return work.directory().names
+
+
+@reads(Permission.READ_ACTIONS)
+def owner_keys(work: Asked, *, names: SlackNames) -> OwnerKeys:
+    """Return what looks up the owners that somebody has typed into a table."""
+    return OwnerKeys(owners.index_of(work, names), work.directory().people)
 
 
 def check(db: Database, clock: Clock, caller: Caller, *, change: Change) -> None:
@@ -45,6 +54,8 @@ def take(db: Database, clock: Clock, caller: Caller, *, change: Change) -> str:
     values, item = dict(change.values), change.record
     if item is None:
         said = {name: values.pop(name) for name in _DRAFTED if values.get(name)}
+        if values.get("owner") == ALL_CLUSTERS:
+            said["cluster"] = values.pop("owner")
         source = f"table:{caller.person.id}:{change.digest}"
         new = record(db, clock, caller, draft=Draft(**said), source=source)
         item = new.shown.action

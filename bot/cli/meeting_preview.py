@@ -1,0 +1,131 @@
+"""The preview of notes on the command line: as text, and as JSON."""
+
+import json
+from collections.abc import Iterable, Iterator
+from datetime import date
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.minutes_drafts import Imported, Item, ItemKind, Preview
+from bot.domain.notes.models import MAX_ITEMS
+from templates.documents.words import count, long_date
+
+_HEADINGS = {
+    ItemKind.DECISION: "Decisions",
+    ItemKind.ACTION: "Actions",
+    ItemKind.DONE: "Reported as done",
+    ItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
+}
+
+
+def as_json(preview: Preview, meeting: Meeting | None = None) -> str:
+    """Return the meeting, who was present, the decisions and the actions."""
+    draft, meeting = preview.draft, meeting or preview.meeting
+    value = {
+        "meeting": str(meeting.ref) if meeting else None,
+        "present": [*_present(preview), *draft.strangers],
+        "decisions": [
+            {"text": each.text, "selected": each.selected}
+            for each in _of(preview, ItemKind.DECISION)
+        ],
+        "actions": [
+            {
+                "text": each.text,
+                "owner": _owner(preview, each) or None,
+                "due": due.isoformat() if (due := _due(preview, each)) else None,
+                "selected": each.selected,
+            }
+            for each in _of(preview, ItemKind.ACTION)
+        ],
+    }
+    return json.dumps(value, ensure_ascii=False, indent=2)
+
+
+def as_lines(preview: Preview) -> Iterator[str]:
+    """Yield the preview as text; [x] marks what will be saved."""
+    draft, meeting = preview.draft, preview.meeting
+    name = f"{meeting.ref} {meeting.title}" if meeting else "A new meeting"
+    yield f"{name}, {long_date(draft.held_on)}"
+    yield f"Present: {', '.join(_present(preview)) or 'nobody of the group is named'}"
+    if draft.attendance.apologies:
+        yield f"Apologies: {', '.join(_names(preview, draft.attendance.apologies))}"
+    if draft.strangers:
+        yield f"Not recognised: {', '.join(draft.strangers)}"
+    for kind, heading in _HEADINGS.items():
+        if items := _of(preview, kind):
+            yield f"\n{heading}"
+            yield from (_line(preview, each) for each in items)
+
+
+def remarks(preview: Preview, *, with_earlier: bool) -> Iterator[str]:
+    """Yield what to know before saving; ``with_earlier``: also the actions now done."""
+    draft, meeting = preview.draft, preview.meeting
+    if draft.stated_meeting not in {None, draft.meeting}:
+        yield f"These notes seem to be for M-{draft.stated_meeting}."
+    elif meeting and draft.stated_on not in {None, draft.held_on}:
+        yield f"These notes are dated {draft.stated_on}, not the day of {meeting.ref}."
+    if meeting and draft.text and meeting.minutes_status is not MinutesStatus.NONE:
+        yield f"{meeting.ref} already has minutes. These replace them as a new version."
+    if draft.is_attendance_only:
+        yield "Only attendance is kept. For actions, import the recap or your notes."
+    elif not draft.items:
+        yield "No decisions or actions were found."
+    if draft.is_truncated:
+        yield f"Only the first {MAX_ITEMS} decisions and actions were read."
+    for each in _of(preview, ItemKind.DONE) if with_earlier else ():
+        yield f"Reported as done: {_references(each)}"
+
+
+def saved(result: Imported) -> str:
+    """Say what was saved."""
+    meeting = result.record.meeting
+    if result.is_attendance_only:
+        present = count(len(meeting.attendance.present), "cluster")
+        return f"Saved the attendance of {meeting.ref}: {present} present."
+    changes = (
+        f"{count(result.decisions, 'new decision')}, "
+        f"{count(result.actions, 'new action')}, {result.updated} updated, "
+        f"{result.done} marked as done."
+    )
+    if not result.is_posted:
+        return f"The minutes of {meeting.ref} are already up to date: {changes}"
+    return f"Saved the minutes of {meeting.ref}: {changes} The running bot posts them."
+
+
+def _of(preview: Preview, kind: ItemKind) -> list[Item]:
+    return [each for each in preview.draft.items if each.kind is kind]
+
+
+def _names(preview: Preview, keys: Iterable[str]) -> list[str]:
+    return ["all" if e == ALL_CLUSTERS else preview.names.get(e, e) for e in keys]
+
+
+def _present(preview: Preview) -> list[str]:
+    attendance = preview.draft.attendance
+    return _names(preview, (*attendance.present, *attendance.external_present))
+
+
+def _owner(preview: Preview, item: Item) -> str:
+    return ", ".join(filter(None, [*_names(preview, item.owners), item.written]))
+
+
+def _due(preview: Preview, item: Item) -> date | None:
+    """Return the date in the notes; a new action without one gets the next meeting."""
+    return item.due or (None if item.numbers else preview.next_meeting)
+
+
+def _references(item: Item) -> str:
+    letter = "D" if item.kind is ItemKind.DECISION else "A"
+    return ", ".join(f"{letter}-{number}" for number in item.numbers)
+
+
+def _line(preview: Preview, item: Item) -> str:
+    details = [_references(item)]
+    if item.kind is ItemKind.ACTION:
+        owner, due = _owner(preview, item), _due(preview, item)
+        if item.written and preview.sig_id:
+            owner += " - could be several" if item.candidates else " - not in the group"
+        details += [owner, f"due {long_date(due)}" if due else ""]
+    suffix = "; ".join(filter(None, details))
+    line = f"  [{'x' if item.selected else ' '}] {item.text}"
+    return f"{line} ({suffix})" if suffix else line

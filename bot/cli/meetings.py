@@ -1,0 +1,140 @@
+"""`convenor meeting`: minutes from a file of notes, without Slack."""
+
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from functools import partial
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from bot import documents, slack_messages, workspaces
+from bot.cli import meeting_preview
+from bot.cli.opening import DatabaseUrl, Group, Yes, echo, group_in, read_up_to
+from bot.domain.clock import system_clock
+from bot.domain.errors import ConvenorError, NotFoundError
+from bot.domain.minutes_drafts import Preview
+from bot.domain.references import Kind, parse
+from bot.domain.whitepaper.markers import MAX_BYTES, require_size
+from bot.services import owners
+from bot.services.callers import Caller
+from bot.services.notes import drafts, offline, saving
+from bot.services.owners import SlackNames
+from bot.services.spreadsheets import for_operator
+from bot.settings import SettingsError, load
+from storage.database import Database
+from templates.minutes import document
+
+commands = typer.Typer(
+    help="Minutes from a file of notes, without Slack.", no_args_is_help=True
+)
+_AT_ONCE = 8
+
+
+@commands.command("import")
+def import_notes(
+    file: Annotated[
+        Path,
+        typer.Argument(help="Notes, a recap, an attendance report or a transcript."),
+    ],
+    *,
+    meeting: Annotated[
+        str | None, typer.Option(help="Such as M-4. Otherwise the notes decide.")
+    ] = None,
+    dry_run: Annotated[
+        bool, typer.Option("--dry-run", help="Only show what was found.")
+    ] = False,
+    as_json: Annotated[
+        bool, typer.Option("--json", help="Print JSON. Saves only with --yes.")
+    ] = False,
+    yes: Yes = False,
+    database_url: DatabaseUrl = None,
+    sig: Group = None,
+) -> None:
+    """Save attendance, decisions and actions from notes, and post the minutes.
+
+    Reads .docx, .pdf, .md, .txt, .eml, .vtt and .csv. Only the ticked items are saved,
+    in the chair's name. The same notes twice make no duplicates.
+    """
+    number = parse(meeting, Kind.MEETING) if meeting else None
+    data = read_up_to(file, MAX_BYTES)
+    require_size(len(data))
+    text = documents.read_text(file.name, data)
+    only_shows = dry_run or (as_json and not yes)
+    with ExitStack() as stack:
+        try:
+            db, group = stack.enter_context(group_in(database_url, sig))
+            chair = for_operator(db, group, None)
+        except NotFoundError as error:
+            if not only_shows or number or sig:
+                raise
+            typer.echo(f"Names are shown as written. {error}", err=True)
+            _show(offline.without_group(text, system_clock().date()), as_json=as_json)
+            return
+        names = _slack_names(db, chair)
+        preview = offline.preview(
+            db, system_clock, chair, text=text, names=names, name=file.name, held=number
+        )
+        if only_shows:
+            _show(preview, as_json=as_json)
+            typer.echo("Nothing was saved.", err=True)
+        else:
+            _require_meeting(preview, is_chosen=number is not None)
+            _save(db, chair, preview, yes=yes, as_json=as_json)
+
+
+def _slack_names(db: Database, chair: Caller) -> SlackNames:
+    """Return the names in Slack, which are not stored; none without a bot token."""
+    try:
+        settings = load()
+    except SettingsError:
+        return {}
+    if settings.slack_bot_token is None:
+        return {}
+    client = workspaces.client(settings, settings.slack_bot_token.get_secret_value())
+    ids = owners.accounts(db, system_clock, chair)
+    with ThreadPoolExecutor(_AT_ONCE) as pool:
+        found = pool.map(partial(slack_messages.names_of, client), ids)
+        return {user: each[0] for user, each in zip(ids, found, strict=True) if each}
+
+
+def _show(preview: Preview, *, as_json: bool) -> None:
+    echo(
+        [meeting_preview.as_json(preview)]
+        if as_json
+        else meeting_preview.as_lines(preview)
+    )
+    for remark in meeting_preview.remarks(preview, with_earlier=as_json):
+        typer.echo(remark, err=True)
+
+
+def _require_meeting(preview: Preview, *, is_chosen: bool) -> None:
+    """Refuse notes that would end up in the wrong minutes, even with --yes."""
+    draft = preview.draft
+    if not is_chosen and draft.stated_meeting not in {None, draft.meeting}:
+        raise ConvenorError(
+            f"These notes seem to be for M-{draft.stated_meeting}, which hasn't taken "
+            "place. Name the right meeting with --meeting. Nothing was saved."
+        )
+    if preview.meeting and preview.is_locked:
+        raise ConvenorError(
+            f"The minutes of {preview.meeting.ref} have been approved and can't be "
+            "changed. If this is another meeting, name it with --meeting."
+        )
+
+
+def _save(
+    db: Database, chair: Caller, preview: Preview, *, yes: bool, as_json: bool
+) -> None:
+    if not as_json:
+        _show(preview, as_json=False)
+    if not (yes or typer.confirm("Save?")):
+        typer.echo("Nothing was saved.")
+        return
+    drafts.keep(db, system_clock, chair, draft=preview.draft)
+    saved = saving.save(
+        db, system_clock, chair, token=preview.draft.token, compose=document.compose
+    )
+    if as_json:  # only now does a new meeting have its number
+        typer.echo(meeting_preview.as_json(preview, saved.record.meeting))
+    typer.echo(meeting_preview.saved(saved), err=as_json)

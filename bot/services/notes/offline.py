@@ -1,0 +1,58 @@
+"""Previews of notes for the command line; they store nothing."""
+
+from dataclasses import replace
+from datetime import date
+
+from bot.domain.errors import NotFoundError
+from bot.domain.minutes_drafts import Item, ItemKind, NotesDraft, Preview
+from bot.domain.notes import parse_notes
+from bot.domain.permissions import Permission
+from bot.services.notes import drafts, reading
+from bot.services.owners import SlackNames
+from bot.services.work import Asked, reads
+
+
+@reads(Permission.WRITE_MINUTES)
+def preview(
+    work: Asked, *, text: str, names: SlackNames, name: str, held: int | None
+) -> Preview:
+    """Return what saving the file ``name`` would do, with people under their names.
+
+    Raises:
+        NotFoundError: the meeting numbered ``held`` has not taken place.
+    """
+    if held is not None and not reading.chosen(reading.past_meetings(work), held):
+        raise NotFoundError(f"There is no meeting M-{held} that has taken place.")
+    draft = replace(reading.read(work, text, names=names, held=held), file_name=name)
+    shown = drafts.preview_of(work, draft)
+    named = {key: names[user] for key, user in shown.accounts.items() if user in names}
+    return replace(shown, names={**shown.names, **named})
+
+
+def without_group(text: str, today: date) -> Preview:
+    """Return what a text says when there is no group to look anybody up in."""
+    notes = parse_notes(text, held_on=today)
+    decisions = [
+        Item(kind=ItemKind.DECISION, text=each.text, selected=each.selected)
+        for each in notes.decisions
+    ]
+    actions = [
+        Item(
+            kind=ItemKind.ACTION,
+            text=each.text,
+            selected=each.selected,
+            written=", ".join(each.owners),
+            due=each.due,
+        )
+        for each in notes.actions
+        if not each.is_done
+    ]
+    draft = NotesDraft(
+        token="",
+        kind=notes.kind,
+        held_on=notes.held_on or today,
+        strangers=tuple(each.name for each in notes.present),
+        items=(*decisions, *actions),
+        is_truncated=notes.is_truncated,
+    )
+    return Preview(sig_id=0, draft=draft, today=today)
