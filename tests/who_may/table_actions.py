@@ -90,6 +90,9 @@ ACTIONS: Table = {
     ),
     "actions.showing.to_change": nobodys(),
     "actions.returning.parties": (asks(READ),),
+    "actions.returning.owner_keys": (
+        asks(READ, arguments=lambda _s, _w: {"names": {}}),
+    ),
     "actions.returning.check": (asks(MANAGE, arguments=returned),),
     "actions.returning.take": (asks(MANAGE, arguments=returned),),
     "actions.recording.collect": (asks(RECORD, arguments=a_message),),
