@@ -21,25 +21,25 @@ _MESSAGES, _RESULTS, _TOPICS, _NAMES, _COUNTRIES = 6, 3, 3, 5, 8
 
 def texts(paper: Document) -> dict[str, str]:
     """Return the composed texts by the key of the section that replaces each."""
+    ranked = highlights.ranked_results(paper.register)
     openings = {
-        opening_key(group.theme): _opening(group, paper)
+        opening_key(group.theme): _opening(group, ranked, paper.language)
         for group in paper.themes
         if group.theme and group.boxes
     }
-    return {SUMMARY: summary(paper)} | openings
+    return {SUMMARY: _summary(paper, ranked)} | openings
 
 
-def summary(paper: Document) -> str:
+def _summary(paper: Document, ranked: Sequence[Result]) -> str:
     """Return a summary that fits one page, and the form in which it is edited."""
     if not paper.register and not paper.addressees:
         return ""
-    results = highlights.strongest_results(
-        paper.register, language=paper.language, most=_RESULTS
-    )
+    results = highlights.strongest(ranked, language=paper.language, most=_RESULTS)
     text = ""
     for shown in range(len(results), -1, -1):
         parts = [
             introduction(paper),
+            "" if results else _examples(paper.register),
             *_key_messages(paper),
             *_results(results[:shown]),
             markdown_inline(_difficulties(paper.register)),
@@ -134,6 +134,16 @@ def _results(results: Sequence[Result]) -> Iterator[str]:
         )
 
 
+def _examples(boxes: Sequence[CaseBox]) -> str:
+    """Name the practices, for a summary that has no results to quote."""
+    if not boxes:
+        return ""
+    names = words.series([_named(box) for box in boxes[:_NAMES]])
+    verb = "include" if boxes[_NAMES:] else "are"
+    subject = f"The practices {verb}" if boxes[1:] else "The practice is"
+    return markdown_inline(f"{subject} {names}.")
+
+
 def _label(box: CaseBox) -> str:
     where = words.country(box.content.country) or box.content.nuts_name
     return f"({where}, {box.ref})" if where else f"({box.ref})"
@@ -150,7 +160,7 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
     return f"{opening}: contributors mention {listed}."
 
 
-def _opening(group: ThemeGroup, paper: Document) -> str:
+def _opening(group: ThemeGroup, ranked: Sequence[Result], language: str) -> str:
     boxes, is_one = group.boxes, len(group.boxes) == 1
     if is_one:  # it follows at once, so its results are not quoted twice
         content = boxes[0].content
@@ -161,7 +171,9 @@ def _opening(group: ThemeGroup, paper: Document) -> str:
         counted = words.sentence_case(words.spelled(len(boxes), "practice"))
         origin = _origin(boxes)
         parts = [f"{counted}{origin}{',' * origin.startswith(',')} address this theme."]
-        best = highlights.strongest_results(boxes, language=paper.language, most=1)
+        numbers = {box.number for box in boxes}
+        own = [each for each in ranked if each.box.number in numbers]
+        best = highlights.strongest(own, language=language, most=1)
         parts += (
             f"In {_named(box)}, the contributor reports: “{words.full_stop(quote)}”"
             for box, quote in best

@@ -24,7 +24,7 @@
   lang: paper.language.at(0), region: paper.language.at(1),
 )
 #set par(leading: 0.66em, spacing: 1.05em, linebreaks: "simple")
-#set list(indent: 0.4em, body-indent: 0.6em, spacing: 0.7em)
+#set list(indent: 0.4em, body-indent: 0.6em, spacing: if is-short { 1.05em } else { 0.7em })
 #set enum(indent: 0.4em, body-indent: 0.6em, spacing: 0.7em)
 #set footnote.entry(gap: 0.5em, separator: line(length: 25%, stroke: 0.5pt + quiet))
 #show footnote.entry: set text(size: 8.8pt)

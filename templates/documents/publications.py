@@ -28,7 +28,7 @@ from bot.domain.whitepaper.editions import (
     listed,
     messages,
 )
-from bot.domain.whitepaper.highlights import lead, result_of
+from bot.domain.whitepaper.highlights import lead, ranked_results, strongest
 from bot.domain.whitepaper.markers import protect
 from bot.domain.whitepaper.outline import default_title
 from templates.documents import Draft, composing, pdf, word, words
@@ -128,15 +128,15 @@ def markdown(draft: Draft, kind: Publication, pictures: Sequence[Picture]) -> st
 
 def _opening(paper: Document) -> list[str]:
     """Return how a position paper begins: with the group's own summary, if written."""
-    if written := messages(paper):
-        return ["## Key messages", *map(protect, written)]
-    return [composing.introduction(paper)]
+    texts = [*map(protect, messages(paper))] or [composing.introduction(paper)]
+    return ["## Summary", *texts] if any(texts) else []
 
 
 def _gist(box: CaseBox, paper: Document) -> str:
     """Return a practice in a line or two; a short list has room for the results."""
-    is_short = len(paper.register) <= _FEW
-    parts = [lead(box), result_of(box, paper.language) if is_short else ""]
+    ranked = ranked_results([box]) if len(paper.register) <= _FEW else []
+    results = strongest(ranked, language=paper.language, most=1)
+    parts = [lead(box), *(each.quote for each in results)]
     return " ".join(words.full_stop(part) for part in parts if part)
 
 

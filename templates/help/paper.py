@@ -6,7 +6,7 @@ from templates.help.lines import Line
 PRACTICE = (
     Line(
         "/practice",
-        "share a practice: what you do, where, what came of it",
+        "share a practice; paste a description or a link after it to fill in the form",
         Permission.SUBMIT_PRACTICE,
     ),
     Line("/practice list", "the practices of the group"),
@@ -33,7 +33,7 @@ PRACTICE = (
     ),
     Line(
         "/practice review",
-        "what waits for your review (reviewers)",
+        "what needs your decision or your review",
         Permission.REVIEW_PRACTICE,
     ),
     Line(

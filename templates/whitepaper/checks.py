@@ -41,7 +41,7 @@ _TEXTS: Mapping[Problem, tuple[str, str]] = {
     Problem.NO_SUMMARY: (
         (
             "Nobody has written the summary yet. I compose one from the practices and "
-            "recommendations, and you can start from it."
+            "recommendations. Start from it, and add why the subject matters now."
         ),
         "Write summary",
     ),

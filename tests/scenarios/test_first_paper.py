@@ -103,7 +103,7 @@ def test_a_sentence_becomes_a_recommendation_and_gets_its_evidence(slack, conven
     save(chair, evidence=["P-1"])
     chair.press(question, "Publish anyway")
 
-    message = answer(slack, member, "is published")
+    message = answer(slack, member, "white paper is published")
     paper = member.download(message.files[2]).decode()
     assert suffixes(message) == ["pdf", "docx", "md"]
     assert "1 practice from 1 country, 1 recommendation" in message.text

@@ -196,7 +196,7 @@ def test_no_page_is_empty_when_it_is_drawn(written):
 
 
 def test_the_same_paper_gives_the_same_bytes(written):
-    assert render_pdf(paper(), pictures=[SQUARE]) == written
+    assert render_pdf(paper(LONG), pictures=[SQUARE]) == written
 
 
 # --- what no font has -----------------------------------------------------------------

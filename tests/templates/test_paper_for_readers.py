@@ -32,6 +32,10 @@ def drafted(snapshot):
     return documents.draft(snapshot, as_of=AS_OF)
 
 
+def summary_of(document):
+    return composing.texts(document)["executive_summary"]
+
+
 def pdf_pages(draft):
     reader = PdfReader(BytesIO(export(draft.edition, Format.PDF).content))
     return [" ".join(page.extract_text().split()) for page in reader.pages]
@@ -79,7 +83,7 @@ def test_an_anonymous_practice_is_not_traced_to_its_cluster():
 
 
 def test_the_summary_says_who_contributed_what_they_report_and_what_is_asked():
-    summary = composing.summary(drafted(young_group()).document)
+    summary = summary_of(drafted(young_group()).document)
 
     assert (
         "This paper describes five practices from Denmark, Estonia, the Netherlands "
@@ -102,14 +106,23 @@ def test_the_summary_says_who_contributed_what_they_report_and_what_is_asked():
 def test_only_finished_results_with_figures_are_quoted(evidence):
     document = with_practices(short_practice(1, evidence=evidence)).document
 
-    assert evidence not in composing.summary(document)
+    assert evidence not in summary_of(document)
+
+
+def test_a_figure_in_words_counts_and_without_any_the_practices_are_named():
+    third = short_practice(1, evidence="Hospital visits fell by a third.")
+
+    assert "fell by a third" in summary_of(with_practices(third).document)
+    assert "The practice is “Digital skills coaches in nursing homes” (P-5)." in (
+        summary_of(with_practices(short_practice(5)).document)
+    )
 
 
 def test_a_difficulty_recurs_only_where_two_practices_name_it():
     said = ("Funding ended early.", "No budget, and GDPR.", "The weather.")
     practices = (short_practice(n, difficulties=e) for n, e in enumerate(said, 1))
 
-    summary = composing.summary(with_practices(*practices).document)
+    summary = summary_of(with_practices(*practices).document)
 
     assert summary.endswith("recurs: contributors mention funding in two practices.")
 
@@ -121,7 +134,7 @@ def test_the_longest_summary_fits_the_form_in_which_it_is_edited():
 
     document = with_practices(*practices, recommendations=advice).document
 
-    assert 2000 < len(composing.summary(document)) <= FORM_LIMIT
+    assert 2000 < len(summary_of(document)) <= FORM_LIMIT
 
 
 def test_hand_written_text_replaces_the_opening_of_its_theme():

@@ -3,6 +3,7 @@
 Only what may be printed is in here. Whatever else there is appears as a number.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
@@ -350,6 +351,11 @@ class Document:
     contact: str = ""
     chair: Cluster | None = None
     has_default_title: bool = False
+
+    def boxes(self, numbers: Iterable[int]) -> list[CaseBox]:
+        """Return the printed practices that have these numbers."""
+        wanted = set(numbers)
+        return [box for box in self.register if box.number in wanted]
 
     def has(self, key: str) -> bool:
         """Whether the outline has this section with its generated part."""

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from bot.domain.practices import EvidenceLevel
@@ -11,16 +12,21 @@ from bot.domain.whitepaper.document import CaseBox
 
 LONGEST_QUOTE = 260
 _FEWEST_WORDS = 4
-# A number that is no year and no part of a name such as COVID-19 or M3.
-_FIGURE = re.compile(r"(?<![\w.,/-])(?!(?:19|20)\d\d\b)\d")
+# A number that is no year and no part of a name such as COVID-19 or M3, or in words.
+_FIGURE = re.compile(
+    r"(?<![\w.,/-])(?!(?:19|20)\d\d\b)\d"
+    r"|\b(?:two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|twenty|thirty"
+    r"|forty|fifty|hundreds?|thousands?|half|halved|doubled|tripled"
+    r"|a (?:third|quarter|fifth))\b",
+    re.IGNORECASE,
+)
 _DAY = re.compile(
     r"\b\d{1,2} (?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)|\d{4}-\d\d"
     r"|\b\d{1,2}[./]\d{1,2}[./]\d{2,4}"
 )
 _CHANGE = re.compile(
     r"%|\b(?:per ?cent|fell|rose|fewer|cut|halved|doubled|reduced|increased|saved|"
-    r"dropped|grew|down|from \d)",
-    re.IGNORECASE,
+    r"dropped|grew|down|from \d)"
 )
 _NOT_A_RESULT = re.compile(
     r"\b(?:will|aims?|plans?|planned|hopes?|expects?|expected|target|goal|should)\b"
@@ -29,17 +35,17 @@ _NOT_A_RESULT = re.compile(
 )
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 _TOPICS = {
-    topic: re.compile(rf"\b(?:{pattern})", re.IGNORECASE)
+    topic: re.compile(pattern)
     for topic, pattern in {
-        "funding": r"funding|financing|budget|grants?\b",
+        "funding": r"funding|financing|budget|\bgrants?\b",
         "reimbursement": r"reimburs|tariff",
         "procurement": r"procurement|tender",
-        "data protection": r"data protection|GDPR|privacy",
-        "legal and regulatory questions": r"legal\b|regulat|certification|liability"
-        r"|state.aid|MDR\b|IVDR\b",
+        "data protection": r"data protection|gdpr|privacy",
+        "legal and regulatory questions": r"legal\b|regulat|certification|\bliability"
+        r"|state.aid|\bmdr\b|\bivdr\b",
         "interoperability": r"interoperab",
         "staffing": r"staff|workforce|personnel",
-        "training": r"training|skills?\b",
+        "training": r"\btraining|skills?\b",
         "recruitment": r"recruit",
         "language": r"language",
     }.items()
@@ -54,21 +60,21 @@ class Result(NamedTuple):
     quote: str
 
 
-def strongest_results(
-    boxes: Sequence[CaseBox], *, language: str, most: int
-) -> list[Result]:
-    """Return results that have figures, the best supported first.
-
-    Each country has its turn before any has a second one.
-    """
-    found = [Result(box, quote) for box in boxes if (quote := result_of(box, language))]
-    found.sort(key=_strength, reverse=True)
-    firsts = {each.box.content.country: each for each in reversed(found)}
-    found.sort(key=lambda each: firsts[each.box.content.country] is not each)
-    return found[:most]
+def ranked_results(boxes: Sequence[CaseBox]) -> list[Result]:
+    """Return the results that have figures, the best supported first."""
+    found = [Result(box, quote) for box in boxes if (quote := _quote(box))]
+    return sorted(found, key=_strength, reverse=True)
 
 
-def result_of(box: CaseBox, language: str) -> str:
+def strongest(ranked: Sequence[Result], *, language: str, most: int) -> list[Result]:
+    """Return the first results in the paper's language, spread over countries."""
+    firsts = {each.box.content.country: each for each in reversed(ranked)}
+    spread = sorted(ranked, key=lambda e: firsts[e.box.content.country] is not e)
+    readable = (each for each in spread if not prose.is_foreign(each.quote, language))
+    return [*islice(readable, most)]
+
+
+def _quote(box: CaseBox) -> str:
     """Return the results of a practice if they can be quoted and have a figure.
 
     Short results are quoted whole, so that they keep their caveats.
@@ -76,10 +82,12 @@ def result_of(box: CaseBox, language: str) -> str:
     if box.content.evidence_level is EvidenceLevel.NONE:
         return ""
     text = " ".join(readable_text(box.content, "evidence").split())
-    candidates = [text] if len(text) <= LONGEST_QUOTE else prose.sentences(text)
-    quotable = (each for each in candidates if _is_quotable(each))
-    best = max(quotable, key=lambda each: bool(_CHANGE.search(each)), default="")
-    return "" if prose.is_foreign(best, language) else best
+    if len(text) <= LONGEST_QUOTE:
+        return text if _is_quotable(text) else ""
+    quotable = filter(_is_quotable, prose.sentences(text))
+    return max(
+        quotable, key=lambda each: bool(_CHANGE.search(each.lower())), default=""
+    )
 
 
 def _is_quotable(text: str) -> bool:
@@ -95,12 +103,17 @@ def _is_quotable(text: str) -> bool:
 def _strength(result: Result) -> tuple[bool, int, int, int]:
     box, level = result.box, result.box.content.evidence_level
     rank = _LEVELS[level or EvidenceLevel.DESCRIPTIVE]
-    return bool(_CHANGE.search(result.quote)), rank, len(box.carries), -box.number
+    return (
+        bool(_CHANGE.search(result.quote.lower())),
+        rank,
+        len(box.carries),
+        -box.number,
+    )
 
 
 def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
     """Return topics that several practices name as difficulties, with how many do."""
-    texts = [box.content.difficulties for box in boxes if box.content.difficulties]
+    texts = [text.lower() for box in boxes if (text := box.content.difficulties)]
     counted = [
         (topic, sum(bool(pattern.search(text)) for text in texts))
         for topic, pattern in _TOPICS.items()
