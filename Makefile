@@ -18,7 +18,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS))
 endif
 
-.PHONY: install demo test moments coverage check format bench crash soak simulate schema container wishes refused picture lock clean
+.PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container wishes refused picture lock clean
 
 install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -73,6 +73,9 @@ BEFORE ?= HEAD
 crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing twice, nothing lost
 	rm -rf .venv/before && git archive --prefix=before/ $(BEFORE) | tar -x -C .venv
 	$(BIN)/pytest tests/crash -v -s --kills 50 --before="$(CURDIR)/.venv/before"
+
+fuzz: $(TOOLS)  ## damaged and grown input for our parsers; ARGS="--only notes --cases 500"
+	PYTHONPATH=.:tests $(BIN)/python tests/fuzz.py $(ARGS)
 
 soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
 	PYTHONPATH=.:tests $(BIN)/python tests/soak.py $(ARGS)

@@ -17,7 +17,7 @@ _PASTE = "Please send the original document or paste the text."
 _BULLET = re.compile(r"[•▪●■◦‣➢➤►✓❖\ue000-\uf8ff]\s*|[-\u2013*o·]\s+")
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
-_PAGE_NUMBER = re.compile(r"\W*+(?:[^\W\d]{1,8}\W*+)?#(?:\W*+[^\W\d]{0,3}\W*+#)?\W*+")
+_PAGE_NUMBER = re.compile(r"\W*+(?:[^\W\d]{1,8}\W*+)?0(?:\W*+[^\W\d]{0,3}\W*+0)?\W*+")
 _DIGITS = re.compile(r"\d+")
 _BOLD = re.compile(r"bold|black|heavy|demi|cmbx", re.IGNORECASE)
 _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl"})
@@ -117,7 +117,7 @@ def _without_furniture(pages: Sequence[Sequence[_Line]]) -> Iterator[list[_Line]
     """Drop page numbers, and lines that recur at the top or bottom of most pages."""
 
     def key(line: _Line) -> tuple[str, float]:
-        return _DIGITS.sub("#", line.text), line.size
+        return _DIGITS.sub("0", line.text), line.size
 
     ordered = [sorted(page, key=lambda line: line.y) for page in pages]
     edges = [{*page[:3], *page[-3:]} for page in ordered]
