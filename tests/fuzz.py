@@ -13,22 +13,26 @@ from fuzz_targets import TARGETS, target
 
 from bot.sandbox import LimitExceededError, Sandbox
 
-USUAL = 15_000
 # Ten times the input may cost this many times as much, and tiny costs are only noise.
 FACTOR = 30
 NOISE = {cases.seconds: 0.25, cases.megabytes: 20}
+SLOW = 1  # seconds; tracing the memory of a slower case would exceed the time limit
 DAMAGED_PER_GROWN = 20
 
 
 def growth(sandbox, name, seed, worst):
     """Yield what outgrows the input; keep the highest costs in ``worst``."""
-    (usual, what), (large, _) = (cases.grown(name, seed, USUAL * n) for n in (1, 10))
+    size, took = target(name).usual, 0
+    (usual, what), (large, _) = (cases.grown(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
+        if measure is cases.megabytes and took > SLOW:
+            break
         try:
             costs = [sandbox.run(measure, name, data) for data in (usual, large)]
         except LimitExceededError:
             yield f"over the sandbox's limit with {what}"
             return
+        took = costs[1]
         worst[measure] = max(worst[measure], costs[::-1])
         if costs[1] > max(noise, FACTOR * costs[0]):
             yield f"{costs[0]:.2f} -> {costs[1]:.2f} {measure.__name__} with {what}"
@@ -71,7 +75,7 @@ def main():
     options = parser.parse_args()
     logging.disable()
     seeds = range(options.seed, options.seed + options.cases)
-    print(f"Costs are CPU time and peak memory with {USUAL:,} more characters, then 10x.")
+    print("Costs are CPU time and peak memory at the usual size, and at ten times that.")
     sandbox = Sandbox(seconds=10, children=1)
     sys.exit(sum(fuzz(sandbox, name, seeds) for name in options.only) > 0)
 

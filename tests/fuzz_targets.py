@@ -90,6 +90,7 @@ BT /F 10 Tf 50 580 Td (- Fewer calls) Tj ET BT /F 10 Tf 300 20 Td (1) Tj ET
 class Target(NamedTuple):
     sample: str
     parse: Callable[[bytes], object]
+    usual: int = 15_000  # characters
 
 
 def as_text(parse):
@@ -194,7 +195,7 @@ TARGETS = {
     "notes": lambda: Target(NOTES, read_notes),
     "transcript": lambda: Target(TRANSCRIPT, read_notes),
     "attendance": lambda: Target(ATTENDANCE, read_notes),
-    "dates": lambda: Target("the Friday before 3 March 2027", as_text(read_values)),
+    "dates": lambda: Target("the Friday before 3 March 2027", as_text(read_values), 300),
     "csv": lambda: Target(TABLE, read_tables),
     "xlsx": lambda: packed(workbook(), "xl/worksheets/sheet1.xml", read_tables),
     "word-table": lambda: packed(word_file(), MAIN, read_tables),
