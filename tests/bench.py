@@ -15,6 +15,7 @@ from dataclasses import replace
 from pathlib import Path
 
 import bench_answers
+import bench_files
 import bench_home
 import bench_papers
 import bench_records
@@ -155,6 +156,7 @@ def home_tab(folder: Path, rounds: int) -> None:
 PARTS = {
     "acknowledging": bench_answers.acknowledging,
     "starting": bench_answers.starting,
+    "files": bench_files.reading,
     "paper": bench_papers.formats,
     "growth": bench_papers.growth,
     "home": home_tab,

@@ -157,8 +157,8 @@ def _trimmed(spans: list[Span]) -> tuple[Span, ...]:
     for index, span in enumerate(spans):
         text = span.text
         if not span.code:
-            text = re.sub(r"[^\S\n]*\n[^\S\n]*", "\n", text)
-            text = re.sub(r"[^\S\n]+", " ", text)
+            # In this order: the other way round is quadratic in a run of spaces.
+            text = re.sub(r" ?\n ?", "\n", re.sub(r"[^\S\n]+", " ", text))
         if index == 0:
             text = text.lstrip()
         if index == len(spans) - 1:
