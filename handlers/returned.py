@@ -9,7 +9,7 @@ from bot.domain.errors import ConvenorError, NotAllowedError
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.outside import Outside, Reading
 from bot.domain.practices.outside.answers import Place, Problem
-from bot.domain.returned import Change, Returned, is_table
+from bot.domain.returned import Change, Returned
 from bot.domain.whitepaper.markers import require_size
 from bot.sandbox import run
 from bot.services import exchange, practices

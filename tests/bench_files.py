@@ -35,7 +35,7 @@ def reading(folder, rounds):
 
 
 def answers(sender):
-    return [each for each in sender.direct_messages if each.user != sender.id]
+    return [each for each in sender.direct_messages() if each.user != sender.id]
 
 
 def command(slack, person):

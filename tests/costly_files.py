@@ -25,7 +25,9 @@ def empty_lines():
 
 def endless_word():
     """Return a Word file of 100 kB with four million paragraphs."""
-    sample, pack = fuzz_targets.packed(fuzz_targets.word_file(), fuzz_targets.MAIN, bytes)[:2]
+    sample, pack = fuzz_targets.packed(
+        fuzz_targets.word_file(), fuzz_targets.MAIN, bytes
+    )[:2]
     return pack(sample.replace("<w:body>", "<w:body>" + "<w:p/>" * 4_000_000).encode())
 
 

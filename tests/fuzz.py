@@ -75,7 +75,9 @@ def main():
     options = parser.parse_args()
     logging.disable()
     seeds = range(options.seed, options.seed + options.cases)
-    print("Costs are CPU time and peak memory at the usual size, and at ten times that.")
+    print(
+        "Costs are CPU time and peak memory at the usual size, and at ten times that."
+    )
     sandbox = Sandbox(seconds=10, children=1)
     sys.exit(sum(fuzz(sandbox, name, seeds) for name in options.only) > 0)
 

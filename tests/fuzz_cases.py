@@ -15,13 +15,27 @@ from bot.domain.errors import ConvenorError
 TOKENS = (
     *" \t\n\r,;|\"'.:-*_#>()[]{}<\\/@&=a0",
     *("\n\n", "\0", "\u0301", "\u00a0", "\u2028", "ß", "İ", "²", "٣", "😀", "\ufeff"),
-    *("a ", "A ", "1 ", "1.", "a.", "a:", "- ", "\n- ", "\n# ", "| ", "**", "<a ", "www."),
+    *(
+        "a ",
+        "A ",
+        "1 ",
+        "1.",
+        "a.",
+        "a:",
+        "- ",
+        "\n- ",
+        "\n# ",
+        "| ",
+        "**",
+        "<a ",
+        "www.",
+    ),
 )
 VALUES = (
     *("", "0", "-1", "31", "9999", "1e999", "1.5", "nan", "9" * 12, "9" * 5000),
     *("²", "x", "null", "true", "[]", "{}", "0000-00-00", "9999-12-31", "XFD1048576"),
 )
-# What means something in a sample: a value, a number, an element, a tag, a line, a word.
+# The parts of a sample: a value, a number, an element, a tag, a line, a word.
 PIECES = [
     re.compile(each)
     for each in (

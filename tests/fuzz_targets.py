@@ -64,7 +64,9 @@ Actions:
 | Ben | Book a room | 15.4.2027 |
 """
 TRANSCRIPT = "WEBVTT\n\n" + "00:01.000 --> 00:02.000\n<v Ada Example>Hello</v>\n\n" * 3
-ATTENDANCE = "Name\tFirst Join\tLast Leave\tEmail\nAda\t3/3/27, 2:00 PM\t3:00 PM\ta@b.c\n"
+ATTENDANCE = (
+    "Name\tFirst Join\tLast Leave\tEmail\nAda\t3/3/27, 2:00 PM\t3:00 PM\ta@b.c\n"
+)
 TABLE = 'Task;Owner;Due date\r\nSend the draft;Ada;15.4.2027\r\n"Book; pay";Ben;May\r\n'
 MAIL = """\
 From: Ada <ada@example.org>
@@ -123,9 +125,13 @@ def word_file():
     document.add_heading("Night nurses")
     document.add_paragraph("Fewer calls", "List Bullet").add_run(" now").bold = True
     table = document.add_table(3, 2)
-    for cell, text in zip(table._cells, "Task Owner a Ada b Ben".split(), strict=True):
+    texts = ("Task", "Owner", "a", "Ada", "b", "Ben")
+    for cell, text in zip(table._cells, texts, strict=True):
         cell.text = text
     table.cell(1, 1).merge(table.cell(2, 1))
+    for style in [*document.styles]:  # parsing all of them would take most of the time
+        if style.name not in {"Normal", "Heading 1", "List Bullet"}:
+            style.delete()
     return saved(document)
 
 
@@ -195,7 +201,9 @@ TARGETS = {
     "notes": lambda: Target(NOTES, read_notes),
     "transcript": lambda: Target(TRANSCRIPT, read_notes),
     "attendance": lambda: Target(ATTENDANCE, read_notes),
-    "dates": lambda: Target("the Friday before 3 March 2027", as_text(read_values), 300),
+    "dates": lambda: Target(
+        "the Friday before 3 March 2027", as_text(read_values), 300
+    ),
     "csv": lambda: Target(TABLE, read_tables),
     "xlsx": lambda: packed(workbook(), "xl/worksheets/sheet1.xml", read_tables),
     "word-table": lambda: packed(word_file(), MAIN, read_tables),

@@ -33,7 +33,7 @@ def extract_practice(text: str) -> PracticeContent:
     links = facts.links([each for each in sections if each.topic not in _BACKGROUND])
     moved = {("organisation", organisation), *found.items()}
     moved |= {(topic, link) for link in links for topic in ("link", "")}
-    moved |= {("place", place), ("region", place)}
+    moved |= {(topic, place or "") for topic in ("place", "region")}
     moved |= {(topic, f"{value}.") for topic, value in moved}
     rest = [e for e in sections if not e.body or (e.topic, e.body) not in moved]
     return PracticeContent(

@@ -136,7 +136,7 @@ def funding(
     share, share_currency = _amount([*values(sections, "eu")], country)
     if total and share and (share > total or share_currency != currency):
         share = None
-    grants = (found[1] for each in prose if (found := _GRANT.search(each)))
+    grants = (grant[1] for each in prose if (grant := _GRANT.search(each)))
     found = Funding(
         total=total,
         eu=share,
@@ -163,7 +163,7 @@ def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str 
 
 def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
     """Return the organisation in charge; never a person or contact details."""
-    led = (name for each in prose for name in _LED_BY.findall(each))
+    led = (str(name) for each in prose for name in _LED_BY.findall(each))
     named = (name for name in led if _INSTITUTION.search(fold(name)))
     for name in (*values(sections, "organisation"), *named):
         is_personal = _PERSON.match(fold(name)) or contact_details(name)
