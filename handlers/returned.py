@@ -4,13 +4,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from bot import slack_files
-from bot.domain.content import ContentKind
+from bot.domain.content import ContentKind, require_size
 from bot.domain.errors import ConvenorError, NotAllowedError
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.outside import Outside, Reading
 from bot.domain.practices.outside.answers import Place, Problem
 from bot.domain.returned import Change, Returned
-from bot.domain.whitepaper.markers import require_size
 from bot.sandbox import run
 from bot.services import exchange, practices
 from bot.services.actions import returning, showing

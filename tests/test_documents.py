@@ -113,6 +113,14 @@ def test_a_pdf_gets_its_paragraphs_back_without_headers_and_page_numbers():
     )
 
 
+def test_a_ruled_table_in_a_pdf_keeps_its_rows_when_cells_wrap_or_are_empty():
+    cells = f"[1], [{PROSE}], [Ada], [May], [2], [Book a room], [], [June]"
+
+    text = read_text("a", pdf(f"#table(columns: (1cm, 6cm, 2cm, 2cm), {cells})"))
+
+    assert text == f"| 1 | {PROSE} | Ada | May |\n| 2 | Book a room |  | June |"
+
+
 def test_a_pdf_that_opens_without_a_password_is_read():
     assert read_text("a.pdf", protected("")) == PROSE
 

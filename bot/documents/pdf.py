@@ -3,15 +3,16 @@
 import logging
 import math
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from io import BytesIO
-from itertools import pairwise
+from itertools import groupby, pairwise
 from statistics import median
 from typing import Any
 
 from bot.documents.blocks import Block, as_text, refused, row, with_visual_headings
+from bot.documents.grids import Grid, on_page
 
 _PASTE = "Please send the original document or paste the text."
 _BULLET = re.compile(r"[•▪●■◦‣➢➤►✓❖\ue000-\uf8ff]\s*|[-\u2013*o·]\s+")
@@ -24,6 +25,7 @@ _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi",
 # A scan may carry a little real text, such as a stamp or a page number.
 _LETTERS_PER_PAGE = 10
 _LONGEST_HEADER = 150
+_LARGEST_IN_TABLE = 14  # points
 _USUAL_LEADING = 1.2
 _PARAGRAPH_GAP = 1.25
 _SHORT_LINE = 0.75
@@ -36,6 +38,7 @@ class _Line:
     y: float
     size: float
     is_bold: bool
+    is_row: bool = False
 
 
 def read(data: bytes) -> str:
@@ -46,6 +49,7 @@ def read(data: bytes) -> str:
     """
     pages = _pages(data)
     text = "".join(line.text for page in pages for line in page)
+    text = text.replace("\t", " ")
     letters = sum(map(str.isalpha, text))
     if letters < _LETTERS_PER_PAGE * max(1, sum(map(bool, pages))):
         raise refused(f"This PDF is a scan or picture with no text in it. {_PASTE}")
@@ -73,30 +77,64 @@ def _pages(data: bytes) -> list[list[_Line]]:
 
 
 def _lines(page: Any) -> Iterator[_Line]:
+    """Yield the lines of a page; a row of a ruled table is one, however it wraps."""
     lines: list[list[_Line]] = [[]]
+    grid = Grid()
 
     def visit(text: str, cm: Any, tm: Any, font: Any, size: float) -> None:
-        x = tm[4] * cm[0] + tm[5] * cm[2] + cm[4]
-        y = tm[4] * cm[1] + tm[5] * cm[3] + cm[5]
+        x, y = on_page(tm[4], tm[5], cm)
         size = round(abs(size) * math.hypot(*tm[2:4]) * math.hypot(*cm[2:4]) * 2) / 2
         is_bold = bool(font and _BOLD.search(str(font.get("/BaseFont", ""))))
-        for index, part in enumerate(text.split("\n")):
+        for index, part in enumerate(text.translate(_LIGATURES).split("\n")):
             if index:
                 lines.append([])
             lines[-1].append(
                 _Line(part, x, y - index * size * _USUAL_LEADING, size, is_bold)
             )
 
-    page.extract_text(visitor_text=visit)
-    for pieces in lines:
-        if visible := [piece for piece in pieces if piece.text.strip()]:
-            yield _Line(
-                _with_tabs(pieces).translate(_LIGATURES),
-                x=visible[0].x,
-                y=visible[0].y,
+    def top_of(pieces: Sequence[_Line]) -> int | None:
+        cell = grid.cell(_visible(pieces)[0].x, _visible(pieces)[0].y)
+        return cell.top if cell else None
+
+    page.extract_text(visitor_text=visit, visitor_operand_before=grid.visit)
+    for top, group in groupby(filter(_visible, lines), top_of):
+        run = [*group]
+        if top is not None and (table_row := _table_row(run, grid)):
+            yield table_row
+            continue
+        for pieces in run:
+            visible = _visible(pieces)
+            yield replace(
+                visible[0],
+                text=_with_tabs(pieces),
                 size=max(visible, key=lambda piece: len(piece.text)).size,
                 is_bold=all(piece.is_bold for piece in visible),
             )
+
+
+def _visible(pieces: Sequence[_Line]) -> list[_Line]:
+    return [piece for piece in pieces if piece.text.strip()]
+
+
+def _table_row(lines: Sequence[Sequence[_Line]], grid: Grid) -> _Line | None:
+    """Return lines as a row, unless the rules are only part of the page's design."""
+    if (
+        max(piece.size for line in lines for piece in _visible(line))
+        > _LARGEST_IN_TABLE
+    ):
+        return None
+    texts, column, columns = defaultdict[int, str](str), 0, 0
+    for line in lines:
+        for piece in line:
+            if piece.text.strip() and (cell := grid.cell(piece.x, piece.y)):
+                column, columns = cell.column, max(columns, cell.columns)
+            texts[column] += piece.text
+        for each in texts:
+            texts[each] += " "
+    cells = [" ".join(texts[each].split()) for each in range(columns)]
+    if sum(map(bool, cells)) == 1:
+        return None
+    return replace(_visible(lines[0])[0], text="\t".join(cells), is_row=True)
 
 
 def _with_tabs(pieces: Sequence[_Line]) -> str:
@@ -164,10 +202,10 @@ def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
     indents: list[float] = []
     for group in groups:
         first, text = group[0], _joined(group)
-        if bullet := _BULLET.match(text):
+        if not first.is_row and (bullet := _BULLET.match(text)):
             indents = [*(x for x in indents if x < first.x - first.size / 2), first.x]
             yield Block(text[bullet.end() :], depth=len(indents), size=first.size)
-        elif "\t" in text and not _NUMBERED.match(text):
+        elif first.is_row or ("\t" in text and not _NUMBERED.match(text)):
             yield row(text.split("\t"))
         else:
             indents = []
@@ -182,7 +220,8 @@ def _continues(
     last = group[-1]
     if _BULLET.fullmatch(last.text):
         return True
-    if _BULLET.match(line.text) or "\t" in line.text or abs(last.size - line.size) > 1:
+    is_row = last.is_row or "\t" in line.text
+    if is_row or _BULLET.match(line.text) or abs(last.size - line.size) > 1:
         return False
     step = last.y - line.y
     is_near = 0 <= step <= last.size * leading * _PARAGRAPH_GAP

@@ -77,40 +77,43 @@ def _countries(line: str) -> set[str]:
 def _mentions(text: str, weight: float) -> Iterator[_Mention]:
     """Yield the countries and places in a text; those at its start count double."""
     text = _ADDRESS.sub("", text)
-    words = [*_WORD.finditer(text)]
-    keys = [fold(word[0]) for word in words]
-    position = 0
-    for index, word in enumerate(words):
-        if index < position:
-            continue
+    words, index = [*_WORD.finditer(text)], 0
+    while index < len(words):
+        word, before = words[index], fold(words[index - 1][0]) if index else ""
         factor = weight * (2 if word.start() < _OPENING else 1)
-        longest = min(len(words), index + _LONGEST_NAME) if word[0][0].isupper() else 0
-        for position in range(longest, index, -1):
-            name = text[word.start() : words[position - 1].end()]
-            if found := _named(name, " ".join(keys[index:position])):
-                yield found._replace(weight=factor + (keys[index - 1] in _IN))
-                break
-        else:
-            position = index + 1
-            is_language = keys[index - 1] in _AS and _LANGUAGE.match(text, word.end())
-            if (found_ := _adjectives().fullmatch(keys[index])) and not is_language:
-                yield _Mention(str(found_.lastgroup), factor * _ENOUGH / 2)
+        # The longest name counts: Northern Ireland is not Ireland.
+        ends = words[index : index + _LONGEST_NAME] if word[0][0].isupper() else []
+        spans = (text[word.start() : end.end()] for end in reversed(ends))
+        if found := next(filter(None, map(_named, spans)), None):
+            name, country, is_place = found
+            yield _Mention(country, factor + (before in _IN), name if is_place else "")
+            index += len(_WORD.findall(name))
+            continue
+        adjective = _adjectives().fullmatch(fold(word[0]))
+        if adjective and not (before in _AS and _LANGUAGE.match(text, word.end())):
+            yield _Mention(str(adjective.lastgroup), factor * _ENOUGH / 2)
+        index += 1
 
 
-def _named(name: str, key: str) -> _Mention | None:
+def _named(name: str) -> tuple[str, str, bool] | None:
+    """Return a known name with its country, and whether it is a place within it."""
+    key = _key(name)
     if key in _places():
-        return _Mention(_places()[key], 1, name)
-    if name == "UK":
-        return _Mention("GB", 1)
-    if len(key) <= len("USA") or key in _AMBIGUOUS or not country_names.is_one(name):
-        return None
-    return _Mention(country_names.meant(name)[0], 1)
+        return name, _places()[key], True
+    is_clear = name == "UK" or (len(key) > len("USA") and key not in _AMBIGUOUS)
+    if is_clear and country_names.is_one(name):
+        return name, country_names.meant(name)[0], False
+    return None
+
+
+def _key(name: str) -> str:
+    return " ".join(map(fold, _WORD.findall(name)))
 
 
 @cache
 def _places() -> dict[str, str]:
     return {
-        " ".join(map(fold, _WORD.findall(name))): country
+        _key(name): country
         for country, listed in names.table(PLACES).items()
         for name in listed.split(", ")
     }

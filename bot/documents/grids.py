@@ -1,0 +1,73 @@
+"""Finds the cell of a ruled table that a point on a PDF page lies in."""
+
+from collections.abc import Sequence
+from typing import Any, NamedTuple
+
+_THIN = 2.5  # points; a border is a line, or a rectangle no thicker than this
+_MOST_RULES = 3000  # a page with more is a drawing
+_FEWEST_BORDERS = 3  # two are only a frame
+
+
+class Cell(NamedTuple):
+    """A cell, by the height of its row's upper border and its column from 0."""
+
+    top: int
+    column: int
+    columns: int
+
+
+class _Rule(NamedTuple):
+    at: float
+    start: float
+    end: float
+
+
+class Grid:
+    """The horizontal and vertical lines drawn on a page."""
+
+    def __init__(self) -> None:
+        self._horizontal: list[_Rule] = []
+        self._vertical: list[_Rule] = []
+        self._pen = (0.0, 0.0)
+
+    def visit(self, operator: bytes, operands: Sequence[Any], cm: Any, _: Any) -> None:
+        """Note what one operator of the page's content draws."""
+        numbers = [each for each in operands if isinstance(each, int | float)]
+        match operator, numbers:
+            case b"m", [x, y]:
+                self._pen = on_page(x, y, cm)
+            case b"l", [x, y]:
+                start, self._pen = self._pen, on_page(x, y, cm)
+                self._add(start, self._pen)
+            case b"re", [x, y, width, height]:
+                self._add(on_page(x, y, cm), on_page(x + width, y + height, cm))
+
+    def _add(self, one: tuple[float, float], other: tuple[float, float]) -> None:
+        (left, right), (low, high) = map(sorted, zip(one, other, strict=True))
+        if high - low <= _THIN < right - left:
+            self._horizontal.append(_Rule(low, left, right))
+        elif right - left <= _THIN < high - low:
+            self._vertical.append(_Rule(left, low, high))
+
+    def cell(self, x: float, y: float) -> Cell | None:
+        """Return the cell in which text that starts at a point stands, if any."""
+        if len(self._horizontal) + len(self._vertical) > _MOST_RULES:
+            return None
+        borders: list[float] = []
+        for at in sorted(e.at for e in self._vertical if e.start <= y + 1 <= e.end):
+            if not borders or at - borders[-1] > 2 * _THIN:  # not a double line
+                borders.append(at)
+        column = sum(at <= x + 1 for at in borders)
+        if len(borders) < _FEWEST_BORDERS or not 0 < column < len(borders):
+            return None
+        middle = (borders[column - 1] + borders[column]) / 2
+        above = (
+            e.at for e in self._horizontal if e.at > y and e.start < middle < e.end
+        )
+        top = min(above, default=None)
+        return None if top is None else Cell(round(top), column - 1, len(borders) - 1)
+
+
+def on_page(x: float, y: float, cm: Sequence[float]) -> tuple[float, float]:
+    """Return a point after the page's current transformation."""
+    return x * cm[0] + y * cm[2] + cm[4], x * cm[1] + y * cm[3] + cm[5]
