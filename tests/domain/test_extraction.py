@@ -215,6 +215,14 @@ def test_plans_and_background_are_no_result(text):
     assert extract_practice(f"{BODY}\n\n{text}").evidence == ""
 
 
+@pytest.mark.parametrize("heading", ["Results (first year)", "Results of the pilot"])
+def test_a_heading_that_says_more_stays_in_the_description(heading):
+    found = extract_practice(f"{BODY}\n\n## {heading}\n\nFewer calls.")
+
+    assert found.evidence == "Fewer calls."
+    assert heading in found.description
+
+
 def test_a_signature_is_not_part_of_the_result():
     text = f"{BODY}\n\nResults\nFewer calls.\n\nBest regards,\nAda Example"
 

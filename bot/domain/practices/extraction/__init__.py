@@ -10,6 +10,7 @@ from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.extraction import facts, places, sentences
 from bot.domain.practices.extraction.outline import Section, as_text, sections_of
 from bot.domain.practices.extraction.titles import split_title
+from bot.domain.practices.extraction.vocabulary import says_more
 from bot.domain.practices.values import PracticeContent
 
 _SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
@@ -35,7 +36,13 @@ def extract_practice(text: str) -> PracticeContent:
     moved |= {(topic, link) for link in links for topic in ("link", "")}
     moved |= {(topic, place or "") for topic in ("place", "region")}
     moved |= {(topic, f"{value}.") for topic, value in moved}
-    rest = [e for e in sections if not e.body or (e.topic, e.body) not in moved]
+    rest = [
+        each
+        for each in sections
+        if not each.body
+        or (each.topic, each.body) not in moved
+        or says_more(each.heading)
+    ]
     return PracticeContent(
         title=title,
         description=as_text(rest or [e for e in sections if e.body not in links]),

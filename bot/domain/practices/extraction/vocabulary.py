@@ -167,6 +167,13 @@ def topic_of(heading: str) -> str:
     return known.get(_key(heading)) or (known.get(_key(first), "") if is_pair else "")
 
 
+def says_more(heading: str) -> bool:
+    """Return whether a heading has words besides its topic: "Results (first year)"."""
+    parts = _AND.split(_NUMBER.sub("", heading))
+    is_known = _key(_NUMBER.sub("", heading)) in _known() or all(map(topic_of, parts))
+    return bool(heading) and not is_known
+
+
 def topic_of_subheading(heading: str) -> str:
     """Return the same for a heading that cannot be the title, which may say more."""
     words = _words(_NUMBER.sub("", heading)) if len(heading) <= _LONGEST else ""
