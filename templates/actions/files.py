@@ -3,16 +3,18 @@
 import csv
 import io
 import json
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any
 
 from bot.domain import dates, returned
-from bot.domain.actions import ActionItem, Shown
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, Shown
 from bot.domain.actions.drafts import day_meant
 from bot.domain.actions.listing import Listing
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.exchange.reading import decode
+from bot.domain.owners import OwnerKeys, means_everyone
 from bot.domain.practices.outside.answers import Problem
 from bot.domain.registers import find
 from bot.domain.registers.typed import Typed, read_form
@@ -147,6 +149,7 @@ _FIELDS = {
 # What the file for programs calls the same, where that is another name.
 _NAMES = {"Action": "id", "Due": "due", "Belongs to": "belongs_to", VERSION: "version"}
 _ELSEWHERE = "what it belongs to changes with /action link."
+_ONLY_NEW = "To give an action to all clusters, add a new row with the owner “all”."
 _STATES = {said: status for status, said in words.STATES.items()}
 
 
@@ -173,11 +176,17 @@ def _table_of(data: bytes) -> bytes:
 
 
 def read(
-    data: bytes, found: Sequence[Shown], parties: Mapping[str, str], *, today: date
+    data: bytes,
+    found: Sequence[Shown],
+    parties: Mapping[str, str],
+    *,
+    today: date,
+    owners: OwnerKeys | None = None,
 ) -> Returned:
     """Return the action items that the table changes, and the new ones.
 
-    ``parties`` are the names of who may own one, by key.
+    ``parties`` are the names of who may own one, by key; ``owners`` knows the other
+    ways to write them.
 
     Raises:
         InvalidInputError: it is no table of action items.
@@ -186,7 +195,7 @@ def read(
     written = {name: cells(each, today) for name, each in known.items()}
     table = _table_of(data) if _is_exchange(data) else data
     rows = returned.read(table, COLUMNS, written)
-    named = [(name, name, key) for key, name in parties.items()]
+    named = partial(_owner, parties=parties, owners=owners)
     changes, problems = [], []
     for row in rows:
         values, wrong = _values(row, named, today=today)
@@ -208,7 +217,7 @@ def read(
 
 
 def _values(
-    row: Row, named: Sequence[tuple[str, str, str]], *, today: date
+    row: Row, named: Callable[[str], str], *, today: date
 ) -> tuple[Mapping[str, Any], list[Problem]]:
     """Return the new values of a row, and what is wrong with its cells."""
     values: dict[str, Any] = {}
@@ -220,6 +229,8 @@ def _values(
             continue
         try:
             values[name] = _value(name, text, named, today=today)
+            if name == "owner" and row.name and values[name] == ALL_CLUSTERS:
+                raise NotFoundError(_ONLY_NEW)
         except (ConvenorError, ValueError) as error:
             problems.append(Problem(given.place, column, str(error)))
     if not row.name and "title" not in values and not problems:
@@ -227,13 +238,22 @@ def _values(
     return values, problems
 
 
-def _value(
-    name: str, text: str, named: Sequence[tuple[str, str, str]], *, today: date
-) -> Any:
+def _owner(text: str, *, parties: Mapping[str, str], owners: OwnerKeys | None) -> str:
+    """Return the key of an owner: by the name that the table prints, or any other."""
+    if owners and means_everyone(text):
+        return ALL_CLUSTERS
+    key = owners.find(text) if owners and text not in parties.values() else None
+    return key or find("cluster", text, [(e, e, key) for key, e in parties.items()])
+
+
+def _value(name: str, text: str, named: Callable[[str], str], *, today: date) -> Any:
     if name == "owner":
-        return find("cluster", text, named) if text else None
+        return named(text) if text else None
     if name == "co_owners":
-        return tuple(find("cluster", each, named) for each in text.split("; ") if each)
+        keys = tuple(named(each) for each in text.split("; ") if each)
+        if ALL_CLUSTERS in keys:
+            raise NotFoundError(_ONLY_NEW)
+        return keys
     if name == "status":
         if text.lower() not in _STATES:
             raise NotFoundError(f"Write one of: {', '.join(_STATES)}.")

@@ -161,6 +161,17 @@ NOTES: Table = {
     "notes.drafts.owner_choices": (
         asks(WRITE, arguments=lambda _s, _w: {"names": {}}),
     ),
+    "notes.offline.preview": (
+        asks(
+            WRITE,
+            arguments=lambda _s, _w: {
+                "text": "Decision: yes",
+                "names": {},
+                "name": "notes.md",
+                "held": None,
+            },
+        ),
+    ),
     "notes.saving.save": (asks(WRITE, arguments=drafted(compose=compose)),),
     "notes.threads.of_meeting": (asks(READ, arguments=named("circulated_meeting")),),
     "notes.threads.keep": (
