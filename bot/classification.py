@@ -52,7 +52,7 @@ def read_as(kind: ContentKind, name: str, data: bytes) -> str:
 def _own_kind(name: str, data: bytes) -> ContentKind | None:
     if looks_like_a_draft(data) or snapshot_of(data):
         return ContentKind.PAPER
-    if name and _is_export(data):
+    if name and _is_export(data) and not workbooks.is_table(data):
         return ContentKind.EXPORT
     is_form = name and (workbooks.is_form(data) or _is_partial_form(name, data))
     return ContentKind.FORM if is_form else None

@@ -9,11 +9,12 @@ from dataclasses import replace
 from datetime import timedelta
 
 from sqlmodel import select
+from who_may.meeting_doings import a_draft
 from who_may.scene import TODAY, Scene
 
 from bot.domain.actions import ActionItem
 from bot.domain.actions import reminders as action_rules
-from bot.domain.meetings.reminders import LADDER, reminder_key
+from bot.domain.meetings.reminders import LADDER, notes_requests, reminder_key
 from bot.domain.outbox import Message, MessageKind, MessageState
 from bot.domain.permissions import Role
 from bot.domain.sigs import PersonState, SigState
@@ -104,15 +105,18 @@ def _before(scene: Scene) -> str:
 
 
 def _without_minutes(scene: Scene) -> Message:
-    """Return what whoever writes the minutes hears some days after the meeting."""
-    return Message(
-        key="meeting:1:minutes:a day:1",
-        kind=MessageKind.MINUTES_MISSING,
-        sig_id=scene.sig.id,
-        object_id=_held("running")(scene),
-        recipient=scene.account("secretariat"),
-        due_at=NOW + timedelta(days=7),
+    """Return the request for notes of a meeting that nobody started."""
+    reader = scene.callers["secretariat"].person
+    with scene.database.read() as session:
+        meeting = meetings.find(session, scene.sig.id, scene.ids.unattended)
+    due, *_ = notes_requests(meeting, scene.sig, reader_id=reader.id, zone=reader.zone)
+    return due.message(
+        MessageKind.MINUTES_MISSING, scene.sig, meeting.id, reader.user_id
     )
+
+
+def _forwarded(scene: Scene) -> str:
+    return f"notes:{a_draft(scene).token}:{scene.callers['chair'].person.id}"
 
 
 def _to_do(kind: MessageKind) -> Say:
@@ -307,6 +311,11 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.MEETING_FILE_NOTE: _of(K.MEETING_FILE_NOTE, "coming_id", to="member", key=_file),
     K.MEETING_REMINDER: _of(K.MEETING_REMINDER, "coming_id", to="channel", key=_before),
     K.MINUTES_MISSING: _without_minutes,
+    K.MEETING_LINK_MISSING: _of(
+        K.MEETING_LINK_MISSING, _held("unattended"), to="chair"
+    ),
+    K.NOTES_FORWARDED: _of(K.NOTES_FORWARDED, "someone", to="chair", key=_forwarded),
+    K.ACTIONS_ASSIGNED: _to_do(K.ACTIONS_ASSIGNED),
     K.PRACTICE_PROPOSAL: lambda scene: _of(
         K.PRACTICE_PROPOSAL, "comment_answered", key=f"practice:{scene.ids.accepted}:"
     )(scene),

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from slack_sdk.models.views import View
 
+from bot import sandbox
 from bot.domain.errors import InvalidInputError, NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.practices import Declaration, Practice, PracticeContent, checks
@@ -209,7 +210,7 @@ def _take_file(ask: Ask) -> View:
     file = fetch(ask.args.client, added.id, seconds=_SECONDS_FOR_A_FILE)
     if file.user not in {"", ask.args.body["user"]["id"]}:
         raise NotAllowedError("This file belongs to somebody else.")
-    document = read_text_file(file.name, file.data)
+    document = sandbox.run(read_text_file, file.name, file.data)
     answers = Answers(documents={"description": document})
     kept = keep(ask, form.read_form(ask.view), answers)
     return first(ask, kept, note=asides.taken(file.name, document))

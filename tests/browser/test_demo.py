@@ -96,7 +96,7 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
     expect(said(chair, "has been sent for review")).to_be_hidden()
 
     write(chair, "/practice accept P-25")
-    expect(said(chair, "Its author is told")).to_be_visible()
+    expect(said(chair, "told its author")).to_be_visible()
     write(chair, "/whitepaper draft")
     expect(said(chair, "Edition 0.2 of the white paper: 22")).to_be_visible()
     with chair.expect_download() as downloading:

@@ -93,7 +93,7 @@ def test_mentions_become_names_and_nobody_is_pinged():
     )
 
     assert mentioned(said) == ("U1", "U2")
-    assert content_of(said, names={"U1": "maria"}.get).title == (
+    assert content_of(said, names={"U1": "maria"}.get).description == (
         "Thanks @maria and @member @channel"
     )
 

@@ -50,7 +50,7 @@ def test_a_channel_is_greeted_once_with_what_to_do(slack, convenor, admin):
 
     assert in_all(convenor, MessageKind.BOT_GREETING) == 2
     (greeting,) = texts(admin, NEW)
-    assert "an admin or owner of this workspace types `/sig setup`" in greeting
+    assert "an admin or owner of the workspace presses the button" in greeting
 
 
 def test_the_home_of_a_group_is_not_greeted(slack, convenor, admin):
@@ -163,10 +163,10 @@ def test_a_group_follows_its_channel_to_another_id(slack, convenor, admin):
     slack.wait_until(lambda: home(convenor) == "CRENAMED")
 
     slack.admin.rename("CRENAMED", "another-name")
-    admin.command("/practice", "list", channel="CRENAMED")
+    admin.command("/sig", "setup", channel="CRENAMED")
 
     slack.wait_until(lambda: admin.view is not None)
-    assert "Prevention SIG" in str(admin.view)  # it is welcomed into the same group
+    assert "Prevention SIG" in str(admin.view)  # the settings of the same group
 
 
 def test_that_others_can_read_the_channel_is_told_once(slack, convenor, admin):

@@ -78,7 +78,7 @@ def edit(slack, author, evidence):
     assert author.submit().errors == {}
     author.fill({"evidence": evidence})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "stays printed until this is"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "will be printed until they are"))
 
 
 def compare(slack, person):

@@ -145,14 +145,15 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     type_first(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     assert newcomer.submit().errors == {}
-    newcomer.fill({"name": "ESTONIA", "country": "LT", "website": "example.org"})
-    assert "in the list already" in newcomer.submit().errors["name"]
-    newcomer.fill({"name": "Health <Lithuania>"})
+    newcomer.fill(
+        {"name": "Health <Lithuania>", "country": "LT", "website": "example.org"}
+    )
     assert newcomer.submit().errors == {}
     slack.wait_until(lambda: newcomer.view is not None)
     assert newcomer.view["callback_id"] == "action_new"
     newcomer.close_view()
-    assert seen(newcomer, CHANNEL, "with the secretariat")
+    assert seen(newcomer, CHANNEL, "I've added")
+    assert place_of(slack, convenor, "UNEW").cluster_id is not None
 
     slack.wait_until(chair.direct_messages)
     (asked,) = chair.direct_messages()
@@ -161,8 +162,7 @@ def test_a_cluster_that_is_not_listed_is_proposed_and_added(slack, convenor, est
     slack.wait_until(newcomer.direct_messages)
 
     assert "You represent it" in newcomer.direct_messages()[0].text
-    assert place_of(slack, convenor, "UNEW").cluster_id is not None
-    slack.wait_until(lambda: "added it" in chair.direct_messages()[0].text)
+    slack.wait_until(lambda: "confirmed its vote" in chair.direct_messages()[0].text)
     assert "Confirm its vote" not in str(chair.direct_messages()[0].blocks)
     assert slack.complaints == []
 

@@ -25,7 +25,7 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
 
     (confirmation,) = seen(member, CHANNEL, "sent to the chair", "P-1")
     assert confirmation.ephemeral
-    assert "Your own name is not printed" in confirmation.text
+    assert "Your own name won't be printed" in confirmation.text
     assert seen(chair, CHANNEL, "has been sent to the chair") == []
     (announcement,) = seen(chair, CHANNEL, "P-1")
     assert STEP_1["title"] in announcement.text

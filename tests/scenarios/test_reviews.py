@@ -92,7 +92,7 @@ def test_from_the_first_draft_to_the_withdrawal(slack, convenor, board):
     assert author.submit().errors == {}
     author.fill({"evidence": "500 checks in 2026."})
     assert author.submit().errors == {}
-    slack.wait_until(lambda: seen(author, CHANNEL, "stays printed until this is"))
+    slack.wait_until(lambda: seen(author, CHANNEL, "will be printed until they are"))
     assert stored(convenor, 1).content.evidence == "500 checks in 2026."
     assert "412 checks in 2025, since" in printed(convenor)
     assert "500 checks" not in printed(convenor)
@@ -220,7 +220,7 @@ def test_the_chair_may_rule_and_replace(slack, convenor, board):
     assert stored(convenor, 1).status is PracticeStatus.SUBMITTED
     for number in (1, 2):
         chair.command("/practice", f"accept P-{number} good", channel=CHANNEL)
-        slack.wait_until(lambda: seen(chair, CHANNEL, "recorded as a ruling"))
+        slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted as good"))
     slack.wait_until(lambda: told(denmark, "is accepted: you need not review it"))
     assert stored(convenor, 1).is_ruling
 

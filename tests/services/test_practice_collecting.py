@@ -78,18 +78,19 @@ def test_collected_at_the_same_moment_it_is_one_draft(group, member):
 
 
 def test_a_discarded_draft_can_be_collected_again(group, member):
-    collect(group, member)
-    group.do(practices.discard, member, nonce="n1")
+    draft = collect(group, member).practice
+    group.do(practices.discard, member, nonce=draft.nonce)
 
     assert collect(group, member).is_new
 
 
 def test_a_draft_is_nobody_elses(group, member):
     other = group.add(MEMBER, "UOTHER", group.latvia)
-    collect(group, member)
+    draft = collect(group, member).practice
 
+    assert collect(group, other).practice.id != draft.id
     with pytest.raises(NotAllowedError, match="somebody else"):
-        collect(group, other)
+        group.do(practices.discard, other, nonce=draft.nonce)
 
 
 def test_what_is_too_long_is_refused_and_nothing_saved(group, member):
