@@ -17,6 +17,7 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot import workbooks
 from bot.delivery import refusals
+from bot.domain.content import MAX_BYTES
 from bot.domain.errors import NotFoundError, UnavailableError
 from bot.domain.practices.outside import require_small
 from templates.files import File, Upload
@@ -24,8 +25,6 @@ from templates.messages import Post
 
 logger = logging.getLogger(__name__)
 _SECONDS = 8
-# Nothing that anybody brings is larger; what a kind of file may have is its own rule.
-_MOST_BYTES = 10_000_000
 _FILES_PER_UPLOAD = 10
 _SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
 _GONE = {"file_not_found", "file_deleted"}
@@ -214,7 +213,7 @@ def _download(client: WebClient, address: str, seconds: int) -> bytes:
     try:
         with opener.open(request, timeout=seconds) as answer:
             kind = answer.headers.get_content_type()
-            data: bytes = answer.read(_MOST_BYTES + 1)
+            data: bytes = answer.read(MAX_BYTES + 1)
     except urllib.error.HTTPError as error:
         code = error.code
         error.close()

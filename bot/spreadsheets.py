@@ -1,6 +1,6 @@
 """From the sheets of a file to a plan for its rows, for Slack and the command line."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import cache
 from typing import Any
 
@@ -10,7 +10,7 @@ from bot import workbooks
 from bot.domain.clock import Clock
 from bot.domain.errors import InvalidInputError
 from bot.domain.permissions import Permission
-from bot.domain.spreadsheets.columns import Told
+from bot.domain.spreadsheets.columns import Kind, Told
 from bot.domain.spreadsheets.finding import (
     MOST_ROWS,
     Table,
@@ -22,12 +22,13 @@ from bot.sandbox import isolated
 from bot.services import practices, table_plans
 from bot.services.callers import Caller
 from bot.services.meetings import scheduling
+from bot.services.owners import SlackNames
 from storage.database import Database
 from templates.practices import forms_outside
 
 _NONE = (
-    "I can't find a table in this. Please put headings such as Title, Country or Date "
-    "above its columns. For an edited white paper, use /whitepaper import."
+    "I can't find a table in this. It needs headings such as Title, Country or Date, "
+    "and at least one row below them."
 )
 
 
@@ -66,6 +67,7 @@ def plan(
     told: Told | None = None,
     page: str | None = None,
     has_mail: bool = False,
+    slack_names: Callable[[], SlackNames] = dict,
 ) -> Plan:
     """Return what importing the tables of a file would save.
 
@@ -82,6 +84,7 @@ def plan(
         questions=forms_outside.questions(practices.choices(db, clock, caller).themes),
         defaults=scheduling.blank(db, clock, caller) if may_schedule else {},
         has_mail=has_mail,
+        slack_names=slack_names() if Kind.ACTIONS in {e.kind for e in tables} else {},
     )
     return Plan(tables=planned, notes=tuple(notes))
 

@@ -2,11 +2,11 @@
 
 import math
 import re
-import zlib
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from importlib import import_module
 from io import BytesIO
-from zipfile import BadZipFile, ZipFile
+from zipfile import ZipFile
 
 from bot import excel
 from bot.domain import returned
@@ -21,24 +21,20 @@ from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.sandbox import isolated
 from templates.actions import files as action_tables
 from templates.documents.pages import Element, read_tree
-from templates.documents.word import MAIN, is_packed, require_available, snapshot_of
+from templates.documents.word import (
+    DAMAGE,
+    MAIN,
+    is_packed,
+    require_available,
+    snapshot_of,
+)
 from templates.practices import files as practice_tables
 from templates.practices import forms_outside
 
-ENDINGS = ("xlsx", "docx")
 _UNPACKED, _TEXT, _MERGED = 10_000_000, 2_000_000, 200_000
 _MEGA, _HEAD = 1_000_000, 200_000
 _SAVE_AS = "Please save it as .xlsx, .docx or .csv, without a password."
-_DAMAGED = (
-    BadZipFile,
-    zlib.error,
-    LookupError,
-    ValueError,
-    TypeError,
-    OSError,
-    SyntaxError,
-    RuntimeError,
-)
+_DAMAGED = (*DAMAGE, ArithmeticError)
 _RANGE = re.compile(
     rb"<(?:\w+:)?(?:mergeCell|hyperlink)\s[^<]*?ref\s*=\s*[\"']([^\"']+)"
 )
@@ -99,7 +95,7 @@ def is_form(data: bytes) -> bool:
         (sheet,) = sheets(data)
     except ConvenorError:
         return False
-    lines = decode(data, _SAVE_AS).text.split("\n", _FORM_LINES)
+    lines = decode(data, _SAVE_AS).text[:_HEAD].splitlines()
     return _is_form(lines) or _has_form_layout(sheet)
 
 
@@ -214,10 +210,14 @@ def _is_form(lines: Sequence[str]) -> bool:
     return _questions_in(lines) >= (1 if is_marked else _FORM_QUESTIONS)
 
 
+@lru_cache(maxsize=1)  # classifying a file and reading it both need it
 def _document(data: bytes) -> Element:
     require_available()
+    word_source = import_module("templates.documents.word_source")
     read = import_module("mammoth").convert_to_html(
-        BytesIO(data), convert_image=lambda _: [], include_embedded_style_map=False
+        BytesIO(word_source.simplified(data)),
+        convert_image=lambda _: [],
+        include_embedded_style_map=False,
     )
     return read_tree(read.value.replace("<br />", "\n"))
 

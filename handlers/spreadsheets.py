@@ -19,6 +19,7 @@ from bot.services import unsent
 from bot.services.spreadsheets import take
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
+from handlers.people import slack_names
 from templates import spreadsheets as views
 from templates.messages import read_value, sentence
 
@@ -113,7 +114,13 @@ def _preview(
         raise NotAllowedError("Somebody else shared this table. Please share it again.")
     told = Told(Kind(about["k"]), about.get("m", ())) if "k" in about else None
     has_mail = ask.deps.has_links
-    plan = ask.read(spreadsheets.plan, file.data, told=told, has_mail=has_mail)
+    plan = ask.read(
+        spreadsheets.plan,
+        file.data,
+        told=told,
+        has_mail=has_mail,
+        slack_names=partial(slack_names, ask),
+    )
     plan_id = digest(repr(plan))[:16]
     stored = {"id": plan_id, "plan": spreadsheets.to_json(plan)}
     ask.read(unsent.keep, form=f"plan:{about['f']}", view=plan_id, typed=stored)

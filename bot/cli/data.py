@@ -33,7 +33,7 @@ def import_command(
         typer.Argument(
             help="A group, as export writes it (.json), or a form for one practice or "
             "several that was filled in (.md, .docx, .csv), any table (.xlsx, .csv), "
-            "or everything.zip."
+            "a document about a practice, your own paper, or everything.zip."
         ),
     ],
     *,

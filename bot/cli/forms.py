@@ -1,7 +1,7 @@
 """Forms and tables that people filled in, taken in; and `convenor practice`."""
 
 import sys
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cached_property
 from pathlib import Path
 from typing import Annotated
@@ -9,17 +9,20 @@ from typing import Annotated
 import typer
 
 from bot import spreadsheets, workbooks
+from bot.classification import classify
 from bot.cli.opening import DatabaseUrl, Group, Yes, echo, opened, read_up_to
 from bot.domain import returned
 from bot.domain.clock import system_clock
+from bot.domain.content import MAX_BYTES, Classification, ContentKind
 from bot.domain.errors import ConvenorError, InvalidInputError, NotFoundError
 from bot.domain.practices import outside
+from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.outside import Outside, Reading
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.returned import Returned
 from bot.domain.sigs import Sig
 from bot.domain.spreadsheets.columns import Kind, Told
-from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.domain.text import digest
 from bot.sandbox import run
 from bot.services import exchange, practices, sigs
 from bot.services.actions import common
@@ -43,6 +46,10 @@ commands = typer.Typer(
 )
 _NO_GROUP = "There is no group here yet. Run: convenor import FILE.json"
 _NOTHING = "Nothing was imported."
+_IN_SLACK = "Send them to Convenor in Slack, where you can check them first."
+_ONLY_TABLES = "To import only its tables, use --as."
+_DOCUMENTS = (".xlsx", ".docx", ".pdf", ".pptx", ".eml")
+_PROSE = {None, ContentKind.PRACTICE}
 _HEAD = 10_000
 _PAPER = b"<!-- sig:begin "
 Encoding = Annotated[
@@ -123,32 +130,66 @@ class Brought:
 
     @property
     def is_form(self) -> bool:
-        """Whether it is a form or a table by its name; a group's own files are JSON."""
+        """Whether its name is that of a form, table or document, and not of a group."""
         try:
             outside.require_form(self.file.name, 0)
         except InvalidInputError:
-            return self.file.name.lower().endswith(workbooks.ENDINGS)
+            return self.file.name.lower().endswith(_DOCUMENTS)
         return True
 
     def take_in(self, db: Database) -> None:
-        """Read a form or a table, show what is in it, ask, and take it in.
+        """Read a form, a table or a document, show what is in it, ask, and import it.
 
         Raises:
             NotFoundError: there is no group, or no such cluster, or nobody in Slack
                 speaks for it.
             ConvenorError: the file cannot be read, or is no form.
         """
-        name, data = self.written
-        workbooks.require_size(self.file.stat().st_size)
+        data = self.written[1]
+        workbooks.require_size(self.file.stat().st_size, MAX_BYTES)
         if _PAPER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
             raise ConvenorError(f"{self.file} is a draft of the paper. {advice}")
-        if self.kind or workbooks.is_table(data):
+        found = self._classified()
+        if found.kind is ContentKind.TABLE:
             self._take_table(db, data)
-            return
-        sig = sigs.only(db, self.sig_id)
-        asked = forms_outside.questions(practices.form_for(db, sig.id)[0])
-        reading = run(outside.read, name, data, asked, page=self.encoding)
+        elif found.kind is ContentKind.NOTES:
+            raise ConvenorError(f"{self.file} looks like meeting notes. {_IN_SLACK}")
+        elif found.kind is ContentKind.PAPER:
+            from bot.cli import papers  # noqa: PLC0415 - large, and seldom needed here
+
+            typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
+            papers.import_paper(db, sigs.only(db, self.sig_id), self.file, yes=self.yes)
+        else:
+            self._take_practices(db, found.text)
+
+    def _classified(self) -> Classification:
+        """Classify the file as Slack does, unless the options say what it is."""
+        name, data = self.written
+        if self.kind:
+            return Classification(kind=ContentKind.TABLE)
+        is_document = name.lower().endswith(_DOCUMENTS)
+        if not is_document and (self.sponsor or self.encoding or not data.strip()):
+            is_table = workbooks.is_table(data)
+            return Classification(
+                kind=ContentKind.TABLE if is_table else ContentKind.FORM
+            )
+        found = classify(name, data)
+        if is_document and self.sponsor and found.kind is not ContentKind.TABLE:
+            return replace(found, kind=ContentKind.PRACTICE)
+        if name.lower().endswith((".csv", ".tsv")) and found.kind in _PROSE:
+            return Classification(kind=ContentKind.TABLE)
+        return found
+
+    def _take_practices(self, db: Database, text: str) -> None:
+        """Import a filled form, or the description of one practice in a document."""
+        (name, data), sig = self.written, sigs.only(db, self.sig_id)
+        if name.lower().endswith(_DOCUMENTS):
+            practice = Outside(content=run(extract_practice, text))
+            reading = Reading(digest=digest(text), practices=[practice])
+        else:
+            asked = forms_outside.questions(practices.form_for(db, sig.id)[0])
+            reading = run(outside.read, name, data, asked, page=self.encoding)
         typer.echo(views.plain_text(self.file.name, reading))
         if not reading.is_fine:
             typer.echo(_NOTHING, err=True)

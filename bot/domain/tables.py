@@ -75,7 +75,7 @@ def ways(text: str) -> Iterator[Sequence[Sequence[str]]]:
 
 
 def _bare(text: str) -> tuple[str, str]:
-    text = _FENCE.sub("", text)
+    text = _FENCE.sub("", text).rstrip("\r\n")
     said = _SAID.match(text)
     return (text[said.end() :], said[1]) if said else (text, _SEPARATORS)
 

@@ -132,10 +132,12 @@ def _token(token: str) -> str:
 
 
 def is_autolink(url: str, label: str) -> bool:
-    """Whether Slack made this link of a bare domain or a phone number."""
+    """Whether Slack made this link of a domain, e-mail address or phone number."""
     if url.startswith("tel:"):
         digits = re.sub(r"\D", "", label)
         return bool(digits) and digits == re.sub(r"\D", "", url)
+    if url.startswith("mailto:"):
+        return url == f"mailto:{label}"
     if "/" in label:  # with https:// it was pasted as a whole address
         return url == f"http://{label}"
     return url.rstrip("/").lower() in {f"{e}://{label.lower()}" for e in _SCHEMES}

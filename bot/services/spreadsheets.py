@@ -1,6 +1,6 @@
 """Save the rows of a planned table import, each through the use case of its form."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, ParamSpec, TypeVar
@@ -15,7 +15,8 @@ from bot.domain.errors import (
 )
 from bot.domain.meetings import COMING
 from bot.domain.meetings.schedules import Repeats
-from bot.domain.permissions import LEADERS
+from bot.domain.permissions import LEADERS, Permission
+from bot.domain.practices import PracticeContent
 from bot.domain.sigs import Sig
 from bot.domain.spreadsheets.columns import Kind
 from bot.domain.spreadsheets.plans import Plan, PlannedRow, PlannedTable
@@ -25,7 +26,7 @@ from bot.services.callers import Caller, require_permission
 from bot.services.meetings import scheduling
 from bot.services.practices import collecting
 from bot.services.table_plans import PERMISSIONS, SAME_TIME, THERE, action_change
-from bot.services.work import UseCase
+from bot.services.work import Asked, UseCase, saves
 from storage import clusters as cluster_rows
 from storage import imported_rows, meetings, members
 from storage.database import Database
@@ -50,13 +51,18 @@ def take(
     for table in plan.tables:
         if not all(row.refusal for row in table.rows):
             require_permission(clock, caller, PERMISSIONS[table.kind])
+    with db.read() as session:  # somebody may have scheduled one since the preview
+        known = meetings.all_meetings(session, caller.sig.id)
+    starts = {each.starts_at for each in known if each.status in COMING}
 
     def rows(table: PlannedTable) -> Iterator[PlannedRow]:
         for row in table.rows:
             try:
                 if not row.refusal:
                     with db.together(is_saved=True) as within:
-                        _Saver(within, clock, caller, row).save(table.kind, since)
+                        _Saver(within, clock, caller, row, starts).save(
+                            table.kind, since
+                        )
             except NotSavedError:
                 raise
             except ConvenorError as error:
@@ -83,12 +89,18 @@ def for_operator(db: Database, sig: Sig, sponsor: str | None) -> Caller:
     raise NotFoundError("The group has no chair yet. Type /sig setup in Slack first.")
 
 
+@saves(Permission.SUBMIT_PRACTICE)
+def _keep_own_draft(work: Asked, *, nonce: str, content: PracticeContent) -> None:
+    collecting.keep_draft(work, work.caller.person.id, nonce, content)
+
+
 @dataclass(frozen=True, slots=True)
 class _Saver:
     db: Database
     clock: Clock
     caller: Caller
     row: PlannedRow
+    taken_starts: Collection[datetime]
 
     def save(self, kind: Kind, since: datetime | None) -> None:
         if kind is Kind.MEMBERS:  # adding a cluster or a contact twice changes nothing
@@ -115,7 +127,7 @@ class _Saver:
         if cluster_id := self.row.values["cluster_id"]:
             self._run(collecting.collect_for, cluster_id=cluster_id, **draft)
         else:
-            self._run(collecting.collect, **draft)
+            self._run(_keep_own_draft, **draft)
 
     def _action(self) -> None:
         self._run(returning.take, change=action_change(self.row))
@@ -139,10 +151,7 @@ class _Saver:
         made = self._run(scheduling.schedule, nonce=self.row.key, typed=typed).meetings
         if not made:
             raise InvalidInputError({"row": THERE})
-        with self.db.read() as session:
-            known = meetings.all_meetings(session, self.caller.sig.id)
-        same = [e for e in known if e.starts_at == made[0].starts_at]
-        if sum(each.status in COMING for each in same) > 1:
+        if made[0].starts_at in self.taken_starts:
             raise InvalidInputError({"day": SAME_TIME})
 
     def _run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:

@@ -8,14 +8,14 @@ from functools import cached_property
 from typing import Any
 
 from bot.domain import names, zones
-from bot.domain.actions import ActionStatus
+from bot.domain.actions import ALL_CLUSTERS, ActionStatus
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
 from bot.domain.calendars import NAME_LIMIT, read_address
 from bot.domain.clusters import Cluster
 from bot.domain.errors import ConvenorError, InvalidInputError
 from bot.domain.meetings import COMING
 from bot.domain.meetings.schedules import Filled, Mode, read_meeting, typed_of_meeting
-from bot.domain.owners import Owner, OwnerIndex
+from bot.domain.owners import Owner, OwnerIndex, means_everyone
 from bot.domain.permissions import Permission
 from bot.domain.practices import PracticeContent, tidy
 from bot.domain.practices.checks import check_lengths, require_valid
@@ -29,6 +29,7 @@ from bot.domain.spreadsheets.finding import Table
 from bot.domain.spreadsheets.plans import PlannedRow, PlannedTable
 from bot.domain.spreadsheets.rows import Reader
 from bot.domain.text import digest, shortened
+from bot.services.owners import SlackNames, named_members
 from bot.services.work import Asked, reads
 from storage import actions, imported_rows, meetings, practices
 
@@ -51,9 +52,10 @@ def plan(
     questions: Sequence[Question],
     defaults: Filled,
     has_mail: bool = False,
+    slack_names: SlackNames | None = None,
 ) -> tuple[PlannedTable, ...]:
     """Plan every row. ``defaults`` fill in what the row of a meeting leaves open."""
-    planner = _Planner(work, questions, defaults, has_mail=has_mail)
+    planner = _Planner(work, questions, defaults, slack_names or {}, has_mail=has_mail)
     return tuple(
         PlannedTable(
             kind=table.kind,
@@ -83,6 +85,7 @@ class _Planner:
         work: Asked,
         questions: Sequence[Question],
         defaults: Filled,
+        slack_names: SlackNames,
         *,
         has_mail: bool,
     ) -> None:
@@ -91,7 +94,10 @@ class _Planner:
         self.seen: set[str] = set()
         self.new_clusters: set[str] = set()
         self._owners: dict[str, list[str | None]] = {}
-        self._roster, self._directory = work.roster(), work.directory()
+        self._roster, self._directory = (
+            named_members(work, slack_names),
+            work.directory(),
+        )
         self._all_clusters = work.clusters()
 
     def rows(self, table: Table) -> tuple[PlannedRow, ...]:
@@ -163,8 +169,8 @@ class _Planner:
             raise InvalidInputError({"title": "It has no title."})
         if len(title) > MAX_TITLE:
             row.keep("title", "is too long")
-        if status is not ActionStatus.OPEN and not owner:
-            row.keep("status", "needs an owner")
+        if status is not ActionStatus.OPEN and owner in {None, ALL_CLUSTERS}:
+            row.keep("status", "needs one owner" if owner else "needs an owner")
             status = ActionStatus.OPEN
         detail = "\n".join(filter(None, (row.row.cells.get("detail"), *row.kept)))
         if len(detail) > MAX_DETAIL:
@@ -189,6 +195,8 @@ class _Planner:
     def _owner(self, row: Reader) -> tuple[str | None, str]:
         """Return the owner's key and name; whoever else the cell names is kept."""
         written, directory = row["owner"], self._directory
+        if means_everyone(written):
+            return ALL_CLUSTERS, "all clusters"
         if written not in self._owners:
             self._owners[written] = self._match(written)
         keys = self._owners[written]
@@ -208,11 +216,10 @@ class _Planner:
         directory = self._directory
 
         def key_of(owner: Owner | None) -> str | None:
-            if owner is None or owner.person:
-                return directory.key_of(
-                    owner and owner.person and owner.person.id, None
-                )
-            return directory.key_of(None, owner.cluster and owner.cluster.id)
+            person, cluster = (owner.person, owner.cluster) if owner else (None, None)
+            return directory.key_of(
+                person.id if person else None, cluster.id if cluster else None
+            )
 
         exact = [
             key

@@ -184,6 +184,7 @@ def test_what_ends_a_span_of_time_counts_for_its_beginning(cell, hours):
         ("2021. 3. 15.", "45000.20"),
         ("44270", "44.999,90 €"),
         ("20210315", "45 000,00"),
+        ("2021-03-15", "4.5E+04"),
     ],
 )
 def test_days_and_amounts_as_programs_write_them(start, budget):

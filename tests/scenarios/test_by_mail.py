@@ -5,6 +5,7 @@ import logging
 import re
 from collections import Counter
 from datetime import timedelta
+from urllib.request import Request, urlopen
 
 import pytest
 from aiosmtpd.controller import Controller
@@ -112,7 +113,20 @@ def agreed(group):
     return group
 
 
-def test_a_mail_program_unsubscribes_with_one_click(agreed):
+@pytest.mark.parametrize(
+    ("kind", "body"),
+    [
+        ("application/x-www-form-urlencoded", "List-Unsubscribe=One-Click"),
+        (
+            "multipart/form-data; boundary=b",
+            (
+                '--b\r\nContent-Disposition: form-data; name="List-Unsubscribe"\r\n\r\n'
+                "One-Click\r\n--b--\r\n"
+            ),
+        ),
+    ],
+)
+def test_a_mail_program_unsubscribes_with_one_click(agreed, kind, body):
     agreed.poll()
     mail, source = agreed.mails()[-1], agreed.postbox.mails[-1].content.decode()
     address = links_in(mail)["settings"]
@@ -120,7 +134,7 @@ def test_a_mail_program_unsubscribes_with_one_click(agreed):
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
     assert visit(address).status == 200  # opening it changes nothing
 
-    assert visit(address, **{"List-Unsubscribe": "One-Click"}).status == 200
+    urlopen(Request(address, body.encode(), {"Content-Type": kind})).close()  # noqa: S310 - ours
 
     assert ADDRESS not in str(dump(agreed.deps.db))
 

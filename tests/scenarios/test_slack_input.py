@@ -4,7 +4,9 @@ import json
 from urllib.parse import urlencode
 
 import pytest
+from meeting_group import group_in, plan
 from slack_bolt import BoltRequest
+from slack_sdk import WebClient
 from slack_sdk.signature import SignatureVerifier
 from who_may.walking import dump
 
@@ -12,6 +14,8 @@ from bot.domain import slack_input
 from bot.domain.text import decode_slack
 from bot.playground.delivery import payloads
 from bot.playground.records import ENTERPRISE
+from templates.forms import read_typed
+from templates.messages import showing
 
 from groups import TEAM
 from processes import wait_for
@@ -82,6 +86,7 @@ def test_domains_and_phone_numbers_stay_as_they_were_typed(slack, convenor):
         ("<http://example.org|example.org>", "example.org"),
         ("<http://example.org/a|example.org/a>", "example.org/a"),
         ("<https://example.org/a/b|example.org/a/…>", "https://example.org/a/b"),
+        ("<mailto:a@example.org|a@example.org>", "a@example.org"),
         ("<tel:+3225550100|+32 2 555 01 00>", "+32 2 555 01 00"),
         (
             "<http://example.org.test|example.org>",
@@ -113,6 +118,43 @@ def test_a_table_block_becomes_tab_separated_text(is_attached):
     assert message["text"] == (
         'Here\n\n"R&amp;D\nboard"\t\n0\tJoin (https://example.org/j)'
     )
+
+
+def test_a_newcomers_first_command_follows_the_welcome_in_its_modal(slack, convenor):
+    newcomer = slack.person("UNEW")
+    newcomer.command("/action", "", channel=CHANNEL)
+    welcome = slack.wait_until(lambda: newcomer.view)
+
+    answer_welcome(newcomer)
+
+    assert newcomer.view["callback_id"] == "action_new"
+    assert newcomer.view["id"] == welcome["id"]
+    assert slack.complaints == []
+
+
+def test_the_trigger_of_a_submitted_modal_opens_nothing(slack, convenor):
+    chair = slack.person("UCHAIR")
+    record(slack, chair, "Send the figures")
+    sent = [e.payload for e in slack.deliveries if "view" in e.payload][-1]
+    client = WebClient(slack.bot_token, base_url=slack.api_url)
+
+    answer = client.views_open(
+        trigger_id=sent["trigger_id"], view=showing("Next", "Hi")
+    )
+
+    assert answer["ok"]
+    assert chair.view is None
+    assert slack.complaints == ["views.open: the trigger is that of a submitted modal"]
+
+
+def test_a_meeting_is_moved_to_a_day_and_time_with_a_zone(slack, convenor):
+    db, chair = convenor.deps.db, slack.person("UCHAIR")
+    plan(db, group_in(db, CHANNEL).id)
+
+    chair.command("/meeting", "move M-1 to 14 January 14:00 EET", channel=CHANNEL)
+
+    typed = read_typed(slack.wait_until(lambda: chair.view))
+    assert (str(typed["day"]), typed["time"]) == ("2027-01-14", "13:00")
 
 
 @pytest.mark.parametrize("named", ["TSISTER", ENTERPRISE])

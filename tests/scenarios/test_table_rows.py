@@ -1,7 +1,9 @@
 """Rows as Excel, Outlook and people write them, and what is saved of each."""
 
 from datetime import date, datetime, time
+from io import BytesIO
 
+import docx
 import pytest
 from clocks import Clock
 from kept_tables import bytes_of, saved, workbook
@@ -186,10 +188,14 @@ def test_an_interrupted_import_counts_what_it_had_saved(convenor, chair, plan, c
     ("content", "words"),
     [
         ("Action,Due\rWrite,2027-03-15\r", "Saved: 1 row"),
+        ("Meeting,Date,Time\n", "at least one row below them"),
         ("Action,Due\n" + "Write,2027-03-15\n" * 150_000, "2.6 MB. I can read 2 MB"),
-        ("Action,Due\n" + "Write,2027-03-15\n" * 600_000, "10.3 MB. I can read"),
+        (
+            "Action,Due\n" + "Write,2027-03-15\n" * 1_600_000,
+            "27.3 MB. I can read 25 MB",
+        ),
     ],
-    ids=["carriage returns", "large", "larger than any file"],
+    ids=["carriage returns", "no rows", "large", "larger than any file"],
 )
 def test_on_the_command_line(convenor, database_url, tmp_path, content, words):
     file = tmp_path / "actions.csv"
@@ -199,6 +205,30 @@ def test_on_the_command_line(convenor, database_url, tmp_path, content, words):
     result = CliRunner().invoke(cli.app, arguments)
 
     assert words in f"{result.output}{result.exception}"
+
+
+def test_a_paper_that_contains_a_table_is_no_table():
+    document = docx.Document(
+        BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
+    )
+    assert workbooks.is_table(bytes_of(document))
+    for heading in ("Summary", "Recommendations"):
+        document.add_heading(heading)
+        document.add_paragraph("Our clusters compared how they buy digital care.")
+
+    assert not workbooks.is_table(bytes_of(document))
+
+
+def test_hidden_text_in_a_word_table_is_left_out_and_named(plan):
+    document = docx.Document(
+        BytesIO(saved([["Title", "Country"], ["Ward", "Malta"]], "docx"))
+    )
+    document.tables[0].cell(1, 0).paragraphs[0].add_run(" internal").font.hidden = True
+
+    found = plan(bytes_of(document))
+
+    assert [row.practice.title for row in found.rows()] == ["Ward"]
+    assert found.notes == ("Hidden text is left out.",)
 
 
 def test_a_form_is_not_blown_up_by_empty_cells_and_lines():

@@ -203,10 +203,3 @@ def has_more(text: str) -> bool:
 def _is_month(word: str) -> bool:
     tokens = taken_apart(re.sub(r"[^\W\d]+", _in_english, word))
     return bool(tokens) and tokens[0].kind == "M"
-
-
-def day_and_time(words: str, *, today: date, near: date) -> dict[str, str]:
-    """See ``clocks.day_and_time``."""
-    from bot.domain.dates import clocks  # noqa: PLC0415 - it imports this module
-
-    return clocks.day_and_time(words, today=today, near=near)

@@ -34,6 +34,8 @@ _SUM = re.compile(
     r"|insgesamt|razem|celkem|i alt|yhteensa)"
     r"( complessivo| general\w*| \d.*)?|\d+ .*in total"
 )
+# Excel saves a number that is too wide for its column as 1.2E+06.
+_EXPONENT = re.compile(r"\d[.,]\d+E\+0\d")
 _FEWEST, _AROUND, _SHOWN = 2, 20, 60
 Cells = Sequence[str]
 
@@ -225,6 +227,8 @@ def _record(number: int, row: Cells, columns: Sequence[Column]) -> Row:
     cells, others, struck = dict[str, str](), [], []
     for column, cell in zip(columns, row, strict=True):
         text, gone = without_struck(cell)
+        if _EXPONENT.fullmatch(text):
+            text = f"{float(text.replace(',', '.')):.15g}"
         struck += [(column.key, each) for each in gone if column.key]
         if text and column.key:  # two columns can have the same heading
             cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()

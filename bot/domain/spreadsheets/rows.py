@@ -1,6 +1,7 @@
 """What a row says, as forms would say it; what cannot be read is told, and kept."""
 
 import re
+import unicodedata
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
@@ -261,7 +262,10 @@ class Reader:
 
     def _amount(self, name: str) -> str:
         """Return money without cents, in its heading's currency if it has none."""
-        text, heading = " ".join(self[name].split()), self.table.heading(name)
+        text, heading = (
+            unicodedata.normalize("NFKC", self[name]),
+            self.table.heading(name),
+        )
         if cents := _CENTS.search(text):
             whole = round(float(re.sub(r"\D", "", cents[1]) + f".{cents[2]}"))
             text = text.replace(cents[0], str(whole))
