@@ -61,6 +61,7 @@ def register(on: Asking) -> None:
     """Bind the command, the forms, their buttons, and the events."""
     on.word(COMMAND, "setup", then=lambda ask, _: _set_up(ask), anybody=True)
     on.form(*form.SETUP, take=_take_setup, anybody=True)
+    on.action(form.BACK, then=_go_back, anybody=True)
     on.action(views.FOUND, then=partial(_set_up, is_new=True), anybody=True)
     on.action(views.MOVE, then=_move, anybody=True)
     on.action(views.TAKE_OVER, then=_take_over, anybody=True)
@@ -148,6 +149,11 @@ def _confirm(ask: Ask, sig: Sig) -> None:
     ask.deps.wake()
     steps = ask.of(sig.id).read(first_steps.read)
     ask.tell(checklist.founded(sig, steps))
+
+
+def _go_back(ask: Ask) -> None:
+    """Leave a step that an earlier release opened for the one form of today."""
+    ask.change(form.setup(form.read_form(ask.view)))
 
 
 def _change(ask: Ask) -> None:

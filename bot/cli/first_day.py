@@ -40,6 +40,7 @@ _GROUP = {
     "name": "Digital Health SIG",
     "objectives": "Share what works in the digitalisation of health care.",
 }
+_LINK = "https://meet.example.org/sig"
 _TYPED = {
     "title": "Innovation vouchers for hospital pilots",
     "what": "Start-ups get a voucher that pays a hospital to test their product.",
@@ -124,7 +125,12 @@ def _set_up(stage: Stage, chair: Person) -> None:
     stage.says(chair, "gives the group a name and sees:", checklist.text)
     chair.press(checklist, "Schedule")
     day = (stage.watch.now() + timedelta(weeks=2)).date().isoformat()
-    _submit(stage, chair, "meeting_schedule", {"day": day, "time": "14:00"})
+    _submit(
+        stage,
+        chair,
+        "meeting_schedule",
+        {"day": day, "time": "14:00", "join_url": _LINK},
+    )
     while chair.view is not None:  # the preview of the dates
         expect(not chair.submit().errors, "the monthly meeting")
     stage.says(chair, "presses [Schedule], and adds the link of the monthly call.")

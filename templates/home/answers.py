@@ -83,8 +83,8 @@ _WISHES: Mapping[str, str] = {
     "/whitepaper recommend": "Propose a recommendation",
 }
 _WELCOME = (
-    "*Welcome to {}!* I tell you when something waits for you: a date, a question, a "
-    "promise. Press *Start* when you want to take part; one question, and you are in."
+    "*Welcome to {}!* I look after the group's meetings, action items, practices and "
+    "white paper. Press *Start* to join; there is just one question."
 )
 _COMES_IN = "Hello! This is about *{}*. {}"
 _HELLO = (

@@ -55,4 +55,4 @@ def invited(number: int) -> Post:
 def _step(text: str, action: ButtonElement, *, is_done: bool) -> Block:
     if is_done:
         return section(f":white_check_mark: {text}")
-    return section(f":white_large_square: {text}", action)
+    return section(f"⬜ {text}", action)

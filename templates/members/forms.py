@@ -254,7 +254,8 @@ def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
     """Ask which cluster somebody speaks for."""
     words = named(clusters) | _LAST
     asks = "Which cluster do you speak for?"
-    return cluster_menu("cluster", asks, words, action_id=CLUSTER_SEARCH)
+    chosen = None if clusters else UNLISTED
+    return cluster_menu("cluster", asks, words, chosen, action_id=CLUSTER_SEARCH)
 
 
 def not_listed(about: About) -> View:

@@ -42,7 +42,10 @@ _DETAILS = (
     *("problem", "resources", "difficulties", "transfer"),
 )
 _DECLARATION = "I may share this text, and no patient can be identified from it."
-_NOTE = "Without the tick it is shared as an idea, which only the group can read."
+_NOTE = (
+    "Printing needs all four answers. Without the tick it is shared as an idea, which "
+    "only the group can read."
+)
 _CONTACT_DETAILS = (
     ":warning: *Please check.* This looks like contact details or a personal number: "
     "{}. Everyone in the group will see it. Remove it, or press *Share* again to keep "

@@ -140,9 +140,9 @@ def greeting() -> Post:
 def home(sig: Sig) -> Post:
     """Tell the channel that it is home to a group now."""
     return paragraph(
-        f"*This channel is now home of {mrkdwn(sig.name)}.* Join to get meeting "
-        "invitations and to contribute to the white paper. If you already have a "
-        "description of a project (Word, PDF or slides), just send it to me.",
+        f"*This channel is now home of {mrkdwn(sig.name)}.* Press *Start* to join. "
+        "If you already have a description of a project (Word, PDF or slides), just "
+        "send it to me in a direct message.",
         home_buttons.start(sig.id),
         home_buttons.button("Share a practice", home_buttons.PROPOSE, sig.id),
     )

@@ -154,6 +154,7 @@ _UNUSUAL = (
 # Setup is the first of these; the others may still be open from an earlier release.
 SETUP = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
 SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
+BACK = "sig_setup_back"
 OVERVIEW = "sig_settings_back"
 _DEFAULTS = (
     "You'll be the chair. Everything else has a default, such as your time zone ({}), "

@@ -26,9 +26,9 @@ from bot.settings import load
 from storage import sigs
 from storage.database import open_database
 from storage.tables import PersonRow
+from templates import entrance, inbox, spreadsheets
 from templates import help as helps
-from templates import spreadsheets
-from templates.home import answers, buttons
+from templates.home import answers, buttons, first_steps
 
 GUESTS = (
     "Guests take part when a member cluster invites them. Please ask the chair of this "
@@ -171,11 +171,19 @@ def _typed(scene):
 
 _OF_HOME = (
     *buttons.COMMANDS,
-    *(buttons.START, buttons.HELP, buttons.MORE),
+    *(buttons.START, buttons.HELP, buttons.MORE, first_steps.INVITE),
     *(f"{answers.IN_GROUP}_{number}" for number in range(20)),
 )
 
 
+_OF_MEETINGS = (
+    *("notes_add", "minutes_waive", "meeting_not_held", "meeting_was_held"),
+    "meeting_link",
+)
+_OF_NOTES = (
+    *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),
+    *("discard", "forward", "review"),
+)
 _OF_RECOMMENDATIONS = (
     *("edit", "ask", "end", "adopt", "reject", "merge", "supersede", "reopen"),
     *("say_support", "say_live_with", "say_object", "open"),
@@ -226,7 +234,16 @@ def _forged(sig_id):
             f'{{"f": "F1", "g": {sig_id}}}',
         ),
         "minutes_restore": "1:1",
-        "practice_confirm": f"1:1:{sig_id}",
+        **dict.fromkeys(
+            ("practice_confirm", "practice_complete", "practice_remind_author"),
+            f"1:1:{sig_id}",
+        ),
+        **dict.fromkeys((inbox.ACCEPT_ALL, inbox.ACCEPT_AND_DRAFT), f"{sig_id}:1:1"),
+        **dict.fromkeys(
+            (*entrance.GROUPS, *entrance.KINDS, entrance.OTHER), f"{sig_id}:F1:::"
+        ),
+        **dict.fromkeys(_OF_MEETINGS, f"{sig_id}:1"),
+        **{f"notes_{name}": f"{sig_id}:draft{sig_id}:0" for name in _OF_NOTES},
         **{
             f"whitepaper_{name}": f'{{"i": 1, "g": {sig_id}}}'
             for name in ("import_take", "import_discard", "import_remark", "settle")

@@ -95,7 +95,7 @@ def schedule_the_monthly_call(hand):
     hand.type("/meeting schedule")
     day = (system_clock() + timedelta(days=40)).date().isoformat()
     hand.send(**{"Day (of a series, the first)": day, "Time": "11:00"})
-    hand.send("has a new rhythm")
+    hand.send("has been scheduled")
 
 
 def ask_for_a_date(hand):
