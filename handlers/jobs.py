@@ -12,7 +12,7 @@ from slack_bolt.kwargs_injection import build_required_kwargs
 
 from bot.delivery import refusals
 from bot.deps import Deps
-from bot.domain.errors import UnavailableError
+from bot.domain.errors import ConvenorError, UnavailableError
 from bot.domain.jobs import JobRecord
 from bot.jobs.job import Job, is_temporary
 from bot.workspaces import Workspace
@@ -75,7 +75,12 @@ def resume_next(listeners: Listeners, deps: Deps) -> bool:
     record = deps.jobs.claim()
     if record is None:
         return False
-    workspace = deps.workspaces.of(record.team_id)
+    try:
+        workspace = deps.workspaces.of(record.team_id)
+    except ConvenorError as error:
+        logger.warning("Job %s has to wait: %s", record.key[:8], error)
+        deps.jobs.finish(record.key, retry=True)
+        return True
     if workspace is None:
         deps.jobs.finish(record.key)
         return True

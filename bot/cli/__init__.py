@@ -30,6 +30,7 @@ _COMMANDS = {
     "site": ("site:site", "Write what is public and agreed as web pages."),
     "report": ("reports:report_command", "Print the figures of a year."),
     "whitepaper": ("papers:commands", "The white paper without Slack."),
+    "meeting": ("meetings:commands", "Minutes from a file of notes, without Slack."),
     "practice": ("forms:commands", "Practices from people without Slack."),
 }
 _DISK_ERRORS = {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO}

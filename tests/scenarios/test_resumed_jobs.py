@@ -12,6 +12,7 @@ from bot.jobs import job as requests
 from bot.jobs.leases import JobLeases
 from storage.tables import JobRow
 from templates.privacy import SEND, SENDING, SHOW
+from templates.spreadsheets import TAKE
 
 from groups import TEAM
 from processes import wait_for
@@ -96,6 +97,29 @@ def test_a_queued_job_is_recorded_before_it_starts(slack, convenor, member):
 
     wait_for(lambda: not stored(convenor))
     assert texts(member) == [SENDING.done]
+
+
+@pytest.mark.parametrize("is_pasted", [False, True])
+def test_a_table_that_was_waiting_to_be_read_gets_its_preview(
+    slack, convenor, start, member, is_pasted
+):
+    rows = [("Title", "Country", "Summary"), *[(e, "Finland", "Good.") for e in "AB"]]
+    table = "\n".join(map("\t".join, rows))
+    convenor.deps.slow.shutdown()  # as when the process is told to stop
+    place = slack.workspace.direct_channel(member.id).id
+    if is_pasted:
+        member.say(place, table)
+    else:
+        member.upload(place, "practices.tsv", table.encode())
+    wait_for(lambda: stored(convenor))
+    convenor.close()
+
+    second = start()
+    slack.wait_until(lambda: not second.problems())
+    second.tick()
+
+    wait_for(lambda: not stored(second))
+    assert len([e for e in member.direct_messages() if TAKE in str(e.blocks)]) == 1
 
 
 def test_a_job_waits_for_its_lease_and_then_runs(
