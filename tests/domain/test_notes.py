@@ -421,3 +421,11 @@ def test_an_action_is_reported_done_by_its_number_anywhere():
 )
 def test_two_actions(text):
     assert ticked(text) == [*SLIDES, (("Piet",), "Book the room")]
+
+
+def test_first_names_on_two_lines_of_a_cell_are_two_owners():
+    table = "| Action | Who |\n| Plan it | Anna Piet |\n| Pay it | Anna Example |"
+    assert [owners for owners, _ in ticked(PRESENT + table)] == [
+        ("Anna", "Piet"),
+        ("Anna Example",),
+    ]

@@ -135,7 +135,7 @@ def received(person):
             '"button"' in json.dumps(each.blocks),
         )
         for each in person.direct_messages()
-        if each.metadata
+        if each.metadata and "key" in each.metadata["event_payload"]
     ]
 
 

@@ -38,8 +38,10 @@ class People:
         self._group = group
         self._known: dict[str, bool] = {}
         self._names: set[str] = set()
+        self._first_names: set[str] = set()
         for each in attendees:
             parts = name_words(each.name) or [each.name]
+            self._first_names.add(parts[0])
             initials = {"".join(part[0] for part in parts), parts[0][0] + parts[-1][0]}
             self._names |= {parts[0], parts[-1], " ".join(parts)}
             self._names.add(" ".join(name_words(each.organisation)))
@@ -80,6 +82,10 @@ class People:
         written = written.strip(EDGES + ".[]")
         if len(written) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(written)):
             return ()
+        parts = name_words(written)
+        is_stacked = is_certain and self._first_names.issuperset(parts)
+        if is_stacked and " ".join(parts) not in self._names:  # lines of a PDF's cell
+            written = written.replace(" ", ",") if written.istitle() else written
         owners = split_owners(written)
         if owners[1:] and self._is_in_group(written):
             return (written,)  # "Health & Care Cluster"
