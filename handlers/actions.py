@@ -299,7 +299,9 @@ def _say(step: _Step, ask: Ask, number: int, more: str = "") -> None:
     elif step.form and not more:
         ask.open(step.form(ask.read(showing.to_change, number=number)))
     else:
-        said = {step.more: more} if step.more else {}
+        said: dict[str, Any] = {step.more: more} if step.more else {}
+        if step is _ASSIGN:
+            said["names"] = slack_names(ask)
         post = step.answer(ask.save(step.say, number=number, **said))
         # In the place of an answer; never of a message that stays.
         ask.tell(post, instead=_is_answer(ask) or is_on_home(ask.args.body))

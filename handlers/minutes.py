@@ -25,6 +25,7 @@ from templates.messages import Post
 from templates.minutes import document, requests
 
 COMMAND = "/meeting"
+_FEWEST_WORDS = 6
 _SAVE_AS = "Please save it as plain text in UTF-8."
 
 
@@ -56,8 +57,10 @@ def _typed(ask: Ask, text: str) -> None:
     """Show the minutes of the meeting that is named, or read the notes that follow."""
     first, rest = (*text.split(maxsplit=1), "", "")[:2]
     is_named = is_reference(first, Kind.MEETING)
-    if not rest:
-        _show(ask, text)
+    # A few words, such as "of M-4", ask for minutes; they are not the notes.
+    if "\n" not in text and ":" not in text and len(text.split()) < _FEWEST_WORDS:
+        named = (each for each in text.split() if is_reference(each, Kind.MEETING))
+        _show(ask, next(named, text))
         return
     # As Slack sent it: a mention is an account only before it is decoded.
     raw = str(ask.args.body.get("text") or "").split(maxsplit=1 + is_named)[-1]

@@ -119,9 +119,10 @@ def _replies(ask: Ask, thread: Thread) -> Iterator[Reply]:
     for each in messages:
         if each["ts"] != thread.ts and each.get("user") and not each.get("bot_id"):
             source = f"{thread.channel}:{each['ts']}"
-            yield Reply(
-                source=source, user_id=each["user"], text=each.get("text") or ""
-            )
+            names = (file.get("name") or "a file" for file in each.get("files") or ())
+            shared = (f"(Shared in the thread: {name})" for name in names)
+            text = "\n".join((each.get("text") or "", *shared))
+            yield Reply(source=source, user_id=each["user"], text=text)
 
 
 def _receive_file(ask: Ask, file: SharedFile, text: str) -> None:

@@ -91,6 +91,7 @@ class Answer:
     person_id: int | None
     text: str = ""
     is_settled: bool = False
+    sig_id: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -242,14 +242,14 @@ def record_of(work: Work, meeting: Meeting) -> Record:
     who = work.directory()
     known = action_rows.all_actions(session, sig.id, who=who)
 
-    names = owners.printed_names(work) if known else {}
-
     def named(actions: Iterable[ActionItem]) -> tuple[Done, ...]:
-        return rules.listed(
-            actions,
-            names=names,
-            clusters=[e.key for e in work.active_clusters()] if known else (),
-        )
+        found = list(actions)
+        if not found:
+            return ()
+        keys = {key for each in found for key in (each.owner, *each.co_owners)}
+        clusters = [each.key for each in work.active_clusters()]
+        names = owners.printed_names(work, keys)
+        return rules.listed(found, names=names, clusters=clusters)
 
     return Record(
         group=sig.name,

@@ -3,7 +3,7 @@
 The names in Slack profiles are not stored: callers fetch them and pass them in.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.domain.externals import is_over
@@ -69,8 +69,8 @@ def clusters_by_key(work: Work) -> dict[str, str]:
     return people | {key: key for key in who.clusters.values()}
 
 
-def printed_names(work: Work) -> dict[str, str]:
-    """Return how minutes name each owner, by key.
+def printed_names(work: Work, keys: Collection[str | None]) -> dict[str, str]:
+    """Return how minutes name the owners with these keys.
 
     A person appears as their organisation, else their role; their name is added only
     if they have agreed to have it printed.
@@ -79,7 +79,7 @@ def printed_names(work: Work) -> dict[str, str]:
     names, organisations = dict(who.names), externals.organisations(session, sig_id)
     for each in work.roster():
         person, key = each.person, who.people.get(each.person.id)
-        if key is None:
+        if key is None or key not in keys:
             continue
         cluster = who.clusters.get(each.place.cluster_id or 0, "")
         place = organisations.get(person.id) or who.names.get(cluster) or names[key]

@@ -34,15 +34,16 @@ _SHORT = 150
 _DECISION = 250
 _DECISIONS = 10
 _NAME = 80
-# Slack's limit, less one for the remark that a message is late.
-_BLOCKS = 49
+# Slack's limits, less room for buttons and the remarks at the end.
+_BLOCKS = 48
+_CHARACTERS = 11_500
 
 
 def digest(found: Digest) -> Post:
     """Tell somebody what needs their attention in a group, once a week."""
     name = mrkdwn(cut(found.sig.name, _NAME))
     if found.is_empty:
-        return paragraph(f"*{name}:* you're all caught up. Thank you!")
+        return paragraph(f"*{name}:* nothing is due at the moment.")
     head = f":calendar: *This week in {name}*"
     channel = found.sig.channel_id
     where = f"<#{channel}>" if channel else "the group's channel"
@@ -76,11 +77,18 @@ def with_enclosed(summary: Post, deferred: Iterable[Post | None]) -> Post:
 def _fitted(summary: Post, added: Sequence[Block]) -> Post:
     """Insert blocks above the last row; what no longer fits is left to the Home tab."""
     *blocks, last = summary.blocks
-    room = max(1, _BLOCKS - len(added) - 1)
-    if len(blocks) > room:
-        blocks = [*blocks[: room - 1], section("There's more on my Home tab.")]
+    kept = list(blocks)
+    while kept and not _fits((*kept, *added, last)):
+        kept.pop()
+    if len(kept) < len(blocks):
+        blocks = [*kept, section("There's more on my Home tab.")]
     order = (*blocks, *added, last) if blocks else (last, *added)
-    return replace(summary, blocks=order[:_BLOCKS])
+    return replace(summary, blocks=order[: _BLOCKS + 1])
+
+
+def _fits(blocks: Sequence[Block]) -> bool:
+    texts = (getattr(getattr(each, "text", None), "text", "") for each in blocks)
+    return len(blocks) <= _BLOCKS and sum(map(len, texts)) <= _CHARACTERS
 
 
 def setting(found: Setting) -> Post:

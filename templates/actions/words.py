@@ -33,7 +33,7 @@ def line(shown: Shown, today: date, *, with_owner: bool = True) -> str:
         if len(left) < len(shown.copies) and left:
             names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
             facts.append(f"still open: {cut(names, _NAMES)}")
-    return f"*{ref(shown)}* {mrkdwn(cut(action.title, _SHORT))}\n{' · '.join(facts)}"
+    return f"*{ref(shown)}* {cut(mrkdwn(cut(action.title, _SHORT)), 2 * _SHORT)}\n{' · '.join(facts)}"
 
 
 def ref(shown: Shown) -> str:

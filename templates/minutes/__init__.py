@@ -67,17 +67,18 @@ _CIRCULATE = Sure(
 )
 _APPROVE = Sure(
     "Approve the minutes?",
-    "From then on nothing in them changes any more.",
+    "After that they can't be changed.",
     "Approve",
     "Not yet",
 )
 _STATES = {
-    MinutesStatus.NONE: "not written yet: this is what was recorded",
-    MinutesStatus.DRAFT: "a draft",
-    MinutesStatus.CIRCULATED: "circulated",
-    MinutesStatus.APPROVED: "approved",
+    MinutesStatus.NONE: "Not written yet. This is what has been recorded",
+    MinutesStatus.DRAFT: "Draft",
+    MinutesStatus.CIRCULATED: "Awaiting approval",
+    MinutesStatus.APPROVED: "Approved",
 }
-_SHOWN = 6
+# Slack refuses a message whose blocks have more than about 13,000 characters.
+_SHOWN = 3
 _VERSIONS = 10
 _SHORT = 300
 _PIECE = 2800
@@ -92,9 +93,9 @@ def card(
     """Show the minutes to one person, with what that person can do."""
     head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
     more = "_There is more: press Files to read all of it._"
-    shown: list[Content] = [some(pieces(text, _PIECE), _SHOWN, more)]
+    shown: list[Content] = [some(pieces(_untitled(text), _PIECE), _SHOWN, more)]
     for each in record.corrections[:5] if may_write else ():
-        shown.append(f":pencil: *Proposed:* {mrkdwn(cut(each.text, _SHORT))}")
+        shown.append(f":pencil: *Proposed:* {cut(mrkdwn(each.text), _SHORT)}")
         shown += row(button("Settled", SETTLE, each.id))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
@@ -102,21 +103,24 @@ def card(
     return Post.of(head, shown, row(*buttons[:5]), buttons[5:])
 
 
+def _untitled(text: str) -> str:
+    """Return minutes without their title, which the message has already."""
+    return text.partition("\n")[2] if text.startswith("# Minutes of M-") else text
+
+
 def _state(record: Record) -> str:
     status = record.meeting.minutes_status
-    text = f"They are {_STATES[status]}"
-    if record.newest is not None:
-        text += f", version {record.newest.revision}"
+    text = _STATES[status]
     if record.approval is not None:
-        text += f", on {long_date(record.approval.approved_on)}"
+        text += f" on {long_date(record.approval.approved_on)}"
         if record.approval.meeting is not None:
             text += f" in M-{record.approval.meeting}"
-        text += "; nothing in them changes any more"
-    elif status is MinutesStatus.CIRCULATED:
-        people = count(record.agreed, "person says", "people say")
-        text += f"; {people} they look right"
+    if record.revision > 1:
+        text += f" (version {record.revision})"
+    if record.approval is None and record.agreed:
+        text += f"; {count(record.agreed, 'person says', 'people say')} they look right"
     if record.corrections:
-        text += f"; corrections that wait: {len(record.corrections)}"
+        text += f"; {count(len(record.corrections), 'open correction')}"
     return f"{text}."
 
 
@@ -156,21 +160,21 @@ def public(shown: tuple[Record, int]) -> Post:
     read = button("Read them", MINUTES, record.meeting.number)
     if record.approval is not None:
         return paragraph(f"{title}\n{_state(record)}", read)
-    lead = f"{title}\nPlease read them. {_state(record)}"
+    lead = f"{title}\nPlease check them. {_state(record)}"
     body = "".join(each.body for each in record.versions if each.revision == revision)
-    found = pieces(body, _PIECE)
+    found = pieces(_untitled(body), _PIECE)
     last = "_There is more: press Read them._" if len(found) > _SHOWN else ""
     if revision != record.revision:
-        last = "_A newer text holds now: press Read them._"
+        last = "_There is a newer version: press Read them._"
     return Post.of(lead, found[:_SHOWN], last, _answers(record), read)
 
 
 def correction(answer: Answer) -> Post:
     """Tell those who write the minutes what somebody would correct."""
-    text = f"Somebody proposes a correction to the minutes of M-{answer.meeting}:"
+    text = f"Somebody has proposed a correction to the minutes of M-{answer.meeting}:"
     said = mrkdwn(answer.text)
-    note = "Take it in with `/meeting minutes` in the group's channel."
-    return Post.of(text, said, note, text=f"{text} {cut(said, _SHORT)}")
+    read = button("Open the minutes", MINUTES, answer.meeting, answer.sig_id)
+    return Post.of(text, said, read, text=f"{text} {cut(said, _SHORT)}")
 
 
 def versions(record: Record) -> Post:
@@ -182,9 +186,7 @@ def versions(record: Record) -> Post:
         size = f"{len(each.body)} characters"
         shown += [f"*Version {each.revision}*{when}{why} ({size}, {each.sha256[:12]})"]
         if record.approval is None and each.revision != record.revision:
-            shown += [
-                button("Let it hold again", RESTORE, meeting.number, each.revision)
-            ]
+            shown += [button("Restore", RESTORE, meeting.number, each.revision)]
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", shown)
 
 
@@ -230,8 +232,8 @@ def thanks(said: Answered) -> Post:
 def restored(record: Record) -> Post:
     """Say that an older text holds again."""
     return paragraph(
-        f"The older text holds again, as version {record.revision}. What was noted "
-        "after it stands at its end."
+        f"The older text has been restored as version {record.revision}. Anything "
+        "recorded since then is at the end."
     )
 
 

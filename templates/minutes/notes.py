@@ -10,12 +10,14 @@ from slack_sdk.models.views import View
 from bot.domain.meetings import Meeting
 from bot.domain.minutes_drafts import MAX_DECISION, Imported, Item, ItemKind, Preview
 from templates import forms, uploads
+from templates.actions.words import ASSIGN
 from templates.documents.words import count, long_date, series
 from templates.forms import Remembered, Under
 from templates.holding import MINUTES
 from templates.meetings import named
-from templates.messages import Post, button, paragraph
+from templates.messages import Post, button, paragraph, section
 from templates.minutes import requests
+from templates.text import cut, mrkdwn
 
 FORM = "notes_form"
 ITEM_FORM = "notes_item"
@@ -32,6 +34,8 @@ THREAD_UNREAD = paragraph(
 _ENDINGS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
 _OTHER_DAY = "other"
 _MOST_MEETINGS = 50
+_MOST_UNOWNED = 10
+_TITLE = 300
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -137,12 +141,17 @@ def saved(done: Imported) -> Post:
     if not done.is_posted:
         text = f"The minutes of {named(meeting)} are already up to date"
     text += f": {changes}." if changes else "."
-    unowned = [e.ref for e in done.record.actions if e.action.needs_owner]
+    unowned = [each.action for each in done.record.actions if each.action.needs_owner]
     if done.actions > len(unowned):
         text += " I'm letting the owners know."
-    if unowned:
-        text += f"\nStill without an owner: {series(unowned[:20])}."
-    return paragraph(text, read)
+    rows = (
+        section(
+            f"*{each.ref}* {cut(mrkdwn(each.title), _TITLE)} has no owner yet.",
+            button("Assign", ASSIGN, done.sig_id, each.number),
+        )
+        for each in unowned[:_MOST_UNOWNED]
+    )
+    return Post.of(text, rows, read)
 
 
 def not_allowed(found: Preview) -> Post:

@@ -29,10 +29,13 @@ NEW_ITEM = "notes_new_item"
 MEETING = "notes_meeting"
 PAGES = ("notes_previous", "notes_next")
 DISCARD = "notes_discard"
-# An item takes up to two of the 50 blocks that a message may have.
-PAGE_SIZE = 15
-_TEXT = 400
-_NAMES = 700
+# With these limits the fullest page stays below Slack's 13,000 characters.
+PAGE_SIZE = 12
+_TEXT = 260
+_NAMES = 450
+_OWNERS = 100
+_LABEL = 45
+_CANDIDATES = 5
 _HEADINGS = {
     ItemKind.DECISION: "Decisions",
     ItemKind.ACTION: "Actions",
@@ -180,7 +183,9 @@ def _items(found: Preview, start: int) -> Iterator[Content]:
             text += f"\n{_owner(found, item)} · {_due(found, item)}"
         yield section(text, tick, block_id=_block_id(found, index, "item"))
         if item.candidates:
-            menu = _menu(OWNER, "Who is meant?", item.candidates)
+            menu = _menu(
+                OWNER, "Who is meant?", dict([*item.candidates.items()][:_CANDIDATES])
+            )
             yield ActionsBlock(
                 block_id=_block_id(found, index, "owner"), elements=[menu]
             )
@@ -203,11 +208,11 @@ def _tick_label(item: Item) -> str:
 
 
 def _owner(found: Preview, item: Item) -> str:
-    parts = [_names(found, item.owners)] if item.owners else []
+    parts = [cut(_names(found, item.owners), _OWNERS)] if item.owners else []
     if ALL_CLUSTERS in item.owners:
         parts = [f"All {count(len(found.clusters), 'cluster')}"]
     if item.written:
-        written = cut(mrkdwn(item.written), _TEXT)
+        written = cut(mrkdwn(item.written), _LABEL)
         why = "could be several" if item.candidates else "isn't in the group"
         parts.append(f":grey_question: “{written}” {why}")
     return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
@@ -252,7 +257,7 @@ def _corrections(found: Preview, start: int) -> Content:
 def _menu(
     action_id: str, label: str, choices: Mapping[str, str]
 ) -> StaticSelectElement:
-    options = [option(*each) for each in list(choices.items())[:100]]
+    options = [option(key, cut(text, _LABEL)) for key, text in choices.items()]
     return StaticSelectElement(action_id=action_id, placeholder=label, options=options)
 
 

@@ -131,7 +131,7 @@ def the_end_posts_the_skeleton(slack, people, head):
 def corrections_come_in(slack, people):
     member, other, chair, _ = people
     chair.press(minutes(slack, chair), "Circulate")
-    circulated = posted(slack, member, "Please read them")
+    circulated = posted(slack, member, "Please check them")
     assert circulated.thread_ts is None
     member.press(circulated, "Looks right")
     slack.wait_until(lambda: in_channel(chair, "1 person says they look right"))
@@ -153,7 +153,7 @@ def the_chair_approves(slack, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "Settled."))
     chair.press(minutes(slack, chair), "Approve")
     slack.wait_until(lambda: seen(chair, CHANNEL, "approved and locked"))
-    slack.wait_until(lambda: in_channel(chair, "nothing in them changes"))
+    slack.wait_until(lambda: in_channel(chair, "Approved on"))
 
 
 def change(slack, person, card, words, text):
@@ -198,10 +198,8 @@ def test_two_editors_at_once_both_keep_their_text(slack, convenor, people):
     assert "By UOTHER." in str(card.blocks)
     other.press(card, "Versions")
     slack.wait_until(lambda: seen(other, CHANNEL, "Versions of the minutes"))
-    other.press(
-        seen(other, CHANNEL, "Versions of the minutes")[-1], "Let it hold again"
-    )
-    slack.wait_until(lambda: seen(other, CHANNEL, "The older text holds again"))
+    other.press(seen(other, CHANNEL, "Versions of the minutes")[-1], "Restore")
+    slack.wait_until(lambda: seen(other, CHANNEL, "has been restored"))
     assert "By UCHAIR." in str(minutes(slack, other).blocks)
 
 

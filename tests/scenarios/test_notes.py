@@ -401,12 +401,13 @@ def test_a_hundred_pages_are_previewed_in_pages_and_kept_whole(group):
     chair.fill({"file": [chair.new_file("long.txt", "\n".join(pages).encode())]})
     chair.submit()
 
-    chair.press(group.wait(chair, "Items 1 to 15 of 100"), "Next")
-    group.save(group.wait(chair, "Items 16 to 30 of 100"))
+    chair.press(group.wait(chair, "Items 1 to 12 of 100"), "Next")
+    group.save(group.wait(chair, "Items 13 to 24 of 100"))
 
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100
     group.wait(group.slack.person("UOTHER"), "100 new actions")
+    group.wait(chair, "There is more: press Read them")
 
 
 @pytest.mark.parametrize(
@@ -533,3 +534,52 @@ def test_without_a_summary_the_first_nudge_of_a_week_is_sent(empty, slack):
         sent.append(len(piet.direct_messages()))
 
     assert sent == [1, 1, 1]
+
+
+def test_an_action_is_assigned_by_name_and_two_matches_are_a_question(group):
+    chair = group.chair
+    group.save(group.paste("Decision: we go on\nAction: book a room"))
+    assert "action_assign" in words_of(group.wait(chair, "has no owner yet"))
+
+    chair.command("/action", "assign A-1 Anna", channel=CHANNEL)
+    assert "Anna Tamm" in group.wait(chair, "Do you mean").text
+    chair.command("/action", "assign A-1 Anna Kairys", channel=CHANNEL)
+
+    group.wait(chair, "belongs to <@UNEW>")
+
+
+def test_a_few_words_ask_for_the_minutes_and_are_no_notes(group):
+    group.save(group.paste(NOTES))
+
+    group.chair.command("/meeting", "minutes of M-1", channel=CHANNEL)
+
+    assert "Add notes" in words_of(group.wait(group.chair, "minutes_approve"))
+
+
+def test_notes_pasted_into_the_chat_are_recognised(group):
+    channel = group.wait(group.chair, "Do you have notes").channel
+
+    group.chair.say(channel, NOTES.replace("Piet to", "@other to"))
+    group.save(group.wait(group.chair, "Check the minutes"))
+
+    assert group.actions()[0].owner == f"{TEAM}.UOTHER"
+
+
+def test_a_deferred_question_arrives_inside_the_next_summary(empty, slack):
+    piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=15)
+    empty.schedule(SECOND)
+    empty.at(monday - timedelta(days=1))
+    empty.at(monday)
+    empty.clock.moment += timedelta(days=1)
+    piet.command("/practice", "", channel=CHANNEL)
+    slack.wait_until(lambda: piet.view is not None)
+    piet.fill({"title": "Vouchers", "what": "Start-ups test their product."})
+    assert piet.submit().errors == {}
+
+    for hours in range(48, 24 * 15, 12):
+        empty.at(monday + timedelta(hours=hours))
+
+    unasked = [e for e in piet.direct_messages() if not e.ephemeral]
+    assert all("This week in" in each.text for each in unasked)
+    assert len(unasked) == 3
+    assert any("is still an idea" in words_of(each) for each in unasked)

@@ -300,7 +300,7 @@ def test_a_summary_that_was_read_loses_what_is_done(database, sig, owner):
 
     assert "The first" not in text_of(after)
     assert "The second" in text_of(after)
-    assert empty.text == "*Group:* you're all caught up. Thank you!"
+    assert empty.text == "*Group:* nothing is due at the moment."
 
 
 def test_who_has_answered_is_not_asked_for_the_meeting_again(database, sig, owner):

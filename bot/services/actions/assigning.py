@@ -7,7 +7,10 @@ from bot.domain.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.members import account_in
 from bot.domain.permissions import Permission
 from bot.domain.registers.clusters import ordered
+from bot.domain.text import decode_slack
+from bot.services import owners
 from bot.services.actions import common
+from bot.services.owners import SlackNames
 from bot.services.work import Asked, Work, reads, saves
 from storage import actions as rows
 
@@ -38,6 +41,7 @@ def assign(
     user_id: str | None = None,
     cluster: str | None = None,
     version: int | None = None,
+    names: SlackNames | None = None,
 ) -> Worked:
     """Give an action item to a person or a cluster; both of the owners hear of it.
 
@@ -48,7 +52,7 @@ def assign(
     found = common.workable(work, number, version=version)
     if typed:
         user_id = account_in(typed)
-        cluster = None if user_id else common.cluster_named(work, typed)
+        cluster = None if user_id else _named(work, typed, names or {})
     owner = _key_of(work, user_id) if user_id else cluster
     if owner is None:
         raise InvalidInputError({"owner": _WHO.format(ref=found.action.ref)})
@@ -82,6 +86,19 @@ def _give(work: Asked, old: Shown, owner: str) -> Worked:
     sponsors = common.sponsors_of(new, members) - receivers - losers
     common.tell(work, new, Verb.SPONSORED, sponsors)
     return Worked(shown=new, today=work.today)
+
+
+def _named(work: Work, typed: str, names: SlackNames) -> str:
+    """Return the key of the one person or cluster that a name means."""
+    match = owners.index_of(work, names).resolve(decode_slack(typed))
+    if match.owner:
+        return owners.key_of(match.owner, work.directory())
+    if match.is_ambiguous:
+        choices = " or ".join(map(owners.label_of, match.candidates))
+        raise InvalidInputError(
+            {"owner": f"Do you mean {choices}? Please use the full name."}
+        )
+    return common.cluster_named(work, typed)
 
 
 def _key_of(work: Work, user_id: str) -> str:

@@ -93,7 +93,9 @@ def reopened(work: Work, meeting: Meeting) -> Meeting:
     if not meeting.is_assumed_held:
         return meeting
     action_rows.uncarry(work.session, meeting.id)
-    return replace(meeting, status=MeetingStatus.SCHEDULED, ended_at=None)
+    return replace(
+        meeting, status=MeetingStatus.SCHEDULED, ended_at=None, minutes_waived=False
+    )
 
 
 def reading_out(

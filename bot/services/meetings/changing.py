@@ -53,7 +53,12 @@ def move(work: Asked, *, number: int, version: int, typed: Values) -> Changed:
     kind = MessageKind.MEETING_CHANGED
     if is_moved(new, stored):
         kind, again = MessageKind.MEETING_MOVED, carrying.reopened(work, stored)
-        new = replace(new, status=again.status, ended_at=again.ended_at)
+        new = replace(
+            new,
+            status=again.status,
+            ended_at=again.ended_at,
+            minutes_waived=again.minutes_waived,
+        )
         new = replace(new, moved_from=stored.moved_from or stored.starts_local.date())
     saved = apply(work, replace(new, note=reason or stored.note), kind=kind)
     return Changed(meeting=saved, is_new=True)
