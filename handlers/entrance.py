@@ -15,6 +15,7 @@ from bot.domain.content import ContentKind, Source, require_size
 from bot.domain.errors import NotAllowedError
 from bot.domain.permissions import Permission
 from bot.domain.sigs import Sig
+from bot.jobs.job import press
 from bot.services import home, members, practices
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
@@ -52,7 +53,9 @@ def receive(ask: Ask, message: Mapping[str, Any] | None = None) -> None:
     groups = home.where(ask.deps.db, ask.origin)
     who = members.find(ask.deps.db, ask.origin) if len(groups) == 1 else None
     if who is not None and who.has_seen_notice:
-        ask.later(partial(_pass_on, ask.of(who.sig.id)))
+        # After a restart it goes on as if the sender had chosen this group.
+        chosen = press(views.GROUPS[0], views.value_of(who.sig.id, source_of(ask)))
+        ask.run_job(lambda _: _pass_on(ask.of(who.sig.id)), resume=chosen)
     elif len(groups) > 1:
         ask.tell(views.which_group(groups, source_of(ask)))
     elif joinable := groups or _joinable(ask):
@@ -152,7 +155,7 @@ def _offered(ask: Ask) -> list[ContentKind]:
 
 def _group_chosen(ask: Ask) -> None:
     ask = _pressed(ask)
-    ask.later(partial(_pass_on, ask))
+    ask.run_job(lambda _: _pass_on(ask))
 
 
 def _ask_again(ask: Ask) -> None:
@@ -172,7 +175,7 @@ def _kind_chosen(ask: Ask) -> None:
     if kind is ContentKind.PRACTICE:  # its form opens without another press
         in_waiting_view(ask, run, title=views.READING_TITLE, said=views.READING)
     else:
-        ask.later(run)
+        ask.run_job(lambda _: run())
 
 
 def _pressed(ask: Ask) -> Ask:

@@ -52,6 +52,11 @@ def join_first(groups: Sequence[Sig], source: Source) -> Post:
     return paragraph(text, *_group_buttons(groups, source, label))
 
 
+def value_of(sig_id: int, source: Source) -> str:
+    """Return what a button carries."""
+    return ":".join((str(sig_id), *astuple(source)))
+
+
 def read_value(value: str) -> tuple[int, Source]:
     """Read the group and the source that a button carries.
 
@@ -73,4 +78,4 @@ def _group_buttons(
 
 
 def _button(text: str, action_id: str, sig_id: int, source: Source) -> ButtonElement:
-    return button(text, action_id, sig_id, *astuple(source))
+    return button(text, action_id, value_of(sig_id, source))

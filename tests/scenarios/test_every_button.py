@@ -28,6 +28,7 @@ from storage.database import open_database
 from storage.tables import PersonRow
 from templates import entrance, inbox, spreadsheets
 from templates import help as helps
+from templates.actions import previews
 from templates.home import answers, buttons, first_steps
 
 GUESTS = (
@@ -37,6 +38,7 @@ GUESTS = (
 _OF_TABLES = (
     spreadsheets.TAKE,
     spreadsheets.COLUMNS,
+    spreadsheets.FULL,
     *(f"{spreadsheets.READ_AS}{each}" for each in columns.Kind),
 )
 _POLITE = (
@@ -362,6 +364,7 @@ def test_every_button_of_every_message(floor, who):
 def test_every_button_that_only_members_are_shown(floor, who):
     person, seen = floor.slack.person(who), floor.buttons()
     forged = _forged(floor.scene.sig.id)
+    forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
     carried = {
         each: seen.get(each) or forged.get(each.partition(":")[0])
         for each in sorted(floor.bound.actions.keys() - OWN_FORM)
