@@ -8,7 +8,7 @@ import json
 from collections.abc import Callable
 from contextlib import suppress
 from datetime import date
-from functools import cache
+from functools import cache, partial
 from io import BytesIO
 from typing import NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile
@@ -34,8 +34,9 @@ from bot.domain.practices.extraction import extract_practice
 from bot.domain.spreadsheets import finding
 from bot.domain.whitepaper import markers
 from templates.actions import files as action_files
+from templates.documents import manuscript
 from templates.documents.word import MAIN, render_docx
-from templates.documents.word_return import returned
+from templates.documents.word_return import returned, went_out
 
 TODAY = date(2027, 3, 10)
 PRACTICE = """\
@@ -191,7 +192,12 @@ def read_notes(data):
 
 def word_return():
     markdown = paper("One *paragraph*.\n\n- An item\n\n| a | b |\n|---|---|\n| 1 | 2 |")
-    return packed(render_docx(markdown).content, MAIN, lambda e: returned(e, markdown))
+    read = partial(returned, markdown=markdown, sent=went_out(markdown))
+    return packed(render_docx(markdown).content, MAIN, read)
+
+
+def read_manuscript(data):
+    return manuscript.chapters_of(manuscript.from_word(data), "Paper")
 
 
 TARGETS = {
@@ -220,6 +226,7 @@ TARGETS = {
     "exchange": lambda: Target(json.dumps(the_small_group(), indent=1), read_exchange),
     "draft": lambda: Target(paper("One paragraph."), markers.read),
     "word-return": word_return,
+    "manuscript": lambda: packed(word_file(), MAIN, read_manuscript),
     "docx": lambda: packed(word_file(), MAIN, lambda e: read_text("a", e)),
     "pptx": lambda: packed(
         slides(), "ppt/slides/slide1.xml", lambda e: read_text("a", e)
