@@ -102,7 +102,7 @@ def test_headings_are_known_in_many_languages_and_layouts(layout, headings):
     found = extract_practice(layout.format(*headings.split(", ")))
 
     assert (found.title, found.problem, found.evidence) == ("", "First.", "Third.")
-    assert found.description.endswith("Second.")
+    assert found.description == "Second."
 
 
 @pytest.mark.parametrize(
@@ -130,7 +130,7 @@ def test_the_title_is_found(opening):
 @pytest.mark.parametrize(
     "opening",
     [
-        "# Introduction",
+        "# Partners",
         "Hi all,",
         "Dear Ada",
         "https://example.org/night",
@@ -147,6 +147,12 @@ def test_what_is_no_title_stays_in_the_description(opening):
 
     assert found.title == ""
     assert opening.lstrip("# ")[:20] in found.description + "".join(found.links)
+
+
+def test_headings_that_only_announce_the_text_are_neither_title_nor_description():
+    found = extract_practice(f"# Good practice\n\n## Introduction\n\n{BODY}")
+
+    assert found == PracticeContent(description=BODY)
 
 
 def test_a_long_title_loses_only_its_subtitle_and_stays_whole_in_the_description():

@@ -45,7 +45,7 @@ def extract_practice(text: str) -> PracticeContent:
     ]
     return PracticeContent(
         title=title,
-        description=as_text(rest or [e for e in sections if e.body not in links]),
+        description=_description(rest or [e for e in sections if e.body not in links]),
         problem=found["problem"],
         evidence=found["evidence"] or sentences.results(prose, LIMITS["evidence"]),
         difficulties=found["difficulties"],
@@ -59,6 +59,17 @@ def extract_practice(text: str) -> PracticeContent:
         funding=facts.funding(sections, prose, country),
         links=links,
     )
+
+
+def _description(sections: Sequence[Section]) -> str:
+    """Return sections as text, without opening headings that only announce it."""
+    kept = [each for each in sections if each.heading or each.body]
+    for index, section in enumerate(kept):
+        if section.topic in {"what", "kind"} and not says_more(section.heading):
+            kept[index] = Section(lines=section.lines)
+        if kept[index].text:
+            break
+    return as_text(kept) or as_text(sections)
 
 
 def _field(topic: str, sections: Sequence[Section]) -> str:

@@ -8,7 +8,8 @@ from anyascii import anyascii
 from bot.domain import names
 
 # Besides the fields of a practice: "what" is the description, "plan" is what has not
-# happened yet, "aside" is not about the practice itself, "kind" names the document.
+# happened yet, "aside" is not about the practice itself, "kind" names the document,
+# and "other" only ends the section before it.
 _TOPICS = """
 title title, name, titel, projekttitel, projektname, titre, nom, intitulé, título,
   nombre, titolo, nome, naam, projectnaam, tytuł, nazwa, název, nimi, pavadinimas,
@@ -91,21 +92,22 @@ link website, web, web site, link, links, url, homepage, more information,
   en savoir plus, sitio web, página web, más información, sito web, meer informatie,
   strona internetowa, hjemmeside, webbplats
 what what, solution, solutions, description, detailed description, summary, abstract,
-  short summary, executive summary, overview, introduction, about, approach, method,
-  methods, methodology, activities, implementation, what we did, what we do,
-  what is done, how it works, conclusion, conclusions, partners, stakeholders,
-  target group, lösung, lösungsansatz, beschreibung, projektbeschreibung,
-  kurzbeschreibung, zusammenfassung, einleitung, umsetzung, vorgehen, maßnahmen, fazit,
-  partner, projektpartner, zielgruppe, résumé, présentation, démarche, service, actions,
-  partenaires, solución, descripción, resumen, introducción, metodología, socios,
-  soluzione, descrizione, sintesi, introduzione, attività, solução, descrição, resumo,
-  oplossing, aanpak, beschrijving, samenvatting, inleiding, rozwiązanie, opis, řešení,
-  popis, løsning, løsningen, lösning, beskrivelse, beskrivning, ratkaisu, kuvaus,
-  lahendus, sprendimas, soluție, megoldás, λύση, περιγραφή, in brief, at a glance,
-  auf einen blick, en bref, in breve, contact, contacts, kontakt, ansprechpartner,
-  contacto, contatti, thank you, thanks, questions, regards, best regards, kind regards,
-  best wishes, viele grüße, mit freundlichen grüßen, vielen dank, cordialement, merci,
-  saludos, un saludo, gracias, cordiali saluti, grazie, met vriendelijke groet
+  short summary, executive summary, overview, introduction, about, approach, activities,
+  implementation, what we did, what we do, what is done, how it works, lösung,
+  lösungsansatz, beschreibung, projektbeschreibung, kurzbeschreibung, zusammenfassung,
+  einleitung, umsetzung, vorgehen, maßnahmen, résumé, présentation, démarche, service,
+  actions, solución, descripción, resumen, introducción, soluzione, descrizione,
+  sintesi, introduzione, attività, solução, descrição, resumo, oplossing, aanpak,
+  beschrijving, samenvatting, inleiding, rozwiązanie, opis, řešení, popis, løsning,
+  løsningen, lösning, beskrivelse, beskrivning, ratkaisu, kuvaus, lahendus, sprendimas,
+  soluție, megoldás, λύση, περιγραφή, in brief, at a glance, auf einen blick, en bref,
+  in breve
+other method, methods, methodology, conclusion, conclusions, partners, stakeholders,
+  target group, fazit, partner, projektpartner, zielgruppe, partenaires, metodología,
+  socios, contact, contacts, kontakt, ansprechpartner, contacto, contatti, thank you,
+  thanks, questions, regards, best regards, kind regards, best wishes, viele grüße,
+  mit freundlichen grüßen, vielen dank, cordialement, merci, saludos, un saludo,
+  gracias, cordiali saluti, grazie, met vriendelijke groet
 plan aim, aims, goal, goals, objective, objectives, purpose, expected results,
   expected outcomes, expected impact, next steps, outlook, what next, ziel, ziele,
   projektziel, zielsetzung, erwartete ergebnisse, ausblick, objectif, objectifs,
