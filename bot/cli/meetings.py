@@ -12,10 +12,10 @@ from bot import documents, slack_messages, workspaces
 from bot.cli import meeting_preview
 from bot.cli.opening import DatabaseUrl, Group, Yes, echo, group_in, read_up_to
 from bot.domain.clock import system_clock
+from bot.domain.content import MAX_BYTES, require_size
 from bot.domain.errors import ConvenorError, NotFoundError
 from bot.domain.minutes_drafts import Preview
 from bot.domain.references import Kind, parse
-from bot.domain.whitepaper.markers import MAX_BYTES, require_size
 from bot.services import owners
 from bot.services.callers import Caller
 from bot.services.notes import drafts, offline, saving
