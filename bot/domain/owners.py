@@ -14,7 +14,8 @@ from bot.domain import country_names, names
 from bot.domain.clusters import Cluster
 from bot.domain.errors import NotFoundError
 from bot.domain.members import Member
-from bot.domain.sigs import Person, Role
+from bot.domain.permissions import Role
+from bot.domain.sigs import Person
 
 MAX_NAME = 150
 _EVERYONE = re.compile(

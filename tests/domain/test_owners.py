@@ -4,7 +4,8 @@ import pytest
 
 from bot.domain.clusters import Cluster
 from bot.domain.owners import OwnerIndex
-from bot.domain.sigs import PersonState, Role
+from bot.domain.permissions import Role
+from bot.domain.sigs import PersonState
 
 from factories import a_member
 
