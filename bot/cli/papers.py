@@ -34,10 +34,11 @@ from bot.services.members import today
 from bot.services.whitepaper import importing
 from bot.settings import load_templates_folder
 from storage.database import Database
-from templates import documents, import_previews
+from templates import documents
 from templates.documents import own_templates, pictures, publications
 from templates.documents.photos import made_small
 from templates.documents.word import is_packed
+from templates.whitepaper import import_previews
 
 commands = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
 

@@ -44,7 +44,7 @@ p[style-name='Quote'] => blockquote > p:fresh
 p[style-name='Intense Quote'] => blockquote > p:fresh
 p[style-name='Listing'] => pre:separator('\\n')
 r[style-name='Code'] => code
-comment-reference => sup
+comment-reference => span
 """
 _FIXED_WIDTH = {"Consolas", "Courier New", "Liberation Mono", "Menlo"}
 _CONTENTS = re.compile(r"toc|contents (?:\d|heading)|table of figures", re.IGNORECASE)

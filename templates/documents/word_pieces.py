@@ -36,8 +36,10 @@ _HTML = str.maketrans(
     {_SUP[0]: "<sup>", _SUP[1]: "</sup>", _SUB[0]: "<sub>", _SUB[1]: "</sub>"}
 )
 NOTE = re.compile(f"{_NOTE}([^{_END_OF_NOTE}]*){_END_OF_NOTE}")
+_ATTACHED = re.compile(f"[{_NOTE}{_SHOWN}].*?[{_END_OF_NOTE}{_SHOWN}]")
 _LEFT = dict.fromkeys(map(ord, _RECORD))
 _STYLES = {"strong": "bold", "em": "italic", "s": "strike", "code": "code"}
+_NOT_PLAIN = {"img", "sup", "sub", "s"}
 _DEEPEST_HEADING = 6
 
 
@@ -130,9 +132,7 @@ class Reading:
         if first.tag == "table":
             text = self._table(first)
         elif level:
-            # A section's heading has level two, and is Word's first.
-            line = _inline(_unbold(self._spans(first))).replace("\\\n", " ")
-            text = f"{'#' * min(level + 1, _DEEPEST_HEADING)} {line}" if line else ""
+            text = _heading(level, self._spans(first))
         else:
             found = self._list(blocks) if _item(first) else self._blocks(first)
             text = _written(tuple(found))
@@ -195,7 +195,7 @@ class Reading:
             self.losses.append(Loss(LossKind.MERGED, _said(merged[0])))
         # A heading row is printed as plain text, again on every page.
         first = [*grid[0].values()] if grid else []
-        if any(_cites(e) or e.tag == "img" for cell in first for e in cell.walk()):
+        if any(e.tag in _NOT_PLAIN or _is_link(e) for c in first for e in c.walk()):
             grid.insert(0, {})
         lines = [
             f"| {' | '.join(self._cell(row.get(e), is_head=not at) for e in columns)} |"
@@ -261,7 +261,7 @@ class Reading:
             {_STYLES[child.tag]: True} if child.tag in _STYLES else {}
         )
         address = child.attributes.get("href", "")
-        if address and not address.startswith("#"):
+        if _is_link(child):
             # Some programs end an address with a stroke that nobody wrote.
             shown = child.text()
             is_same = address.removesuffix("/") == shown.removesuffix("/")
@@ -272,6 +272,15 @@ class Reading:
         if not NOTE.sub("", "".join(each.text for each in spans)).strip():
             signs = ""  # the mark of a note is raised anyway
         yield from (Span(signs[:1]), *spans, Span(signs[1:]))
+
+
+def _heading(level: int, spans: Iterable[Span]) -> str:
+    """Return a heading; it is printed as plain text, so notes and pictures follow."""
+    line = _inline(_unbold(spans)).replace("\\\n", " ")
+    words = _ATTACHED.sub("", line).strip()
+    # A section's heading has level two, and is Word's first.
+    heading = f"{'#' * min(level + 1, _DEEPEST_HEADING)} {words}" if words else ""
+    return f"{heading}\n\n{''.join(_ATTACHED.findall(line))}".strip()
 
 
 def _grouped(root: Element) -> Iterator[list[Element]]:
@@ -329,6 +338,10 @@ def _edge(anchor: Element) -> str:
 def _cites(element: Element) -> str:
     match = _CITES.fullmatch(element.attributes.get("href", ""))
     return match[1] if match else ""
+
+
+def _is_link(element: Element) -> bool:
+    return element.attributes.get("href", "#")[:1] not in {"#", ""}
 
 
 def _comment(anchor: Element) -> str:

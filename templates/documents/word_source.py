@@ -35,6 +35,8 @@ _PICTURE, _FRAME = f"{_DRAWING}picture}}pic", f"{_DRAWING}wordprocessingDrawing}
 _CHARTS = ("{*}chart", f"{_DRAWING}diagram}}relIds")
 _CONTENT = (f"{W}txbxContent", _PICTURE, *_CHARTS)
 _FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
+# These fields store no result: Word draws them from their instruction.
+_SHOWS_INSTRUCTION = re.compile(r"\s*(?:EQ|SYMBOL|MACROBUTTON|GOTOBUTTON)\s")
 _SYMBOL_FONTS = {"Symbol", "Webdings", "Wingdings", "Wingdings 2", "Wingdings 3"}
 # Word adds a grid column wherever two rows' borders miss each other by a hair.
 _SLIVER_TWIPS = 200
@@ -58,7 +60,7 @@ def simplify(package: Package, *, accept: bool) -> list[Loss]:
         losses += _remove_hidden(story, package)
         losses += _flatten_drawings(story, package)
         losses += _write_equations(story)
-        _rewrite_fields(story)
+        losses += _rewrite_fields(story)
         _rewrite_runs(story, package)
         _join_drop_caps(story)
         _square_tables(story)
@@ -121,7 +123,9 @@ def _remove_hidden(story: Xml, package: Package) -> Iterator[Loss]:
     parts = (story, *package.parts("styles"))
     if all(next(each.iter(f"{W}vanish"), None) is None for each in parts):
         return
-    runs = [(run.getparent(), is_hidden(run), run) for run in story.iter(f"{W}r")]
+    runs = [
+        (run.getparent(), is_hidden(run), run) for run in story.iter(f"{W}r", f"{M}r")
+    ]
     for (_, hidden), group in groupby(runs, lambda each: each[:2]):
         if hidden:
             taken = story.makeelement(f"{W}p")
@@ -137,6 +141,10 @@ def _flatten_drawings(story: Xml, package: Package) -> Iterator[Loss]:
     """Put the text of boxes and SmartArt below its paragraph; report charts."""
     for drawing in reversed([*story.iter(f"{W}drawing", f"{W}pict", f"{W}object")]):
         paragraph = next(drawing.iterancestors(f"{W}p"), drawing)
+        if drawing.find(f"*/{_FRAME}docPr[@hidden='1']") is not None:
+            replace_by(drawing)
+            yield Loss(LossKind.HIDDEN, text_of(drawing) or _name(drawing))
+            continue
         blocks = [e for box in drawing.iter(f"{W}txbxContent") for e in box]
         for chart in drawing.iter(*_CHARTS):
             part = package.part(chart.get(f"{R}id") or chart.get(f"{R}dm") or "none")
@@ -194,7 +202,7 @@ def _write_equations(story: Xml) -> Iterator[Loss]:
             yield Loss(LossKind.EQUATION, text)
 
 
-def _rewrite_fields(story: Xml) -> None:
+def _rewrite_fields(story: Xml) -> Iterator[Loss]:
     """Make every field a complex one, with a link's address in one piece."""
     for simple in [*story.iter(f"{W}fldSimple")]:
         begin, end = (story.makeelement(f"{W}r") for _ in range(2))
@@ -207,7 +215,9 @@ def _rewrite_fields(story: Xml) -> None:
     for is_mark, group in groupby([*marks], lambda each: each.tag == f"{W}fldChar"):
         first, *rest = group
         instruction = "".join(each.text or "" for each in (first, *rest))
-        if not is_mark and (link := _hyperlink(instruction)):
+        if _SHOWS_INSTRUCTION.match(instruction):
+            yield Loss(LossKind.UNREAD, instruction.strip())
+        elif not is_mark and (link := _hyperlink(instruction)):
             first.text = link
             for each in rest:
                 replace_by(each)

@@ -12,12 +12,12 @@ from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.domain.whitepaper.roundtrip import Fate, Plan
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates import forms, uploads
-from templates import import_previews as previews
 from templates.documents.words import count
 from templates.forms import About
 from templates.home import buttons
 from templates.messages import Content, Post, button, packed, paragraph, read_value
 from templates.text import cut, mrkdwn
+from templates.whitepaper import import_previews as previews
 
 IMPORT = "whitepaper_import"
 TAKE = "whitepaper_import_take"

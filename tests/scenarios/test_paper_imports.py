@@ -216,17 +216,17 @@ def test_an_empty_word_file_is_refused(slack, convenor):
 
 def test_edits_in_assembled_parts_become_comments(slack, convenor, paper):
     chair = slack.person("UCHAIR")
-    before, after = "brings together", "unites"
+    before, after = "How to cite", "Citation"
 
     add(slack, chair, paper.replace(before, after, 1))
     slack.wait_until(lambda: seen(chair, CHANNEL, "There is nothing to import"))
     preview = seen(chair, CHANNEL, "There is nothing to import")[0]
     chair.press(preview, "Keep as comments")
     slack.wait_until(
-        lambda: seen(chair, CHANNEL, "Kept as comments on: About the group")
+        lambda: seen(chair, CHANNEL, "Kept as comments on: About this paper")
     )
 
-    chair.command("/whitepaper", "comments about", channel=CHANNEL)
+    chair.command("/whitepaper", "comments colophon", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, after))
 
 

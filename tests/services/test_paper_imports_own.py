@@ -27,8 +27,9 @@ from bot.domain.whitepaper.outline import FORMER_SECTIONS
 from bot.services import whitepaper
 from bot.services.whitepaper import importing
 from storage import whitepaper as papers
-from templates import documents, import_previews
+from templates import documents
 from templates.documents.word import render_docx
+from templates.whitepaper import import_previews
 
 _DATA = Path(__file__).parents[1] / "data"
 OWN = """# Care at a distance

@@ -20,6 +20,7 @@ from templates.documents.word_return import returned
 
 _DATA = Path(__file__).parents[1] / "data"
 _BOLD, _HIDDEN = "<w:b/>", "<w:vanish/>"
+_RAISED = '<w:vertAlign w:val="superscript"/>'
 _YEARS = row("Country", "2025", "2026")
 _HEAD = "| Country | 2025 | 2026 |\n|---|---|---|\n"
 _FRACTION = f"<m:f><m:num>{w.math('a+b')}</m:num><m:den>{w.math('2')}</m:den></m:f>"
@@ -100,6 +101,10 @@ KEPT = {
         ],
         _HEAD + "| x | 1 | 2 |",
     ),
+    "a raised figure in a table's heading": (
+        [table(row(para("m", run("2", _RAISED)), "b"))],
+        "|  |  |\n|---|---|\n| m<sup>2</sup> | b |",
+    ),
     "a text box": ([para("Here.", w.text_box(para("Boxed.")))], "Here.\n\nBoxed."),
     "a table that is only a frame": ([table(row("Boxed."))], "Boxed."),
     "a heading in a style of one's own": ([para("Aims", style="Kapitel")], "## Aims"),
@@ -150,6 +155,11 @@ NAMED = {
         [para("See:", w.drawing('<c:chart r:id="none"/>', "Costs"))],
         "See:",
         (LossKind.CHART, "Costs"),
+    ),
+    "a field without a result": (
+        [para("Half: ", w.field(r"EQ \f(1,2)", ""))],
+        "Half:",
+        (LossKind.UNREAD, r"EQ \f(1,2)"),
     ),
     "an arrow": ([para("Up", w.drawing("", "Arrow"))], "Up", (LossKind.SHAPE, "Arrow")),
     "a numbered heading": (

@@ -43,8 +43,8 @@ _SYNONYMS = {
 _HEADING = re.compile(r"^#{1,3} [\d. ]{0,8}(?P<title>.{1,60})$", re.MULTILINE)
 # A project's description has a summary and an introduction too, but not these.
 _TELLING = {"foreword", "recommendations", "outlook", "annex_glossary"}
-# A first chapter without a counterpart goes after these.
-_OPENING = {TITLE_PAGE, "colophon", "foreword", "executive_summary"}
+# A new section does not push these back, unless the file has them later.
+_OPENING = {TITLE_PAGE, "colophon", "foreword", "executive_summary", "introduction"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -227,12 +227,11 @@ def _order(
     """Return the outline with the filled and the new sections in the file's order."""
     moving = iter([key for key in chapters if key in filled and key in outline])
     order = [next(moving) if key in filled else key for key in outline]
-    stays = (
-        at for at, key in enumerate(order) if key in chapters or key not in _OPENING
-    )
-    at = next(stays, len(order))
+    at = 0
     for key in chapters:
         if key not in order:
+            while order[at:] and order[at] in _OPENING and order[at] not in chapters:
+                at += 1
             order.insert(at, key)
         at = order.index(key) + 1
     return () if order == [*outline] else tuple(order)

@@ -99,7 +99,7 @@ def lacking(
     """Return what to draft again, because nothing is kept that the file was made from.
 
     That is today's records with the texts that people had written when the file was
-    made, and those texts by key. None: the base is known, or the file is of another group.
+    made, and those texts by key. None: the base is known, or it is another group's.
     """
     version, snapshot = incoming.version, incoming.snapshot
     with db.read() as session:
