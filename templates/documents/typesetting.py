@@ -85,7 +85,8 @@ class Typesetter:
                 text = self._plain(child)
                 if words and words[-1] == ["break"]:
                     text = text.lstrip(" ")  # or the new line would be indented
-                words.append(_breakable(text) if self.breaks else text)
+                if text:
+                    words.append(_breakable(text) if self.breaks else text)
         return words
 
     def _plain(self, text: str) -> str:

@@ -139,6 +139,12 @@ def test_its_parts_are_tagged(reader):
     assert min(levels) == 1
 
 
+def test_a_line_break_may_be_followed_by_formatting():
+    found = PdfReader(BytesIO(render_pdf(paper("First\\\n**second**")).content))
+
+    assert "First second" in folded(" ".join(e.extract_text() for e in found.pages))
+
+
 def test_the_picture_has_words(reader):
     alts = [
         str(item["/Alt"]) for item in objects(reader) if item.get("/S") == "/Figure"
