@@ -5,6 +5,7 @@ from io import BytesIO
 
 from bot.domain.errors import InvalidInputError
 from bot.domain.pictures import LOGO, PASTED, Picture, require_size
+from bot.sandbox import isolated
 
 ENDINGS = ("jpg", "jpeg", "png", "webp", "gif")
 _FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
@@ -15,6 +16,7 @@ _NO_PICTURE = "I cannot open this picture. Please save it as JPEG or PNG."
 _TOO_LARGE = "This picture has more than 25 million points. Please make it smaller."
 
 
+@isolated
 def made_small(data: bytes) -> bytes:
     """Return a picture as a small, upright JPEG that tells neither place nor camera.
 
