@@ -92,7 +92,7 @@ def test_each_row_becomes_a_draft_of_its_cluster_once(slack, convenor, chair):
         (
             "Action;Owner;Due;Status\nWrite;Chair;Mar-27;ongoing\nCall;;;done",
             "action_item",
-            "Write: chair, due 31 March 2027",
+            "Write: Chair, due 31 March 2027",
         ),
         (
             "Task,Due,Status\nWrite,2027/03/15,open\nCall,,done",

@@ -70,6 +70,8 @@ def plan(convenor, chair):
         ("Date;Time;Minutes\n14./15.06.2027;10:00;10", "2027-06-14 10:00", 10),
         ("Date;Time\n30 December - 2 January 2028;10:00", "2027-12-30 10:00", 90),
         ("Date;Time\r16.6.2027;14:00\r", "2027-06-16 14:00", 90),
+        ("Title;Start\nA;20270616T120000Z", "2027-06-16 14:00", 90),
+        ("Réunion;Date\nA;4 juin 2027 à 14h", "2027-06-04 14:00", 90),
         (OUTLOOK, "2027-03-15 14:00", 90),
     ],
 )
@@ -100,6 +102,8 @@ def test_a_teams_meeting_from_outlook_is_online_with_its_link(plan):
         ("Task;Due;Done\nWrite;16.6.2027;✓", "done already"),
         ("Task;Due;Done\nWrite;16.6.2027;TRUE", "done already"),
         ("Task;Due;Completed on\nWrite;16.6.2027;2.11.2026", "done already"),
+        ("Meeting;Date;Time\nCANCELLED Board;16.6.2027;9:00", "“CANCELLED”"),
+        ("Task;Due;Status\nWrite;16.6.2027;Completed on 3 Nov", "done already"),
         ("Task;Status;Erledigt\nWrite;open;x", "done already"),
         ("Task;Due;% complete\nWrite;16.6.2027;100%", "done already"),
         ("Task;Due\n~~Write~~;16.6.2027", "struck out"),

@@ -93,7 +93,8 @@ _RANGES = (
         r"(?P<D>\d\d?)(?P<s>[./])(?P<M>\d\d?)(?P=s)(?P<y>\d{4}|\d\d)\b"
     ),
     (
-        rf"(?P<d>{_DAY})(?: (?P<m>{_NAME}))?{_AND}(?P<D>{_DAY}) ?(?:de )?(?P<M>{_NAME})"
+        rf"(?P<d>{_DAY})(?: (?P<m>{_NAME}))?(?:{_AND}|, )(?:{_NAME} )?"
+        rf"(?P<D>{_DAY}) ?(?:de )?(?P<M>{_NAME})"
         r"(?:,? (?P<y>\d{4}))?"
     ),
     (
@@ -133,7 +134,7 @@ def plain(cell: str, column: Iterable[str]) -> tuple[str, bool]:
     if found := _YEAR_FIRST.search(cell):
         return "-".join(each.zfill(2) for each in found.groups() if each), False
     if not (found := _FIGURES.search(cell)):
-        without_time = re.sub(r",? (at |um )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
+        without_time = re.sub(r",? (at |um |à )?\d\d?(:\d\d|h| ?[ap]m).*", "", cell)
         return re.sub(r"[^\W\d]+", _in_english, without_time), False
     others = [each for text in column if (each := _FIGURES.search(text))]
     day_first, month_first = (
@@ -173,6 +174,8 @@ def without_dates(text: str) -> str:
 
 def first_and_last(cell: str) -> tuple[str, str] | None:
     """Return both days of 14./15.06.2027 or 30 March - 1 April 2027, each in full."""
+    if iso := re.fullmatch(r"(\d{4}-\d\d-)(\d\d)/(\d\d)", cell):
+        return iso[1] + iso[2], iso[1] + iso[3]
     whole = [each[0] for each in _WHOLE_DATE.finditer(cell)]
     if len(whole) > 1:
         return None if whole[0] == whole[-1] else (whole[0], whole[-1])

@@ -11,7 +11,8 @@ from zoneinfo import ZoneInfo, available_timezones
 _NAMES = {
     "Europe/Brussels": "cet cest mez mesz hec central_european",
     "Europe/Helsinki": "eet eest oez oesz eastern_european finnish finland estonian "
-    "latvian lithuanian greek romanian bulgarian fle gtb",
+    "latvian lithuanian greek romanian bulgarian fle gtb estonia latvia "
+    "lithuania greece romania bulgaria",
     "Europe/Lisbon": "wet west wez western_european portuguese portugal",
     "Europe/London": "bst uk british irish ireland",
     "Europe/Berlin": "german french belgian dutch spanish italian austrian swiss "

@@ -36,6 +36,7 @@ _SUM = re.compile(
 )
 # Excel saves a number that is too wide for its column as 1.2E+06.
 _EXPONENT = re.compile(r"\d[.,]\d+E\+0\d")
+_COMPACT = re.compile(r"^(20\d\d)(\d\d)(\d\d)T(\d\d)(\d\d)(?=\d\dZ?$)")
 _FEWEST, _AROUND, _SHOWN = 2, 20, 60
 Cells = Sequence[str]
 
@@ -136,7 +137,7 @@ def tables_in(
     if width > MOST_COLUMNS or height > MOST_LINES:
         raise too_large(rows=height, columns=width)
     rows = [
-        [normalise(unguarded(each)) for each in (*row, *[""] * width)[:width]]
+        [_readable(each) for each in (*row, *[""] * width)[:width]]
         for row in sheet.rows[:height]
     ]
     gaps = [at for at in range(width) if not any(row[at] for row in rows)]
@@ -148,6 +149,14 @@ def tables_in(
     if len(beside) == 1 or all(any(map(_stands_alone, each)) for each in beside):
         return [table for each in beside for table in each]
     return [*_below(replace(sheet, rows=rows), labels, told)]
+
+
+def _readable(cell: str) -> str:
+    """Return a cell normalised, with numbers and time stamps as people write them."""
+    text = normalise(unguarded(cell))
+    if _EXPONENT.fullmatch(text):
+        return f"{float(text.replace(',', '.')):.15g}"
+    return _COMPACT.sub(r"\1-\2-\3T\4:\5:", text)
 
 
 def _stands_alone(table: Table) -> bool:
@@ -227,8 +236,6 @@ def _record(number: int, row: Cells, columns: Sequence[Column]) -> Row:
     cells, others, struck = dict[str, str](), [], []
     for column, cell in zip(columns, row, strict=True):
         text, gone = without_struck(cell)
-        if _EXPONENT.fullmatch(text):
-            text = f"{float(text.replace(',', '.')):.15g}"
         struck += [(column.key, each) for each in gone if column.key]
         if text and column.key:  # two columns can have the same heading
             cells[column.key] = f"{cells.get(column.key, '')}\n{text}".lstrip()

@@ -48,8 +48,8 @@ place: city town stadt ville ciudad citta stad plaats miasto miejsc mesto misto 
     standort locat locali lieu lugar luogo sede sitz siege sidlo siedziba region regio
     municip commune comune kommun gemeente territo bundesland venue sted plats paikka
     kaupunki based_in implantation kotipaikka lokal hosted_at ubicaci provinc headquart
-    hq vestiging wojewod | place where wo ou donde dove waar gdzie kde kraj by room raum
-    county
+    hq vestiging wojewod emplacement | place where wo ou donde dove waar gdzie kde kraj
+    by room raum county
 cluster: cluster klaster klastr klynge kluster distretto pole polo agrupacion
 member: member mitglied membre miembro adherent czlon clen medlem jasen ragione_soc |
     partner organis organiz entidad structure network netzwerk lid socio
@@ -132,13 +132,19 @@ STATES = {
     ActionStatus.IN_PROGRESS: "wip|in progress|ongoing|started|lauft|in arbeit|en cours"
     "|en curso|in corso|bezig|loopt|w toku|probiha|pagar|i gang|kesken",
     ActionStatus.CANCELLED: "cancell?ed|dropped|entfallt|annulee?|abgesagt|gestrichen"
-    "|obsolete|withdrawn|won t do|geannuleerd|vervallen|cancelad[oa]|annullat[oa]",
+    "|obsolete|withdrawn|won t do|geannuleerd|vervallen|cancelad[oa]|annullat[oa]"
+    "|no longer (needed|relevant)",
 }
 POSTPONED = "postponed|verschoben|vertagt|reportee?|uitgesteld|aplazad[oa]|rinviat[oa]"
 # Headings of a column in which a tick or a date says that the row is finished.
 FINISHED = re.compile(
     r"\b(done|completed?|completion|closed|finished|erledigt|abgeschlossen|fait"
     r"|terminee?|realisee?|afgerond|klaar)\b"
+)
+# A status that begins like this says more than that it is done: "Closed, duplicate".
+DONE_AND_MORE = re.compile(
+    r"(done|completed|closed|finished|erledigt|abgeschlossen|terminee?|afgerond)"
+    r" (?!by|bis|\d+$|partly|in part|except|but)"
 )
 PLANNED = re.compile(r"\b(by|bis|target|planned|expected|due|estimated|be|voor)\b")
 STAGES = {

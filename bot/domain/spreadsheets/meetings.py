@@ -24,7 +24,7 @@ _CALL = re.compile(
 )
 _URL = re.compile(r"\(?(https?://[^\s<>]*[^\s<>).,;])\)?")
 _ABOUT_TIMES = re.compile(r"\b(times?|timezone|\w*zeit\w*|heures?|horaires?)\b")
-_DAY = 24 * 60
+_DAY, _DAWN = 24 * 60, 6
 
 
 def read(row: Reader, *, zone: str) -> dict[str, str]:
@@ -40,8 +40,11 @@ def read(row: Reader, *, zone: str) -> dict[str, str]:
     end = clocks.read_times(row["end_time"] or row["end_day"]).hours or start.hours[1:]
     if not start.hours or (start.hours[0] == time() and end in {(), (time(),)}):
         raise InvalidInputError({"time": "It needs a start time, such as 14:00."})
-    if source == "time" and start.rest:
-        row.doubt("time", f"was read as {start.hours[0]:%H:%M}")
+    is_night = start.hours[0].hour < _DAWN and not (
+        start.zone or "m" in row[source].lower()
+    )
+    if is_night or (source == "time" and start.rest):
+        row.doubt(source, f"was read as {start.hours[0]:%H:%M}")
     wall = datetime.combine(day, start.hours[0])
     local = clocks.in_zone(wall, start.zone or _zone(row, source), zone)
     if local != wall:
@@ -110,6 +113,9 @@ def _duration(row: Reader) -> int | None:
 def _venue(row: Reader) -> dict[str, str]:
     """Return mode, place and join link; nothing where the row has none of them."""
     place, link = row["place"], row.address("link")
+    if folded(place) in {"tbc", "tbd", "tba"}:
+        row.doubt("place", "is no place yet")
+        place = ""
     label, behind = label_and_link(place)
     if behind and not (_ONLINE.search(folded(label)) or _CALL.match(behind)):
         place = label if _is_physical(label) else place  # a map, not a call

@@ -21,6 +21,7 @@ from bot.domain.practices.outside.answers import Given, Place, Question, underst
 from bot.domain.spreadsheets.columns import FIELDS, KEPT, Kind, look
 from bot.domain.spreadsheets.finding import Row, Table
 from bot.domain.spreadsheets.headings import (
+    DONE_AND_MORE,
     FINISHED,
     PLANNED,
     POSTPONED,
@@ -102,7 +103,8 @@ class Reader:
         ways += f"|{POSTPONED}" * (self.table.kind is Kind.DATES)
         own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
         marks = re.findall(
-            r"^[^:]+(?=:)|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$", self["title"]
+            r"^[^:]+(?=:)|^[A-Z]{6,}(?= .*[a-z])|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$",
+            self["title"],
         )
         for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
             is_ticked = _is_ticked(cell) and re.fullmatch(ways, folded(heading))
@@ -188,7 +190,7 @@ class Reader:
         words = folded(self["status"])
         states = (k for k, ways in STATES.items() if re.fullmatch(ways, words))
         found = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
-        if is_done or found is ActionStatus.DONE:
+        if is_done or DONE_AND_MORE.match(words) or found is ActionStatus.DONE:
             raise InvalidInputError({"status": "It is done already."})
         if found is None:
             self.keep("status")
