@@ -161,8 +161,8 @@ def matched(
         for each in ([told.kind] if told else Kind)
     }
     scores = {kind: score for kind, (score, _) in found.items()}
-    if scores.get(Kind.DATES) and any(map(_are_start_times, heads, filled)):
-        scores[Kind.DATES] += _TIMED
+    if scores.get(Kind.DATES):
+        scores[Kind.DATES] += _TIMED * sum(map(_are_meeting_times, heads, filled))
     best = max(scores, key=lambda each: scores[each])
     columns, first = found[best][1], next(iter(FIELDS[best]))
     if first not in {each.field for each in columns}:
@@ -179,7 +179,7 @@ def matched(
     return best, columns
 
 
-def _are_start_times(head: str, cells: Sequence[str]) -> bool:
+def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
     """Whether a column has round times of day: meetings do, time stamps do not."""
     hours = (clocks.read_times(each).hours for each in cells if ":" in each[:_SHORT])
     round_ = sum(bool(e and e[0].hour and not e[0].minute % 5) for e in hours)

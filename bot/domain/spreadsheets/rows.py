@@ -40,6 +40,8 @@ _SCALED = re.compile(r"000|[Tt]sd|[Tt]hous|[Mm]i[ol]|\b[kMT]\b")
 _TICK = re.compile(
     r"[x✓✔☑☒✅]\ufe0f?|:\w*check\w*:|y|yes|ja|oui|true|wahr|vrai|100 ?%", re.IGNORECASE
 )
+# Where a title says its status: "Cancelled: …", "CANCELLED …", "(…)", "… - postponed".
+_MARK = re.compile(r"^[^:]+(?=:)|^[A-Z]{6,}\b|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$")
 _FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
 # In a column of notes "cancelled" counts only by itself or with its reason.
 _REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
@@ -102,10 +104,7 @@ class Reader:
         ways = STATES[ActionStatus.CANCELLED]
         ways += f"|{POSTPONED}" * (self.table.kind is Kind.DATES)
         own = [(self.table.heading(e), self[e]) for e in self.row.cells if e != "title"]
-        marks = re.findall(
-            r"^[^:]+(?=:)|^[A-Z]{6,}(?= .*[a-z])|[(\[][^()\[\]]+| [-\u2013] [^-\u2013]+$",
-            self["title"],
-        )
+        marks = _MARK.findall(self["title"])
         for heading, cell in (*own, *self.row.others, *(("", each) for each in marks)):
             is_ticked = _is_ticked(cell) and re.fullmatch(ways, folded(heading))
             is_status = "status" in meanings(heading)
