@@ -83,7 +83,7 @@ def snapshots(draw):
     )
     sections = (
         a_section("introduction", title=some(), body=BODIES["introduction"]),
-        a_section("outlook", title=some(), owner=some(), owner_name=some()),
+        a_section("outlook", title=some(), owner_name=some(), body="Ahead."),
         *(
             a_section(key, "generated", title=some())
             for key in (
