@@ -70,7 +70,7 @@ def test_the_outline_is_set_up_and_a_section_written_twice_at_once(
     slack, convenor, chair, member
 ):
     ask(slack, chair, "outline", "Outline of the white paper")
-    history = ask(slack, chair, "section introduction", "Introduction and mandate")
+    history = ask(slack, chair, "section introduction", "Introduction")
     assert "Nobody has written in it yet" in str(history.blocks)
 
     edit(slack, chair, "introduction")
@@ -111,11 +111,11 @@ def test_a_chair_arranges_the_outline(slack, chair, member):
     open_form(slack, chair, lambda: chair.press(outline, "Add a section"))
     chair.fill({"title": "Ethics"})
     assert chair.submit().errors == {}
-    card = shown(slack, chair, "*19. Ethics*")
+    card = shown(slack, chair, "*12. Ethics*")
     for button, words in (
-        ("Up", "*18. Ethics*"),
+        ("Up", "*11. Ethics*"),
         ("Lock", ":lock:"),
-        ("Unlock", "*18. Ethics* `ethics`"),
+        ("Unlock", "*11. Ethics* `ethics`"),
         ("Take out", "is out of the paper"),
         ("Put it back", "It is back"),
     ):
@@ -194,5 +194,5 @@ def test_a_text_too_long_for_a_form_comes_as_a_file(slack, convenor, chair):
         lambda: [m for m in chair.direct_messages() if "for you alone" in m.text]
     )
 
-    ask(slack, chair, "edit introdction", "Did you mean Introduction and mandate")
+    ask(slack, chair, "edit introdction", "Did you mean Introduction")
     assert slack.complaints == []
