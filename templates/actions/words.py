@@ -33,7 +33,8 @@ def line(shown: Shown, today: date, *, with_owner: bool = True) -> str:
         if len(left) < len(shown.copies) and left:
             names = ", ".join(f"{mrkdwn(e.owner)} ({e.action.ref})" for e in left)
             facts.append(f"still open: {cut(names, _NAMES)}")
-    return f"*{ref(shown)}* {cut(mrkdwn(cut(action.title, _SHORT)), 2 * _SHORT)}\n{' · '.join(facts)}"
+    title = cut(mrkdwn(cut(action.title, _SHORT)), 2 * _SHORT)
+    return f"*{ref(shown)}* {title}\n{' · '.join(facts)}"
 
 
 def ref(shown: Shown) -> str:

@@ -11,6 +11,7 @@ from datetime import timedelta
 
 from bot.domain.actions import reminders as rules
 from bot.domain.actions.reminders import Task
+from bot.domain.budget import WEEK
 from bot.domain.clock import Clock
 from bot.domain.members import Member
 from bot.domain.outbox import MessageKind
@@ -109,13 +110,13 @@ def _refresh(work: Work, tasks: Collection[Task], members: Collection[Member]) -
     Each change has a row of its own: one that waits already may be rendered before
     this change is saved.
     """
-    since, group = work.now - _READ, (work.session, work.sig.id)
+    group = work.session, work.sig.id
     for task in tasks:
         owners = [each.person.id for each in rules.owners(task, members)]
-        for kind, about, refresh in (
-            (_REMINDER, [task.id], MessageKind.ACTION_REMINDER_REFRESH),
-            (_DIGEST, owners, MessageKind.ACTION_DIGEST_REFRESH),
+        for kind, about, age, refresh in (
+            (_REMINDER, [task.id], _READ, MessageKind.ACTION_REMINDER_REFRESH),
+            (_DIGEST, owners, WEEK, MessageKind.ACTION_DIGEST_REFRESH),
         ):
-            for each in rows.told(*group, kind, about=about, since=since):
+            for each in rows.told(*group, kind, about=about, since=work.now - age):
                 key = f"{each.key}{AGAIN}{task.id}:{task.version}"
                 work.send(refresh, each.object_id, to=each.recipient, key=key)

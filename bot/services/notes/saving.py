@@ -199,8 +199,9 @@ def _save_action(
         moved = [replace(e, due_on=item.due) for e in stored if is_dated and e.is_open]
         return Counter(updated=_update(work, stored, moved))
     known = work.directory().names
-    wanted: list[str | None] = [e for e in item.owners if e in known][:1]
-    helpers = tuple(each for each in item.owners if each in known)[1:]
+    keys = tuple(each for each in item.owners if each in known)
+    wanted: Sequence[str | None] = keys[:1]
+    helpers = keys[1:]
     if ALL_CLUSTERS in item.owners:
         wanted = [*(each.key for each in ordered(work.active_clusters()))]
     wanted = wanted or [each.owner for each in stored] or [None]
