@@ -190,11 +190,18 @@ def _word_file() -> bytes:
     """Return a minimal Word file; the demo runs without the libraries for Word."""
     schemas = "http://schemas.openxmlformats.org"
     body = "".join(f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in _WORD)
+    main = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main"
+    parts = {
+        "[Content_Types].xml": f'<Types xmlns="{schemas}/package/2006/content-types">'
+        f'<Override PartName="/word/document.xml" ContentType="{main}+xml"/></Types>',
+        "_rels/.rels": f'<Relationships xmlns="{schemas}/package/2006/relationships">'
+        f'<Relationship Id="rId1" Target="word/document.xml" Type="{schemas}'
+        '/officeDocument/2006/relationships/officeDocument"/></Relationships>',
+        "word/document.xml": f'<w:document xmlns:w="{schemas}/wordprocessingml/2006/'
+        f'main"><w:body>{body}</w:body></w:document>',
+    }
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as file:
-        file.writestr(
-            "word/document.xml",
-            f'<w:document xmlns:w="{schemas}/wordprocessingml/2006/main">'
-            f"<w:body>{body}</w:body></w:document>",
-        )
+        for name, xml in parts.items():
+            file.writestr(name, xml)
     return packed.getvalue()
