@@ -62,7 +62,7 @@ _PASTED = (
 _POSTED = (
     "A test lab for health apps\n"
     "Our project in Braga, Portugal, lets developers try their apps against a copy of "
-    "the national health record. It reduced integration time from nine months to four."
+    "the national health record. It reduced integration time by 55 % in 2025."
 )
 _WORD = (
     "Data stewards for small hospitals",
