@@ -90,8 +90,11 @@ def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
     clock.later(days=6)
     tick(convenor)
 
-    assert slack.person("UOTHER").direct_messages()
-    assert not member.direct_messages()
+    def reminders(person):
+        return [e for e in person.direct_messages() if "a new action" not in e.text]
+
+    assert reminders(slack.person("UOTHER"))
+    assert not reminders(member)
 
 
 def test_deleting_oneself_twice_with_a_form_open(slack, convenor):
