@@ -40,7 +40,7 @@ def test_a_member_gets_the_text_at_once_and_the_files_alone(slack, convenor):
     slack.wait_until(lambda: direct(member, "The figures of 2021 as files"))
 
     assert message.ephemeral
-    assert "Meetings 10 of 10" in message.text
+    assert "Meetings 10 of 11" in message.text
     table, chart = files(member)
     text = member.download(table).decode("utf-8-sig")
     rows = list(csv.DictReader(io.StringIO(text, newline="")))

@@ -30,7 +30,7 @@ def test_a_report_is_printed_and_written(run, sample, tmp_path):
     result = run("report", "--year", "2021", "--output", folder)
 
     assert result.exit_code == 0
-    assert "Special interest group in 2021\n10 meetings" in result.stdout
+    assert "Special interest group in 2021\n11 meetings" in result.stdout
     written = sorted(path.name for path in folder.iterdir())
     assert written == ["report-2021.csv", "report-2021.png"]
     assert all(str(folder / name) in result.stdout for name in written)
