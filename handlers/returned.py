@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
+from functools import partial
 
 from bot import slack_files
 from bot.domain.content import ContentKind, require_size
@@ -15,6 +16,7 @@ from bot.services import exchange, practices
 from bot.services.actions import returning, showing
 from bot.slack_files import SharedFile
 from handlers.asking import Ask, Asking
+from handlers.people import slack_names
 from templates import returned as views
 from templates.actions import files as action_tables
 from templates.messages import Post, read_value
@@ -76,7 +78,9 @@ def _read(ask: Ask, file: SharedFile) -> Returned:
     if action_tables.is_known(file.data):
         known = ask.read(showing.export)
         names = ask.read(returning.parties)
-        return run(action_tables.read, file.data, known.found, names, today=known.today)
+        owners = ask.read(returning.owner_keys, names=slack_names(ask))
+        read = partial(action_tables.read, today=known.today, owners=owners)
+        return run(read, file.data, known.found, names)
     themes = ask.read(practices.choices).themes
     numbered = ask.read(practices.listed)
     if practice_files.is_exchange(file.data):
