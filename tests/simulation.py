@@ -120,8 +120,8 @@ class Process:
     def answer(self, who, practice_id):
         """Say "I don't know" to each question."""
         which = {"practice_id": practice_id}
-        asked = questions.next_of(*self.given, who, **which)
-        while asked:
+        asked = questions.leave_open(*self.given, who, field="resources", **which)
+        while asked.name:
             asked = questions.leave_open(*self.given, who, field=asked.name, **which)
 
     def write_minutes(self, chair):

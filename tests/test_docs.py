@@ -30,7 +30,7 @@ def page(*names):
 
 
 # What people do in Slack.
-MANUAL = page("members", "chairs", "white-paper")
+MANUAL = page("members", "chairs", "meetings", "white-paper")
 SETTINGS = page("settings")
 PERMISSIONS = page("privacy")
 COMMANDS = page("running")

@@ -190,7 +190,9 @@ def _word_file() -> bytes:
     """Return a minimal Word file; the demo runs without the libraries for Word."""
     schemas = "http://schemas.openxmlformats.org"
     body = "".join(f"<w:p><w:r><w:t>{line}</w:t></w:r></w:p>" for line in _WORD)
-    main = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main"
+    main = (
+        "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main"
+    )
     parts = {
         "[Content_Types].xml": f'<Types xmlns="{schemas}/package/2006/content-types">'
         f'<Override PartName="/word/document.xml" ContentType="{main}+xml"/></Types>',

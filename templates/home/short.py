@@ -115,16 +115,16 @@ def holes(home: Home, found: Holes) -> Iterator[Block]:
         ref = home.next.meeting.ref
         who = buttons.button("Attendees", buttons.RSVPS, sig_id, about=ref)
         yield _row(f":rotating_light: *{ref}* {rsvps.quorum(home.next.forecast)}", who)
-    if found.without_owner:
-        many = count(len(found.without_owner), "action")
-        named = _refs(found.without_owner, Kind.ACTION)
-        show = buttons.button("Show", buttons.ALL_ACTIONS, sig_id)
-        yield _row(f":bust_in_silhouette: {many} without an owner: {named}.", show)
     if found.without_minutes:
         named = _refs(found.without_minutes, Kind.MEETING)
         latest = label(Kind.MEETING, found.without_minutes[0])
         write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
         yield _row(f":memo: The minutes of {named} are due.", write)
+    if found.without_owner:
+        many = count(len(found.without_owner), "action")
+        named = _refs(found.without_owner, Kind.ACTION)
+        show = buttons.button("Show", buttons.ALL_ACTIONS, sig_id)
+        yield _row(f":bust_in_silhouette: {many} without an owner: {named}.", show)
     if lost := status.tally({"failed": found.failed, "missed": found.missed}):
         log = button("Delivery log", status.BUTTON)
         yield _row(f":mailbox: Messages of the last 30 days: {lost}.", log)

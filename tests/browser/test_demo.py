@@ -103,7 +103,7 @@ def test_a_newcomer_shares_a_practice_and_the_chair_prints_it(become):
         chair.get_by_role("link", name=re.compile(r"white-paper-0\.2\.md")).click()
     paper = downloading.value.path().read_text("utf-8")
 
-    assert f"P-25: {TITLE}" in paper
+    assert re.search(rf"^#+ {TITLE}.*#p-25", paper, re.MULTILINE)
     assert "412 checks in 2025." in paper
 
 

@@ -59,8 +59,8 @@ def test_the_picture_is_part_of_the_page_and_is_shown(read):
     assert picture.evaluate("node => node.naturalWidth") == 8
 
 
-def test_the_contents_lead_to_every_section_by_key(read):
-    tab = read(viewport=WIDE)
+def test_the_contents_lead_to_every_section_by_key(read, long_page):
+    tab = read(long_page, viewport=WIDE)
     contents = tab.get_by_role("navigation", name="Contents")
     last = contents.get_by_role("link").last
     target = last.get_attribute("href").removeprefix("#")

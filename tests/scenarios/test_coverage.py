@@ -1,13 +1,21 @@
 """What the paper covers, through Slack: words at once, pictures in private."""
 
 from datetime import date
+from itertools import product
 
+from review_board import DECLARED
 from scenarios_papers import CHANNEL, draft, files
 
 from bot.cli import papers
 from bot.domain.whitepaper.editions import Format
+from bot.domain.whitepaper.outline import Template
+from bot.services import members, practices
+from bot.services.members import Origin
+from bot.services.whitepaper import outlining
 from storage.whitepaper import editions
 
+from factories import a_content
+from groups import TEAM
 from scenarios_forms import seen, share
 
 PNG = b"\x89PNG\r\n\x1a\n"
@@ -18,6 +26,40 @@ def accepted(slack, member, chair):
     slack.wait_until(lambda: seen(chair, CHANNEL, "was submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
     slack.wait_until(lambda: seen(chair, CHANNEL, "has been accepted. I've told"))
+
+
+def chair_of(convenor):
+    origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
+    return members.find(convenor.deps.db, origin)
+
+
+def with_long_outline(convenor):
+    outlining.start(*convenor.deps.given, chair_of(convenor), template=Template.LONG)
+
+
+def with_enough_for_charts(convenor):
+    """Charts are in the long outline, once there are enough practices to show."""
+    given = (*convenor.deps.given, chair_of(convenor))
+    places = product(("EE", "DK", "PT", "FR"), ("telehealth", "ai", "prevention"))
+    for country, theme in places:
+        content = a_content(
+            title=f"{theme} {country}", country=country, themes=(theme,)
+        )
+        practice = practices.submit(
+            *given,
+            nonce=content.title,
+            change=lambda _, content=content: content,
+            declaration=DECLARED,
+        )
+        practices.accept(*given, practice_id=practice.id)
+    with_long_outline(convenor)
+
+
+def drafted_with_charts(slack, convenor, chair):
+    with_enough_for_charts(convenor)
+    draft(slack, chair)
+    slack.wait_until(lambda: any(e.name.endswith(".html") for e in files(chair)))
+    return {each.name: chair.download(each) for each in files(chair)}
 
 
 def ask(slack, person):
@@ -45,30 +87,23 @@ def test_words_come_at_once_and_pictures_with_their_words_in_private(slack, conv
 
 
 def test_the_drafts_files_have_the_pictures_that_the_paper_names(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
+    sent = drafted_with_charts(slack, convenor, slack.person("UCHAIR"))
 
-    paper = draft(slack, chair)
-
-    names = {each.name for each in files(chair)}
-    assert "](coverage.png)" in paper["md"]
-    assert "coverage.png" in names
-    assert 'src="data:image/png;base64,' in paper["html"]
+    assert b"](coverage.png)" in sent["white-paper-0.1.md"]
+    assert "coverage.png" in sent
+    assert b'src="data:image/png;base64,' in sent["white-paper-0.1.html"]
 
 
 def test_the_command_line_writes_the_same_pictures_and_the_edition_keeps_them(
     slack, convenor, settings, tmp_path
 ):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
-    accepted(slack, member, chair)
-    draft(slack, chair)
-    sent = {each.name: chair.download(each) for each in files(chair)}
+    sent = drafted_with_charts(slack, convenor, slack.person("UCHAIR"))
 
     written = papers.write(
         settings.database_url,
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
-        formats=[Format.MARKDOWN, Format.HTML, Format.DOCX],
+        formats=[Format.MARKDOWN, Format.HTML, Format.DOCX, Format.PDF],
     )
     with convenor.deps.db.read() as session:
         edition = editions.find(session, 1, "")
@@ -110,6 +145,7 @@ def open_roles(slack, person, text="credit"):
 def test_somebody_corrects_their_own_roles_and_the_next_draft_says_so(slack, convenor):
     member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
     accepted(slack, member, chair)
+    with_long_outline(convenor)
     before = draft(slack, chair)["md"]
 
     open_roles(slack, member)

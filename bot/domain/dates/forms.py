@@ -206,7 +206,7 @@ _FORMS: Sequence[tuple[str, str, Says]] = (
     ("(r )?U E|V", "", lambda v, t: (span := _unit(v, t)) and span.last),
     ("M( [ys])?|M r U|my|ym|[QS]( y)?|[Oo] [UP]( y)?", _PERIOD, _months),
     ("K( y)?", "", _numbered_week),
-    ("y", _PERIOD, lambda v, _: days.months(date(v["y"], 1, 1), _YEAR)),
+    ("y", _PERIOD, lambda v, _: days.months(date(max(v["y"], 1), 1, 1), _YEAR)),
     ("(r )?Z", _BY, lambda v, t: _weekend(t + WEEK * min(v.get("r", 0), 1))),
     ("F", f"{_BY}aN", _feast),
     ("E F", _BY, lambda _v, _t: UNCLEAR),

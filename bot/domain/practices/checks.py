@@ -44,7 +44,7 @@ MAX_THEMES = 5
 MAX_LINKS = 5
 MAX_LINK_LENGTH = 500
 _SHOWN = 60
-# [label](address)
+# A link as Markdown writes it.
 _NAMED_LINK = re.compile(r"\[[^\[\]\n]*\]\((\S{1,1000}?)\)(?=[\s,;.]|$)")
 _BETWEEN_LINKS = re.compile(r"[,;]?\s+|[,;](?=https?://|www\.)", re.IGNORECASE)
 _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}

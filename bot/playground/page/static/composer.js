@@ -13,7 +13,7 @@ const tree = (id) => ["form", { class: "composer" }, [
   ["textarea", { id: `${id}-text`, rows: 1, dir: "auto", maxlength: 12000, "aria-autocomplete": "list", "aria-controls": `${id}-commands` }],
   ["div", { class: "row" }, [
     ["input", { id: `${id}-files`, type: "file", multiple: "", class: "hidden" }],
-    ["label", { for: `${id}-files`, class: "button plain" }, ["Attach files"]],
+    ["label", { for: `${id}-files`, class: "button plain" }, [id === "reply" ? "Add files" : "Attach files"]],
     ["button", { id: `${id}-send`, type: "submit", class: "button primary" }, ["Send"]],
   ]],
 ]];
