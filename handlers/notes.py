@@ -203,9 +203,9 @@ def _state(ask: Ask, place: Place) -> NotesState:
 
 def _correct(ask: Ask) -> None:
     ask, place = _used(ask)
+    found = _current(ask, place)
     if ask.pressed == preview.CORRECT:
         place = place._replace(item=int(ask.value))
-    found = _current(ask, place)
     owners = ask.read(drafts.owner_choices, names=slack_names(ask))
     ask.open(notes.item_form(_state(ask, place), found, owners))
 

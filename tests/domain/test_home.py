@@ -1,5 +1,6 @@
 """Pages of lists on Home, and when a quorum is in danger."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -8,6 +9,7 @@ from hypothesis import strategies as st
 from meeting_group import a_meeting
 
 from bot.domain.home import SIZES, Next, Page, start_of
+from bot.domain.meetings import AgendaItem
 from bot.domain.quorum import Forecast
 
 from factories import NOW
@@ -48,6 +50,9 @@ def test_turning_pages_shows_every_entry_once(part, total):
     ],
 )
 def test_when_a_quorum_is_in_danger(forecast, days, is_in_danger):
-    coming = Next(meeting=a_meeting(NOW + timedelta(days=days)), forecast=forecast)
+    meeting = a_meeting(NOW + timedelta(days=days))
+    vote = AgendaItem(position=1, kind="decision", title="Licence", minutes=10)
+    coming = Next(meeting=replace(meeting, agenda=(vote,)), forecast=forecast)
 
     assert coming.is_in_danger(NOW) is is_in_danger
+    assert not Next(meeting=meeting, forecast=forecast).is_in_danger(NOW)

@@ -153,6 +153,10 @@ def test_a_year_by_e_mail_only(agreed, clock, slack, caplog):
         )
         meeting = group.do(polls.decide, poll_id=poll.id, slot_id=slot).meeting_ref
         assert calendar_of(group.mails()[-1]).get_param("method") == "REQUEST"
+        # The answer to the poll is the reply; without one, the summary asks for it.
+        assert len(group.do(rsvps.shown, text=meeting).forecast.coming) == 1
+        with group.deps.db.begin() as session:
+            session.connection().exec_driver_sql("DELETE FROM rsvp")
         clock.later(days=16)  # a Monday
         assert visit(group.link("meeting"), do="yes").status == 200
         assert len(group.do(rsvps.shown, text=meeting).forecast.coming) == 1

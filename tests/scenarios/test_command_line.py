@@ -141,7 +141,7 @@ def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path
     assert (first.exit_code, second.exit_code) == (0, 0)
     files = sorted(path.name for path in (tmp_path / "first").iterdir())
     assert files == [
-        *("contributions.png", "coverage.png"),
+        "coverage.png",
         *("white-paper-0.1.html", "white-paper-0.1.md"),
     ]
     for name in files:

@@ -2,6 +2,7 @@
 
 import contextlib
 import io
+import os
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -11,7 +12,7 @@ from typer.testing import CliRunner
 from bot.cli import app, demo, story
 from bot.cli.story import Watch
 
-# When wording changes on purpose, what is printed now becomes the text of this file.
+# When wording changes on purpose, `UPDATE_GOLDEN=1` writes this file anew.
 TOLD = Path(__file__).parent.parent / "data" / "demo_story.txt"
 # A Thursday; the clocks change before the next meeting.
 NOW = datetime(2026, 3, 26, 9, tzinfo=UTC)
@@ -38,6 +39,8 @@ def told(folder):
 
 
 def test_the_story_is_told_word_for_word(told):
+    if os.environ.get("UPDATE_GOLDEN"):
+        TOLD.write_text(f"{told}\n", "utf-8")
     assert told == TOLD.read_text("utf-8").strip()
 
 

@@ -15,7 +15,7 @@ from scenarios_forms import asked_in, unfold
 
 pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 CHANNEL = "CSIG"
-SMALL = ["title", "day", "time", "repeats"]
+SMALL = ["title", "day", "time", "join_url", "repeats"]
 
 
 @pytest.fixture
@@ -43,13 +43,13 @@ def newest(convenor):
         return meetings.last(session, sig.id)
 
 
-def test_a_meeting_is_scheduled_with_four_answers_as_last_time(slack, convenor, chair):
+def test_a_meeting_is_scheduled_with_few_answers_as_last_time(slack, convenor, chair):
     last_time(convenor, duration_minutes=45, join_url="https://example.org/room")
 
     view = opened(slack, chair, "schedule")
 
     assert asked_in(view) == SMALL
-    assert "As usual: UTC time, 45 minutes, Online, https://" in str(view["blocks"])
+    assert "As usual: UTC time, 45 minutes, Online" in str(view["blocks"])
     chair.fill({"day": "2027-02-09", "time": "14:00", "repeats": "once"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
@@ -75,7 +75,7 @@ def test_more_options_keep_what_was_typed(slack, chair):
 
 
 def test_a_mistake_in_what_is_not_shown_is_shown_with_it(slack, convenor, chair):
-    last_time(convenor, join_url="http://example.org/old")  # as an older file had it
+    last_time(convenor, duration_minutes=1)  # as an older file had it
     opened(slack, chair, "schedule")
     chair.fill({"title": "Kick-off", "day": "2020-02-09", "time": "14:00"})
 
@@ -83,12 +83,12 @@ def test_a_mistake_in_what_is_not_shown_is_shown_with_it(slack, convenor, chair)
 
     blocks = chair.view["blocks"]
     names = [block["block_id"] for block in blocks]
-    for name, said in (("join_url", "https://"), ("day", "This is over")):
-        assert said in str(blocks[names.index(name) - 1])
+    for name in ("duration", "day"):
+        assert ":warning:" in str(blocks[names.index(name) - 1])
     assert chair.view["state"]["values"]["title"]["value"]["value"] == "Kick-off"
-    chair.fill({"join_url": "https://example.org"})
+    chair.fill({"duration": "60"})
     chair.submit()
-    assert "https://" not in str(chair.view["blocks"][:6])
+    assert str(chair.view["blocks"]).count(":warning:") == 1
     chair.fill({"day": "2027-02-09"})
     assert chair.submit().errors == {}
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")

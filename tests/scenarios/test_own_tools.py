@@ -225,7 +225,7 @@ def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, cha
     next(e for e in document.paragraphs if e.text.startswith("Problem.")).add_run(
         " Often."
     )
-    heading = [e for e in document.paragraphs if e.text == "Executive summary"][-1]
+    heading = [e for e in document.paragraphs if e.text == "Summary"][-1]
     heading.insert_paragraph_before().add_run().add_picture(io.BytesIO(photo()))
 
     post = bring(slack, chair, file.name, bytes_of(document), file.name)

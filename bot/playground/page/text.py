@@ -79,6 +79,7 @@ EMOJI = {
     "thumbsup": "👍",
     "trophy": "🏆",
     "twisted_rightwards_arrows": "🔀",
+    "grey_question": "❔",
     "warning": "⚠️",
     "wave": "👋",
     "white_check_mark": "✅",

@@ -39,8 +39,8 @@ def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, me
     member = slack.person("UMEMBER")
     member.say(CHANNEL, f"{bot} hello there")
 
-    slack.wait_until(lambda: seen(member, CHANNEL, "waits for you"))
-    answer = seen(member, CHANNEL, "waits for you")[-1]
+    slack.wait_until(lambda: seen(member, CHANNEL, "your attention"))
+    answer = seen(member, CHANNEL, "your attention")[-1]
     assert answer.ephemeral
     assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
     assert member.press(answer, "More").ok
@@ -48,7 +48,7 @@ def test_who_mentions_the_bot_is_answered_alone_with_buttons(slack, bot, sig, me
     more = seen(member, CHANNEL, "I look after *")[-1]
     assert member.press(more, "Next meeting").ok
     slack.wait_until(lambda: seen(member, CHANNEL, "1 h 30 min"))
-    assert not seen(slack.person("UOTHER"), CHANNEL, "waits for you")
+    assert not seen(slack.person("UOTHER"), CHANNEL, "your attention")
     assert slack.complaints == []
 
 
@@ -65,9 +65,9 @@ def test_what_is_written_to_the_bot_alone(slack, sig, meeting):
         ("/meeting list", "Meetings to come"),
         ("practice import", "That needs a form"),
         ("help practice", "`/practice`"),
-        ("help", "waits for you"),
-        ("<!channel> & <b>", "waits for you"),
-        ("?", "waits for you"),
+        ("help", "your attention"),
+        ("<!channel> & <b>", "your attention"),
+        ("?", "your attention"),
     )
 
     for number, (text, answer) in enumerate(expected, start=1):
@@ -93,11 +93,11 @@ def test_an_event_that_slack_repeats_is_answered_once(slack, sig):
     member = slack.person("UMEMBER")
 
     write(slack, member, "hello")
-    directly(slack, member, "waits for you")
+    directly(slack, member, "your attention")
     write(slack, member, "next meeting")
 
     directly(slack, member, "meeting")
-    assert len(_of_bot(slack, member, "waits for you")) == 1
+    assert len(_of_bot(slack, member, "your attention")) == 1
 
 
 def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
@@ -124,7 +124,7 @@ def test_what_nobody_said_to_the_bot_is_not_answered(slack, sig):
 
     write(slack, member, "next meeting")
     directly(slack, member, "meeting")
-    assert not _of_bot(slack, member, "waits for you")
+    assert not _of_bot(slack, member, "your attention")
 
 
 def test_a_guest_and_a_stranger_are_answered_politely(slack, bot, sig):
@@ -155,7 +155,7 @@ def test_somebody_new_comes_in_from_the_answer(slack, bot, sig, meeting):
     assert newcomer.view["callback_id"] == "members_welcome"
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "waits for you"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
 
 
 def test_what_somebody_new_asked_is_answered_once_they_are_in(slack, sig, meeting):
@@ -182,7 +182,7 @@ def test_what_somebody_new_would_change_is_not_done_unasked(
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: seen(newcomer, CHANNEL, "waits for you"))
+    slack.wait_until(lambda: seen(newcomer, CHANNEL, "your attention"))
     assert not seen(newcomer, CHANNEL, "data protection")
 
 

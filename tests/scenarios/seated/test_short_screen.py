@@ -15,10 +15,14 @@ EVERYWHERE = ("/sig", "/meeting", "/whitepaper")
 
 def short(slack, person, command):
     """Return the one screen that somebody gets for a command alone."""
-    before = len(seen(person, CHANNEL, "waits for you"))
+
+    def screens():
+        return [e for e in person.messages(CHANNEL) if "home_more" in str(e.blocks)]
+
+    before = len(screens())
     person.command(command, channel=CHANNEL)
-    slack.wait_until(lambda: len(seen(person, CHANNEL, "waits for you")) > before)
-    return seen(person, CHANNEL, "waits for you")[-1]
+    slack.wait_until(lambda: len(screens()) > before)
+    return screens()[-1]
 
 
 def labels(message):
