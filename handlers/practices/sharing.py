@@ -95,7 +95,8 @@ def _received(ask: Ask, _: SharedFile, text: str) -> None:
 
 
 def _start_with_title(ask: Ask) -> None:
-    _open_new(ask, listing.read_beginning(ask.value))
+    content = listing.read_beginning(ask.value)
+    _open_new(ask, replace(content, description=content.description or content.title))
 
 
 def _start_for_call(ask: Ask) -> None:

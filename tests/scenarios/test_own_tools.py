@@ -222,7 +222,7 @@ def test_word_brings_a_picture_and_a_proposal_for_an_author(slack, convenor, cha
     command(slack, chair, "/whitepaper draft", "*Edition")
     (file,) = (each for each in files(chair) if each.name.endswith(".docx"))
     document = docx.Document(io.BytesIO(chair.download(file)))
-    next(e for e in document.paragraphs if e.text.startswith("Problem.")).add_run(
+    next(e for e in document.paragraphs if e.text.startswith("The challenge.")).add_run(
         " Often."
     )
     heading = [e for e in document.paragraphs if e.text == "Summary"][-1]

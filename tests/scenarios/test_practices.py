@@ -35,7 +35,7 @@ def test_a_practice_goes_from_the_form_to_acceptance(slack, convenor):
     slack.wait_until(lambda: seen(member, CHANNEL, "(Estonia) is accepted"))
 
     assert "was accepted. Thank you!" in member.direct_messages()[0].text
-    (announcement,) = seen(member, CHANNEL, "*P-1*")
+    (announcement,) = (e for e in seen(member, CHANNEL, "*P-1*") if not e.ephemeral)
     assert "Accept" not in str(announcement.blocks)
     assert slack.complaints == []
 

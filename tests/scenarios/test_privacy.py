@@ -93,7 +93,7 @@ def test_who_wants_no_reminders_gets_none(slack, convenor, clock):
     def reminders(person):
         return [e for e in person.direct_messages() if "a new action" not in e.text]
 
-    assert reminders(slack.person("UOTHER"))
+    slack.wait_until(lambda: reminders(slack.person("UOTHER")))
     assert not reminders(member)
 
 
