@@ -103,7 +103,7 @@ def test_what_cannot_be_compared_is_told(desk, text, error):
         desk.do(whitepaper.compare, text=text)
 
 
-def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft_and_counted(desk):
+def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft(desk):
     practice_id = a_practice(desk)
     before = desk.draft()
     desk.do(practices.withdraw, desk.chair, practice_id=practice_id)
@@ -113,7 +113,7 @@ def test_a_practice_that_is_withdrawn_is_gone_from_the_next_draft_and_counted(de
 
     assert "{#p-1}" in before
     assert "{#p-1}" not in after
-    assert "Not printed: 1 withdrawn" in after
+    assert "withdrawn" not in after  # readers are not told; editors are
     assert newest.summary == "Gone: P-1."
 
 
@@ -128,7 +128,8 @@ def test_what_is_published_is_1_0_and_the_practices_in_it_are_published(desk):
 
     assert (edition.version, edition.state) == ("1.0", EditionState.PUBLISHED)
     assert status_of(desk) == ("published", "1.0")
-    assert "· Published" in edition.markdown
+    assert 'status: "published"' in edition.markdown
+    assert "· Draft" not in edition.markdown
     with desk.group.database.read() as session:
         practice = practice_rows.by_id(session, practice_id)
     assert practice.status == "published"
@@ -251,4 +252,4 @@ def test_the_status_names_owners_dates_and_what_waits(desk):
 
     assert found.is_overdue(outlook)
     assert found.version == "1.0"
-    assert any(gap.subject == "Executive summary" for gap in found.empty)
+    assert any(gap.subject == "Summary" for gap in found.empty)

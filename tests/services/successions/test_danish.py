@@ -65,16 +65,16 @@ def test_practices_keep_their_historic_names_in_the_paper(database, chair):
     text = paper(database, chair.sig.id).markdown
 
     since = "(since 2021 part of Danish Life Science Cluster)"
-    # The organisation is the cluster itself: in the box, submitted by, contributors.
-    assert f"MedTech Innovation Consortium {since} · Denmark" in text
-    assert f"**Submitted by:** Welfare Tech {since}" in text
+    # The organisation is the cluster itself: in the box and among the contributors.
+    assert f"MedTech Innovation Consortium {since} · Midtjylland, Denmark" in text
+    assert f"Welfare Tech {since} · Syddanmark, Denmark" in text
     assert f"| Welfare Tech {since} | Denmark |" in text
     # Another organisation: the cluster stands in a line of its own.
-    box = text.partition("#### P-7")[2].partition("#### ")[0]
-    assert "MTIC with hospitals and municipalities · Denmark" in box
+    box = text.partition("{#p-7}")[2].partition("#### ")[0]
+    assert "MTIC with hospitals and municipalities · Midtjylland, Denmark" in box
     assert f"**Cluster:** MedTech Innovation Consortium {since}" in box
     # The author says it already.
-    box = text.partition("#### P-9")[2].partition("#### ")[0]
+    box = text.partition("{#p-9}")[2].partition("#### ")[0]
     assert "**Cluster:**" not in box
     # The state of play: one cluster with all four, and what the five became.
     profile = text.partition(f"#### {SUCCESSOR}")[2].partition("#### ")[0]
