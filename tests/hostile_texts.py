@@ -64,14 +64,15 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
     draft = documents.draft(snapshot, as_of=as_of)
     without = documents.draft(bare, as_of=as_of)
     expected = sorted(
-        folded(f"{each.ref}: {normalise_line(each.content.title)}")
+        folded(f"{normalise_line(each.content.title)} ({each.ref})")
         for each in snapshot.practices
     )
     for name, read in READERS.items():
         page = read(draft.markdown)
         boxes, others = headings(page)
         assert sorted(boxes) == expected, name
-        assert others == headings(read(without.markdown))[1], name
+        own = headings(read(without.markdown))[1]
+        assert others == own, (name, others, own)
         found = [path for text, path in page.paragraphs if SENTINEL in text]
         assert len(found) == 2, name
         assert not FORBIDDEN & {tag for path in found for tag in path}, name
@@ -87,8 +88,10 @@ def assert_paper_holds(snapshot, *, bare, as_of, printed):
 def headings(page):
     """Return the headings of practices, and all others."""
     lines = [line for _, line in page.outline]
-    boxes = [line for line in lines if re.match(r"P-\d+: ", line)]
-    return boxes, [line for line in lines if line not in boxes]
+    boxes = [line for line in lines if re.search(r"\(P-\d+\)$", line)]
+    # The summary has this heading only where a practice reports a result to quote.
+    known = {*boxes, "What the contributors report"}
+    return boxes, [line for line in lines if line not in known]
 
 
 def _said(printed):

@@ -184,6 +184,8 @@ def _pass_day(watch: Watch, convenor: Convenor) -> None:
 
 def _let_finish(slack: Playground) -> None:
     """Wait until the bot has heard of everything that happened last."""
+    # What the bot still posts would come back as an event while its socket closes.
+    slack.installation.events = set()
     with contextlib.suppress(TimeoutError):
         slack.wait_until(
             lambda: all(each.state != "pending" for each in slack.deliveries),

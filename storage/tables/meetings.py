@@ -69,7 +69,9 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     guests: Said[list[str]] = json_field(default=())
     thread_channel_id: Made[str | None] = None
     thread_ts: Made[str | None] = None
-    minutes_waived: bool = False
+    minutes_waived: bool = Field(
+        default=False, sa_column_kwargs={"server_default": sa.text("false")}
+    )
     extra: Said[Json | None] = json_field()
 
 

@@ -237,7 +237,9 @@ def test_observers_and_externals_record_nothing(hall):
 
 
 def test_the_form_offers_the_meetings_and_presets_the_one_that_runs(hall):
+    hall.moment = NOW - timedelta(days=1)
     assert hall.do(to_record, "member", draft=Draft()).draft.meeting is None
+    hall.moment = NOW
     hall.start()
 
     offered = hall.do(to_record, "member", draft=Draft())

@@ -143,7 +143,9 @@ def test_a_note_after_the_end_goes_in_and_says_so(hall):
 
 
 def test_a_note_before_any_meeting_is_refused(hall):
-    with pytest.raises(InvalidTransitionError, match="No meeting runs now"):
+    hall.moment = NOW - timedelta(days=1)
+
+    with pytest.raises(InvalidTransitionError, match="no meeting to add this to"):
         hall.note("Too early")
 
 

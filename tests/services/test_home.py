@@ -10,13 +10,13 @@ from meeting_group import plan
 from sqlmodel import select
 
 from bot.domain.home import Part, Share
-from bot.domain.meetings import MeetingStatus, Rsvp
+from bot.domain.meetings import AgendaItem, AgendaState, MeetingStatus, Rsvp
 from bot.domain.permissions import Role
 from bot.domain.recommendations.rounds import Answer, Stance
 from bot.domain.sigs import Sig
 from bot.services import home, recommendations, rsvps
 from bot.services.recommendations import rounds
-from storage import sigs, trail
+from storage import agendas, sigs, trail
 from storage.tables import RecommendationRoundRow
 from templates import recommendations as cards
 
@@ -79,10 +79,18 @@ def test_only_those_who_lead_see_the_holes(database, sig):
     chair = somebody(database, sig, Role.CHAIR, "UCHAIR", "EE")
     somebody(database, sig, Role.SECRETARIAT, "USECRETARIAT")
     somebody(database, sig, Role.MEMBER, country="DK")
-    plan(database, sig.id, days=3)
+    vote = AgendaItem(
+        position=1,
+        kind="decision",
+        title="Budget",
+        minutes=5,
+        state=AgendaState.ACCEPTED,
+    )
+    coming = plan(database, sig.id, days=3)
     plan(database, sig.id, days=-5, status=MeetingStatus.HELD)
     with database.begin() as session:
         fill(session, chair, actions=5)
+        agendas.add(session, sig.id, coming, item=vote)
 
     for user in ("UCHAIR", "USECRETARIAT"):
         found = screen(database, user).home

@@ -22,6 +22,8 @@ COUNTED = {
     "title-page",
     "sec-colophon",
     "sec-revision_history",
+    # The summary that is composed while nobody has written one.
+    "body-executive_summary",
     # Practices counted, by theme and country, by cluster, and in the register.
     "sec-methodology",
     "sec-state_of_play",

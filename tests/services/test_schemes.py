@@ -77,7 +77,8 @@ def test_a_paper_prints_them_last_and_is_the_same_without_any():
     paper = documents.draft(a_snapshot(schemes=(named, other)), as_of=AS_OF)
 
     assert "funding schemes" not in without.markdown
-    assert "## Annex G: funding schemes {#sec-annex_schemes}" in paper.markdown
+    last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]
+    assert last.endswith(": funding schemes {#sec-annex_schemes}")
     (table,) = [t for t in Page(paper.html).tables if "Who may apply" in t[0]]
     assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
     assert table[1][1] == "Estonia"

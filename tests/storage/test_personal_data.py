@@ -141,7 +141,7 @@ def test_after_three_months_nothing_of_somebody_is_left(scene, tmp_path, caplog)
         months.later(days=30)
         Upkeep(database, months).run()
     traces = (b"uauthor", b"quartermaster", ADDRESS.encode())
-    assert f"**Submitted by:** {NAME}" in before.markdown
+    assert f"**Contributed by:** {NAME}" in before.markdown
     assert all(each in raw_bytes(database).lower() for each in traces)
 
     shown = scene.do(privacy.preview, "author", person_id=who.person.id)

@@ -40,7 +40,7 @@ from bot.domain.practices.search import Found, Labels, hit_of, is_query, parse_q
 from bot.domain.practices.texts import with_document
 from bot.domain.registers.themes import DEFAULT_THEMES
 from bot.domain.text import normalise
-from templates.practices import asides, cards, changes, files, imports, listing, news
+from templates.practices import asides, cards, changes, files, listing, news
 from templates.practices.form import Form
 
 from factories import a_content
@@ -188,7 +188,6 @@ def test_slack_shows_text(arrived):
                 cards.announcement(practice),
                 cards.card(practice),
                 cards.mine([practice, draft]),
-                imports.cut_off(draft),
                 listing.listing([practice], Filters(), total=1, themes=THEMES),
                 listing.suggestion(practice, waiting=2),
                 news.changes(practice, remarks),
