@@ -22,7 +22,8 @@ from bot.rendering import RENDER
 from storage import actions, meetings, members, outbox, pulse, sigs
 from storage.actions import reminders
 from storage.directory import directory
-from storage.tables import OutboxRow
+from storage.statements import update_rows
+from storage.tables import MeetingRow, OutboxRow, PracticeRevisionRow
 from templates.messages import Post
 
 from factories import NOW
@@ -115,6 +116,13 @@ def _without_minutes(scene: Scene) -> Message:
     )
 
 
+def _without_link(scene: Scene) -> int:
+    meeting_id = _held("unattended")(scene)
+    with scene.database.begin() as session:
+        update_rows(session, MeetingRow, {"join_url": None}, id=meeting_id)
+    return meeting_id
+
+
 def _forwarded(scene: Scene) -> str:
     return f"notes:{a_draft(scene).token}:{scene.callers['chair'].person.id}"
 
@@ -170,6 +178,9 @@ def _question(scene: Scene) -> Message:
     )
     with scene.database.begin() as session:
         outbox.enqueue(session, replace(asked(scene), state=MessageState.SENT))
+        update_rows(
+            session, PracticeRevisionRow, {"problem": ""}, practice_id=scene.ids.idea
+        )
     return Message(
         key="practice:question:a week",
         kind=MessageKind.PRACTICE_QUESTION,
@@ -311,9 +322,7 @@ _MESSAGES: dict[MessageKind, Say] = {
     K.MEETING_FILE_NOTE: _of(K.MEETING_FILE_NOTE, "coming_id", to="member", key=_file),
     K.MEETING_REMINDER: _of(K.MEETING_REMINDER, "coming_id", to="channel", key=_before),
     K.MINUTES_MISSING: _without_minutes,
-    K.MEETING_LINK_MISSING: _of(
-        K.MEETING_LINK_MISSING, _held("unattended"), to="chair"
-    ),
+    K.MEETING_LINK_MISSING: _of(K.MEETING_LINK_MISSING, _without_link, to="chair"),
     K.NOTES_FORWARDED: _of(K.NOTES_FORWARDED, "someone", to="chair", key=_forwarded),
     K.ACTIONS_ASSIGNED: _to_do(K.ACTIONS_ASSIGNED),
     K.PRACTICE_PROPOSAL: lambda scene: _of(

@@ -358,6 +358,7 @@ def test_others_write_during_a_deletion_and_their_texts_are_redacted_too(scene, 
         Watched(database, count_drafts_and_write), clock, who, person_id=who.person.id
     )
     other.close()
+    finish(database)
 
     assert {*drafts_left} == {*range(11)}
     assert "ller" not in str(dump(database)["sig"])
