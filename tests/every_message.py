@@ -119,7 +119,7 @@ def _without_minutes(scene: Scene) -> Message:
 def _without_link(scene: Scene) -> int:
     meeting_id = _held("unattended")(scene)
     with scene.database.begin() as session:
-        update_rows(session, MeetingRow, {"join_url": None}, id=meeting_id)
+        update_rows(session, MeetingRow, {"join_url": ""}, id=meeting_id)
     return meeting_id
 
 

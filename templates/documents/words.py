@@ -218,7 +218,8 @@ def funding(money: Funding) -> str:
     programme = ", ".join(part for part in (money.programme, grant) if part)
     if amounts and programme:
         return f"{amounts} ({programme})"
-    return amounts or sentence_case(programme)
+    # A programme's name keeps its spelling, as in "eHealth".
+    return amounts or (programme if money.programme else sentence_case(programme))
 
 
 def twinning(content: PracticeContent) -> tuple[str, str]:

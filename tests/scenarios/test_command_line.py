@@ -148,7 +148,7 @@ def test_from_the_sample_group_to_its_paper_twice_the_same(environment, tmp_path
         one = (tmp_path / "first" / name).read_bytes()
         assert one == (tmp_path / "second" / name).read_bytes()
     paper = (tmp_path / "first" / "white-paper-0.1.md").read_text("utf-8")
-    printed = re.findall(r"^#### P-(\d+): ", paper, re.MULTILINE)
+    printed = re.findall(r"^#+ .* \{#p-(\d+)\}$", paper, re.MULTILINE)
     expected = json.loads(SAMPLE.read_text("utf-8"))["expected"]["in_white_paper"]
     assert sorted(map(int, printed)) == [int(name[2:]) for name in expected]
 
