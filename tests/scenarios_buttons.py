@@ -112,7 +112,9 @@ class Floor:
         """Press a button that was shown to somebody else."""
         site, space = self.slack.site, self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}
-        action |= {"block_id": "forged", "action_ts": space.new_ts()}
+        # A checkbox has no value: its block id says what it is about.
+        block_id = pressed.value if action_id == "notes_tick" else "forged"
+        action |= {"block_id": block_id, "action_ts": space.new_ts()}
         if pressed.view is None:
             message = self._first_message(person)
             payload = payloads.message_action(site, person.user, message, action)
