@@ -252,6 +252,9 @@ def cluster_place(cluster: Cluster) -> str:
 
 
 def _place(code: str | None, nuts: str | None, region: str | None) -> str:
+    if region and (name := country(code)):
+        # People often write the country after their town.
+        region = region.removesuffix(f", {name}").removesuffix(f" ({name})")
     # NUTS codes of two letters, or with nothing but noughts, cover the whole country.
     is_whole = (nuts and not nuts[2:].strip("0")) or region == country(code)
     return ", ".join(filter(None, ["" if is_whole else region, country(code)]))
