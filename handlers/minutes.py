@@ -71,7 +71,7 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _show(ask: Ask, name: str) -> None:
-    """Show the minutes; whoever writes them is led to the next step instead."""
+    """Show the minutes; the minute-taker gets the next step instead."""
     known = ask.listeners.rights(ask.args) or ()
     may_write = Permission.WRITE_MINUTES in known
     has_form = may_write and bool(ask.args.body.get("trigger_id"))

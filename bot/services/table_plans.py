@@ -193,7 +193,7 @@ class _Planner:
         return planned
 
     def _owner(self, row: Reader) -> tuple[str | None, str]:
-        """Return the owner's key and name; whoever else the cell names is kept."""
+        """Return the owner's key and name; a cell with other names is kept as text."""
         written, directory = row["owner"], self._directory
         if means_everyone(written):
             return ALL_CLUSTERS, "all clusters"

@@ -163,7 +163,7 @@ def listing(found: Listing, *, offset: int = 0) -> Post:
     """Show a list; with what is missing in it, and buttons that keep the filter."""
     title, total = _heading(found), len(found.found)
     if not total:
-        hint = "`/action list all` shows also what is done."
+        hint = "`/action list all` includes completed actions."
         if found.chosen.which is Which.ALL:
             hint = "`/action @somebody send the list by 3 December` records one."
         return paragraph(f"{title}: none. {hint}")

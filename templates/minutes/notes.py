@@ -171,7 +171,7 @@ def passed_on(user_ids: Iterable[str]) -> Post:
 
 
 def forwarded(found: tuple[str, Preview]) -> Post:
-    """Tell whoever writes the minutes that a member has sent notes."""
+    """Tell the minute-taker that a member has sent notes."""
     sender, preview = found
     who = f"<@{sender}>" if sender else "A member"
     about = f" of {named(preview.meeting)}" if preview.meeting else " of a meeting"

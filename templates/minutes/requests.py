@@ -22,7 +22,7 @@ def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 
 
 def request(found: MissingMinutes) -> Post:
-    """Ask whoever writes the minutes for the notes of a past meeting."""
+    """Ask the minute-taker for the notes of a past meeting."""
     meeting, sig = found.meeting, found.sig
     day = long_date(meeting.starts_local.date())
     name = f"{named(meeting)} ({day}, {mrkdwn(sig.name)})"

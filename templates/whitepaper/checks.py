@@ -40,8 +40,8 @@ _TEXTS: Mapping[Problem, tuple[str, str]] = {
     Problem.NO_EVIDENCE: ("{name} has no practice as evidence.", "Add evidence"),
     Problem.NO_SUMMARY: (
         (
-            "Nobody has written the summary yet. I compose one from the practices and "
-            "recommendations. Start from it, and add why the subject matters now."
+            "Nobody has written the summary yet. I've drafted one from the practices "
+            "and recommendations. Start from that, and add why the subject matters now."
         ),
         "Write summary",
     ),

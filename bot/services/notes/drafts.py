@@ -46,7 +46,7 @@ def read(
 
 @saves(Permission.READ_MINUTES)
 def keep(work: Asked, *, draft: NotesDraft) -> Preview:
-    """Store the caller's draft; whoever may not write minutes can only forward it."""
+    """Store the caller's draft. Members who cannot write minutes may forward it."""
     return _stored(work, draft)
 
 
