@@ -116,6 +116,14 @@ class Machine:
                 return
         raise SystemExit("The service did not become ready within a minute.")
 
+    def wait_for_backup(self):
+        """Wait for the nightly backup, which starts a few seconds after the bot."""
+        for _ in range(120):
+            if any(self.folder.glob("backups/convenor-????-??-??.zip")):
+                return
+            time.sleep(0.5)
+        raise SystemExit("The service made no nightly backup within a minute.")
+
     def connect(self, command):
         """Run `convenor init` with the local Slack's tokens, and choose a port."""
         if self.slack is None:
@@ -165,8 +173,8 @@ def follow_all(machine):
                     shutil.chown(machine.source, USER, USER)
                     for path in machine.source.rglob("*"):
                         shutil.chown(path, USER, USER)
+        machine.wait_for_backup()
         machine.control("stop")
-        assert [*machine.folder.glob("backups/convenor-*.zip")], "no nightly backup"
     finally:
         if machine.service:
             machine.service.kill()
