@@ -1,4 +1,4 @@
-"""The house keeps its shape."""
+"""Rules of the architecture that the linters do not check."""
 
 import ast
 import subprocess
@@ -10,7 +10,6 @@ import pytest
 ROOT = Path(__file__).parent.parent
 PACKAGES = ("bot", "handlers", "storage", "templates")
 MODULES = sorted(path for name in PACKAGES for path in (ROOT / name).rglob("*.py"))
-LONGEST_FILE = 400
 LONGEST_FUNCTION = 60
 
 
@@ -29,8 +28,7 @@ def test_imports_point_one_way():
 
 
 @pytest.mark.parametrize("path", MODULES, ids=lambda p: str(p.relative_to(ROOT)))
-def test_a_file_can_be_read_in_one_sitting(path):
-    assert len(path.read_text("utf-8").splitlines()) <= LONGEST_FILE
+def test_functions_are_short(path):
     for node in ast.walk(tree(path)):
         # A migration's table is one call, however many columns it has.
         if isinstance(node, ast.FunctionDef) and "migrations" not in path.parts:
