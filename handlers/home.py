@@ -1,4 +1,4 @@
-"""App Home: shown when it is opened, and anew after each press on it."""
+"""App Home: published when it is opened, and again after each click on it."""
 
 from dataclasses import replace
 
@@ -17,14 +17,13 @@ from templates.home import answers, buttons, short
 from templates.home import first_steps as checklist
 from templates.messages import paragraph
 
-# What tells where the answer to a press belongs.
+# The payload keys that say where the reply to a click belongs.
 _PRESSED = ("view", "container", "message", "response_url", "type")
-# Slack is asked about each person, and allows about a hundred such calls a minute.
+# Each person needs a profile lookup, and Slack allows about a hundred a minute.
 _MOST_INVITED = 100
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.event("app_home_opened", then=_opened)
     on.listeners.homes.append(lambda args, notice: _show(on.ask(args), notice))
     on.action(buttons.GROUP, then=_choose)
@@ -44,10 +43,10 @@ def _opened(ask: Ask) -> None:
 
 
 def _show(ask: Ask, notice: str) -> None:
-    """Show Home as it is after a press; what nobody can show there is told."""
-    seen = ask.view.get("hash") if is_on_home(ask.args.body) else None
+    """Republish Home after a click; if that fails, send the notice as a message."""
+    view_hash = ask.view.get("hash") if is_on_home(ask.args.body) else None
     origin = replace(ask.origin, channel_id=None)
-    if not _tabs(ask).show(origin, seen=seen, notice=notice) and notice:
+    if not _tabs(ask).show(origin, seen=view_hash, notice=notice) and notice:
         tell_directly(ask.args, paragraph(notice))
 
 
@@ -63,17 +62,17 @@ def _turn(ask: Ask) -> None:
 
 
 def _start(ask: Ask) -> None:
-    who, asked = _pressed(ask)
-    if asked:
+    caller, argument = _pressed(ask)
+    if argument:
         _command(ask)
         return
     _show(ask, "")
     if not is_on_home(ask.args.body):
-        ask.tell(short.screen(home.read(*ask.deps.given, who, places={})))
+        ask.tell(short.screen(home.read(*ask.deps.given, caller, places={})))
 
 
 def _invite(ask: Ask) -> None:
-    """Invite everybody in the group's channel who could join by themselves."""
+    """Invite everyone in the group's channel who would be allowed to join."""
     ask = replace(ask, found=_pressed(ask)[0])
     ask.require(Permission.MANAGE_MEMBERS)
     client, sig = ask.args.client, ask.who.sig
@@ -93,20 +92,20 @@ def _may_join(ask: Ask, user_id: str) -> bool:
 
 
 def _hello(ask: Ask) -> None:
-    who, _ = _pressed(ask)
-    ask.tell(answers.hello(who.sig, with_commands=ask.pressed == buttons.HELP))
+    caller, _ = _pressed(ask)
+    ask.tell(answers.hello(caller.sig, with_commands=ask.pressed == buttons.HELP))
 
 
 def _command(ask: Ask) -> None:
-    (who, about), body = _pressed(ask), ask.args.body
-    command, *words = f"{buttons.COMMANDS.get(ask.pressed, '')} {about}".split()
-    asked = {name: body[name] for name in _PRESSED if name in body}
-    asked |= {"command": command, "text": " ".join(words)}
-    ask.again(asked, channel=who.sig.channel_id)
+    (caller, argument), body = _pressed(ask), ask.args.body
+    command, *words = f"{buttons.COMMANDS.get(ask.pressed, '')} {argument}".split()
+    payload = {name: body[name] for name in _PRESSED if name in body}
+    payload |= {"command": command, "text": " ".join(words)}
+    ask.again(payload, channel=caller.sig.channel_id)
 
 
 def _pressed(ask: Ask) -> tuple[Caller, str]:
-    """Return who pressed, and what it is about; who is new is welcomed first."""
+    """Return the user who clicked and the button's argument; onboard a new user first."""
     sig_id, about = buttons.read(ask.value)
     return ask.found or ask.of(sig_id).who, about
 

@@ -1,4 +1,4 @@
-"""What App Home shows one person of one group: only their things, a page of each."""
+"""The data on one user's App Home for one group, with a page of each list."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -20,12 +20,12 @@ from bot.domain.status import LastEdition
 from bot.domain.whitepaper import SectionState
 
 T = TypeVar("T")
-# From then on it is said that a quorum is missing, while people can still be asked.
+# How long before a meeting Home warns of a missing quorum, while there is time to act.
 QUORUM_WATCHED = timedelta(days=7)
 
 
 class Part(StrEnum):
-    """The lists of Home that have pages; ``REST`` is all that stands below *More*."""
+    """The paged lists on Home; ``REST`` stands for everything under *More*."""
 
     ACTIONS = "actions"
     PRACTICES = "practices"
@@ -36,7 +36,7 @@ class Part(StrEnum):
     REST = "rest"
 
 
-# Together with all else at most a hundred blocks: an action takes two
+# Home may have at most 100 blocks in all, and an action takes two
 # (https://docs.slack.dev/surfaces/app-home).
 SIZES: Mapping[Part, int] = {
     Part.ACTIONS: 10,
@@ -51,7 +51,7 @@ Places = Mapping[Part, int]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page(Generic[T]):
-    """A page of a list that has ``total`` entries, from ``offset`` on."""
+    """One page of a list of ``total`` entries, starting at ``offset``."""
 
     part: Part
     items: tuple[T, ...] = ()
@@ -60,30 +60,29 @@ class Page(Generic[T]):
 
     @property
     def size(self) -> int:
-        """How many entries fit on a page."""
         return SIZES[self.part]
 
     @property
     def before(self) -> int | None:
-        """Where the page before this one begins."""
+        """The offset of the previous page, if there is one."""
         return max(0, self.offset - self.size) if self.offset else None
 
     @property
     def after(self) -> int | None:
-        """Where the page after this one begins."""
+        """The offset of the next page, if there is one."""
         end = self.offset + self.size
         return end if end < self.total else None
 
 
 def start_of(part: Part, offset: int, total: int) -> int:
-    """Return where a page begins: at an entry that is there; a list may have shrunk."""
+    """Return the start of the page at ``offset``, clamped in case the list has shrunk."""
     size = SIZES[part]
     last = max(0, total - 1) // size * size
     return min(max(0, offset) // size * size, last)
 
 
 class Share(StrEnum):
-    """Why an action is on somebody's Home."""
+    """Why an action appears on a user's Home."""
 
     OWN = "own"
     CLUSTER = "cluster"
@@ -92,7 +91,7 @@ class Share(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ToDo:
-    """An open action of somebody, or of their cluster."""
+    """An open action of the user or their cluster."""
 
     number: int
     title: str
@@ -103,17 +102,15 @@ class ToDo:
     share: str = Share.OWN
 
     def is_overdue(self, today: date) -> bool:
-        """Whether it should have been done before ``today``."""
         return self.due_on is not None and self.due_on < today
 
     def is_snoozed(self, today: date) -> bool:
-        """Whether one wants to hear of it only later."""
         return self.snoozed_until is not None and self.snoozed_until > today
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Task:
-    """A practice that somebody was asked to review, and since when."""
+    """A practice that the user was asked to review, and when they were asked."""
 
     practice: Practice
     asked_at: datetime
@@ -121,7 +118,7 @@ class Task:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnSection:
-    """A section of the paper that somebody, or their cluster, writes."""
+    """A section of the paper that is assigned to the user or their cluster."""
 
     title: str
     state: SectionState
@@ -130,7 +127,7 @@ class OwnSection:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Next:
-    """The meeting that runs or comes next, and what one answered."""
+    """The current or next meeting, and the user's reply."""
 
     meeting: Meeting
     forecast: Forecast = field(default_factory=Forecast)
@@ -138,7 +135,7 @@ class Next:
     own_represented_by: str = ""
 
     def is_in_danger(self, now: datetime) -> bool:
-        """Whether the quorum for its vote is lost, or missing a few days before."""
+        """Whether a vote's quorum is out of reach, or still missing a few days before."""
         if (
             not (self.forecast.seats and has_vote(self.meeting))
             or self.meeting.starts_at <= now
@@ -151,10 +148,10 @@ class Next:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Holes:
-    """What those who lead a group have to see to.
+    """Problems that need the attention of the chair or secretariat.
 
-    ``without_owner`` are the numbers of actions, ``without_minutes`` of meetings;
-    ``failed`` and ``missed`` count the messages of the last weeks that never arrived.
+    ``without_owner`` holds action numbers and ``without_minutes`` meeting numbers;
+    ``failed`` and ``missed`` count recent messages that were never delivered.
     """
 
     without_owner: tuple[int, ...] = ()
@@ -165,7 +162,7 @@ class Holes:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FirstSteps:
-    """Which of its first steps a group has taken; ``has_cluster`` is the reader's."""
+    """A new group's progress through the checklist; ``has_cluster`` is per user."""
 
     has_meeting: bool = True
     has_invited: bool = True
@@ -174,17 +171,17 @@ class FirstSteps:
 
     @property
     def is_done(self) -> bool:
-        """Whether the checklist can go; a chair need not represent a cluster."""
+        """Whether to hide the checklist; a chair need not represent a cluster."""
         return self.has_meeting and self.has_invited and self.has_asked
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Home:
-    """Everything on one person's Home; ``holes`` only for those who lead.
+    """Everything on one user's Home; ``holes`` is only for the chair and secretariat.
 
-    ``has_finished``: an action was finished by them, or was theirs and is done.
-    ``rounds`` wait for the word of the cluster that the person speaks for; ``calls``
-    are all that run. ``is_unfolded``: they pressed *More*.
+    ``has_finished``: they completed an action, or one of theirs is done. ``rounds`` are
+    waiting for their cluster's response; ``calls`` are all open surveys.
+    ``is_unfolded``: they clicked *More*.
     """
 
     sig: Sig
@@ -209,13 +206,13 @@ class Home:
 
     @property
     def unanswered(self) -> tuple[Standing, ...]:
-        """The calls that wait for the word of this person's cluster."""
+        """The surveys that the user's cluster has yet to answer."""
         return tuple(each for each in self.calls if each.is_waiting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Tab:
-    """What is known of somebody's Home: see ``storage.tables.delivery``."""
+    """The stored state of a user's Home tab; see ``storage.tables.delivery``."""
 
     person_id: int
     sig_id: int | None = None
@@ -229,11 +226,11 @@ class Tab:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Screen:
-    """What somebody is shown who opens Home.
+    """What a user sees when they open Home.
 
-    Without ``groups`` they are in none. Without ``home`` they have to come into
-    ``sig`` first, or ``refused`` says why they cannot; ``asks_cluster``: they are asked
-    for theirs then. ``event`` is the last event of the audit trail that is in it.
+    ``groups`` is empty if they are in none. ``home`` is None if they must join ``sig``
+    first (``asks_cluster``: they will be asked for their cluster), or if ``refused``
+    says why they cannot. ``event`` is the last audit log event that the view reflects.
     """
 
     groups: tuple[Sig, ...] = ()

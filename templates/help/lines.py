@@ -1,4 +1,4 @@
-"""Lines of help: what the commands of a group and its meetings do, with examples."""
+"""Help lines for /sig, /meeting, /decision and /action."""
 
 from typing import NamedTuple
 
@@ -6,7 +6,7 @@ from bot.domain.permissions import Permission
 
 
 class Line(NamedTuple):
-    """One example and what it does; ``needs`` is what one must be allowed for it."""
+    """An example command, what it does, and the permission that it needs."""
 
     example: str
     does: str
@@ -14,30 +14,30 @@ class Line(NamedTuple):
 
 
 SIG = (
-    Line("/sig setup", "make this channel home of a group, or change its settings"),
+    Line("/sig setup", "set up a group in this channel, or change its settings"),
     Line(
         "/sig status",
-        "how the group is doing, on one screen",
+        "see the group's status at a glance",
         Permission.READ_STATUS,
     ),
     Line(
         "/sig members",
-        "who is in the group; roles, guests and their limits",
+        "list members and guests, and their roles",
         Permission.READ_MEMBERS,
     ),
     Line(
         "/sig clusters",
-        "the member clusters and their profiles",
+        "list the member clusters",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig clusters show Medtech",
-        "one of them, by name, short form or key",
+        "show a cluster's profile, by name or short name",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig clusters edit",
-        "change the profile of your own cluster",
+        "edit your cluster's profile",
         Permission.EDIT_OWN_CLUSTER,
     ),
     Line(
@@ -47,12 +47,12 @@ SIG = (
     ),
     Line(
         "/sig networks",
-        "other networks: who keeps contact, and since when not",
+        "list partner networks, their contacts and when you were last in touch",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig networks contact ScanBalt",
-        "note a contact and the next step",
+        "record a contact and the next step",
         Permission.RECORD_CONTACT,
     ),
     Line(
@@ -60,7 +60,7 @@ SIG = (
         "add a network (chair, secretariat, editors)",
         Permission.MANAGE_NETWORKS,
     ),
-    Line("/sig themes", "what the group works on", Permission.READ_GROUP),
+    Line("/sig themes", "list the group's themes", Permission.READ_GROUP),
     Line(
         "/sig themes add",
         "add a theme (chair, secretariat, editors)",
@@ -68,32 +68,32 @@ SIG = (
     ),
     Line(
         "/sig themes merge Skills",
-        "let a theme go up in another one (chair, secretariat, editors)",
+        "merge a theme into another (chair, secretariat, editors)",
         Permission.MANAGE_THEMES,
     ),
     Line(
         "/sig funding",
-        "schemes that finance companies or help them into a market",
+        "list funding and market access schemes for companies",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig funding add",
-        "add a scheme (chair, secretariat, editors)",
+        "add a funding scheme (chair, secretariat, editors)",
         Permission.MANAGE_SCHEMES,
     ),
     Line(
         "/sig ask",
-        "ask all clusters a question, one voice each (chair, secretariat)",
+        "send all clusters a survey, one answer per cluster (chair, secretariat)",
         Permission.ASK_CLUSTERS,
     ),
     Line(
         "/sig ask practices about remote monitoring",
-        "ask all clusters for practices (chair, secretariat)",
+        "ask all clusters to share practices (chair, secretariat)",
         Permission.ASK_CLUSTERS,
     ),
     Line(
         "/sig ask list",
-        "what was asked, who has answered, what came in",
+        "list surveys, who has replied and their answers",
         Permission.READ_STATUS,
     ),
     Line(
@@ -103,100 +103,102 @@ SIG = (
     ),
     Line(
         "/sig merge list",
-        "what became of clusters; those who may undo a change here",
+        "list mergers and other changes to clusters, or undo one",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig offer",
-        "say what your cluster looks for or offers",
+        "post an offer or a request for your cluster",
         Permission.STATE_OFFER,
     ),
     Line(
         "/sig offer list",
-        "needs and offers of everybody; change or close yours",
+        "list all offers and requests; edit or close yours",
         Permission.READ_GROUP,
     ),
     Line(
         "/sig match",
-        "needs and offers that fit, across clusters",
+        "find offers and requests that match across clusters",
         Permission.MATCH_OFFERS,
     ),
     Line(
         "/sig report 2026",
-        "the figures of a year: text, table and chart",
+        "get the annual report, with a table and a chart",
         Permission.READ_STATUS,
     ),
-    Line("/sig mail", "take part by e-mail"),
+    Line("/sig mail", "take part by email"),
     Line(
-        "/sig page", "a page in the channel that I keep true", Permission.CHANGE_GROUP
+        "/sig page",
+        "add a group page to the channel, which I'll keep up to date",
+        Permission.CHANGE_GROUP,
     ),
-    Line("/sig privacy", "your data: see it, correct it, have it deleted"),
-    Line("/sig help", "this list"),
+    Line("/sig privacy", "view, correct or delete your data"),
+    Line("/sig help", "show this list"),
 )
 MEETING = (
-    Line("/meeting next", "the next meeting", Permission.READ_MEETINGS),
+    Line("/meeting next", "show the next meeting", Permission.READ_MEETINGS),
     Line(
         "/meeting rsvp",
-        "say whether you come, and see who is expected",
+        "reply to the invitation and see who's attending",
         Permission.ANSWER_MEETING,
     ),
     Line(
         "/meeting agenda",
-        "what the next meeting talks about, and how long it takes",
+        "show the next meeting's agenda",
         Permission.READ_MEETINGS,
     ),
     Line(
         "/meeting schedule",
-        "plan a meeting, or a whole series (chair, secretariat)",
+        "schedule a meeting or a series (chair, secretariat)",
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
         "/meeting list",
-        "the meetings to come; also past, or cancelled",
+        "list upcoming meetings; add `past` or `cancelled` for the others",
         Permission.READ_MEETINGS,
     ),
-    Line("/meeting show M-4", "one of them", Permission.READ_MEETINGS),
+    Line("/meeting show M-4", "show its details", Permission.READ_MEETINGS),
     Line(
         "/meeting move M-4",
-        "another date or time; in a series also all that follow",
+        "reschedule a meeting, or the rest of its series",
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
         "/meeting link M-4",
-        "set the link to join, for the whole series",
+        "set the join link for the whole series",
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
         "/meeting cancel M-4",
-        "call one off, and say why",
+        "cancel a meeting and give a reason",
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
         "/meeting reopen M-4",
-        "let a cancelled one take place after all",
+        "restore a cancelled meeting",
         Permission.SCHEDULE_MEETINGS,
     ),
     Line(
         "/meeting agenda Licence of the paper",
-        "propose a point for it; M-5 in front: for that meeting",
+        "propose an agenda item; put M-5 first to choose the meeting",
         Permission.PROPOSE_AGENDA,
     ),
     Line(
         "/meeting attendance M-4",
-        "who was there; the chair and the secretariat note it",
+        "see who attended; the chair or secretariat can record it",
         Permission.READ_RSVP,
     ),
     Line(
         "/meeting poll",
-        "ask the group for a date (chair, secretariat)",
+        "start a poll to find a date (chair, secretariat)",
         Permission.POLL_DATES,
     ),
     Line(
         "/meeting poll list",
-        "the polls; answer, see who can come",
+        "list polls, vote and see who's available",
         Permission.READ_RSVP,
     ),
-    Line("/meeting poll 3", "one of them", Permission.READ_RSVP),
+    Line("/meeting poll 3", "show its details", Permission.READ_RSVP),
     Line(
         "/meeting start",
         "optional: open a thread for notes during the meeting (chair, secretariat)",
@@ -204,7 +206,7 @@ MEETING = (
     ),
     Line(
         "/meeting note Estonia shows the figures",
-        "write something down; without a text: a form",
+        "add a note; leave out the text to open a form",
         Permission.TAKE_NOTES,
     ),
     Line(
@@ -214,130 +216,137 @@ MEETING = (
     ),
     Line(
         "/meeting minutes M-4",
-        "add notes (pasted or a file) and post the minutes, or read them",
+        "read the minutes, or paste or upload notes and post them",
         Permission.READ_MINUTES,
     ),
     Line(
         "/meeting calendar",
-        "all meetings in your calendar, by an address of your own",
+        "get your personal link to subscribe to all meetings",
         Permission.READ_MEETINGS,
     ),
     Line(
         "/meeting calendar M-4",
-        "one meeting, as a file for your calendar",
+        "download a meeting as a calendar file",
         Permission.READ_MEETINGS,
     ),
     Line(
         "/meeting guests",
-        "externals without Slack, who are invited by e-mail",
+        "manage guests without Slack, who are invited by email",
         Permission.INVITE_EXTERNAL,
     ),
     Line(
         "/meeting remind",
-        "ask the silent clusters whether they come",
+        "remind the clusters that haven't replied",
         Permission.SCHEDULE_MEETINGS,
     ),
-    Line("/meeting help", "this list"),
+    Line("/meeting help", "show this list"),
 )
 DECISION = (
     Line(
         "/decision",
-        "record one: consensus, vote, ruling, written procedure; what you write "
-        "behind it goes into the form",
+        "record a consensus, vote, chair's decision or written procedure; any text "
+        "you add goes into the form",
         Permission.RECORD_DECISION,
     ),
-    Line("/decision list", "all decisions, open ones too", Permission.READ_DECISIONS),
-    Line("/decision show D-5", "one of them", Permission.READ_DECISIONS),
+    Line(
+        "/decision list",
+        "list all decisions, including pending ones",
+        Permission.READ_DECISIONS,
+    ),
+    Line("/decision show D-5", "show its details", Permission.READ_DECISIONS),
     Line(
         "/decision supersede D-5",
-        "record what takes its place; with D-8 behind it, say that D-8 does",
+        "record a decision that replaces it; add D-8 to use an existing one",
         Permission.RECORD_DECISION,
     ),
-    Line("/decision help", "this list"),
+    Line("/decision help", "show this list"),
 )
 ACTION = (
     Line(
         "/action",
-        "record who does what until when: a form, or all at once, like `/action "
-        "Anna to send the slides by 26 January`; you see what I understood first",
+        "add an action item with a form, or in one line, such as `/action Anna to "
+        "send the slides by 26 January`; you can check it before it's saved",
         Permission.RECORD_ACTION,
     ),
     Line(
         "/action mine",
-        "what you have to do, and your cluster",
+        "list your own and your cluster's actions",
         Permission.READ_ACTIONS,
     ),
     Line(
         "/action list",
-        "all that are open; also overdue or all, meeting M-4, cluster and a name",
+        "list open actions; add `overdue`, `all`, `meeting M-4`, or `cluster` and a "
+        "name",
         Permission.READ_ACTIONS,
     ),
     Line(
         "/action show A-13",
-        "one with what it comes from, and all its buttons",
+        "show an action and where it came from",
         Permission.READ_ACTIONS,
     ),
     Line(
         "/action done A-13",
-        "it is done; a link or a sentence after it says what shows that",
+        "mark it as done; you can add a link or a comment as evidence",
         Permission.WORK_ACTION,
     ),
-    Line("/action start A-13", "somebody has begun", Permission.WORK_ACTION),
+    Line("/action start A-13", "mark it as in progress", Permission.WORK_ACTION),
     Line(
         "/action reopen A-13",
-        "open it again after it was done or cancelled",
+        "reopen a completed or cancelled action",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action take A-13",
-        "you do what nobody has yet",
+        "assign an action without an owner to yourself",
         Permission.RECORD_ACTION,
     ),
     Line(
         "/action assign A-13",
-        "give it to an @person or a cluster",
+        "assign it to an @person or a cluster",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action due A-13 next Friday",
-        "another date; “none” takes it away",
+        "change the due date; `none` removes it",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action snooze A-13 in a week",
-        "no reminder before that day",
+        "pause its reminders until that day",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action block A-13",
-        "it cannot go on, and why; those who lead hear of it",
+        "mark it as blocked and say why; I'll notify the chair and secretariat",
         Permission.WORK_ACTION,
     ),
-    Line("/action unblock A-13", "it can go on", Permission.WORK_ACTION),
+    Line(
+        "/action unblock A-13", "mark it as no longer blocked", Permission.WORK_ACTION
+    ),
     Line(
         "/action cancel A-13",
-        "it is not to be done any more, and why",
+        "cancel it and give a reason",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action link A-13 D-4",
-        "it belongs to a decision, a meeting, a practice or a section",
+        "link it to a decision, meeting, practice or section",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action unlink A-13 D-4",
-        "it does not any more",
+        "remove that link",
         Permission.WORK_ACTION,
     ),
     Line(
         "/action export",
-        "all as a table and as JSON, for you alone; filters as in list",
+        "download actions as a spreadsheet and JSON; takes the same filters as `list`",
         Permission.READ_ACTIONS,
     ),
     Line(
         "/action reminders",
-        "your weekly summary: pause it, stop it, get it again",
+        "pause, stop or restart your weekly digest",
         Permission.READ_ACTIONS,
     ),
-    Line("/action help", "this list"),
+    Line("/action help", "show this list"),
 )

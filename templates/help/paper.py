@@ -1,4 +1,4 @@
-"""Lines of help: what the commands do that lead to the paper, with examples."""
+"""Help lines for /practice and /whitepaper."""
 
 from bot.domain.permissions import Permission
 from templates.help.lines import Line
@@ -6,184 +6,196 @@ from templates.help.lines import Line
 PRACTICE = (
     Line(
         "/practice",
-        "share a practice; paste a description or a link after it to fill in the form",
+        "share a practice; add a description or a link to fill in the form",
         Permission.SUBMIT_PRACTICE,
     ),
-    Line("/practice list", "the practices of the group"),
+    Line("/practice list", "list the group's practices"),
     Line(
         "/practice search prescription Estonia",
-        "find practices by words of any field",
+        "search practices; takes the same filters as `list`",
     ),
-    Line("/practice show P-7", "read one"),
-    Line("/practice mine", "your drafts and practices; go on where you stopped"),
+    Line("/practice show P-7", "read a practice"),
+    Line("/practice mine", "list your practices, or continue a draft"),
     Line(
         "/practice list theme:ai country:EE",
-        "some of them: theme, country, cluster, status or mine, any mix",
+        "filter by theme, country, cluster, status or `mine`, in any combination",
     ),
     Line(
         "/practice edit P-7",
-        "change yours; once accepted, as a new version",
+        "edit your practice; editing an accepted one creates a new version",
         Permission.SUBMIT_PRACTICE,
     ),
-    Line("/practice compare P-7", "what changed since its earlier version"),
+    Line("/practice compare P-7", "see what has changed since the previous version"),
     Line(
         "/practice withdraw P-7",
-        "take yours out again",
+        "withdraw your practice",
         Permission.SUBMIT_PRACTICE,
     ),
     Line(
         "/practice review",
-        "what needs your decision or your review",
+        "list practices waiting for your decision or review",
         Permission.REVIEW_PRACTICE,
     ),
     Line(
         "/practice accept P-7 good",
-        "accept one alone: good, promising or lessons (chair, secretariat, editors)",
+        "accept it without a review as `good`, `promising` or `lessons` (chair, "
+        "secretariat, editors)",
         Permission.ACCEPT_PRACTICE,
     ),
     Line(
         "/practice reject P-7",
-        "do not accept one, and say why (chair, secretariat)",
+        "reject it and give a reason (chair, secretariat)",
         Permission.REJECT_PRACTICE,
     ),
     Line(
         "/practice supersede P-7 P-12",
-        "let a newer one take its place (editors)",
+        "replace it with a newer practice (editors)",
         Permission.SUPERSEDE_PRACTICE,
     ),
     Line(
         "/practice suggest",
-        "the practice of the month: accepted, not presented, waiting the longest",
+        "suggest a practice of the month: the accepted one that has waited longest to "
+        "be presented",
         Permission.READ_PRACTICES,
     ),
     Line(
         "/practice export csv",
-        "a file for you alone, also json or md; filters as in list",
+        "download practices as `csv`, `json` or `md`; takes the same filters as `list`",
     ),
     Line(
         "/practice import",
-        "add a form that somebody without Slack filled in",
+        "upload a form filled in by someone without Slack",
         Permission.SUBMIT_PRACTICE,
     ),
-    Line("/practice picture P-7", "give yours a picture", Permission.SUBMIT_PRACTICE),
-    Line("/practice help", "this list"),
+    Line(
+        "/practice picture P-7",
+        "add an image to your practice",
+        Permission.SUBMIT_PRACTICE,
+    ),
+    Line("/practice help", "show this list"),
 )
 WHITEPAPER = (
     Line(
         "/whitepaper draft",
-        "assemble the paper (chair, secretariat, editors)",
+        "create a draft of the white paper (chair, secretariat, editors)",
         Permission.DRAFT_WHITEPAPER,
     ),
     Line(
         "/whitepaper title",
-        "set the title, subtitle and contact of the paper",
+        "set the paper's title, subtitle and contact",
         Permission.OUTLINE_WHITEPAPER,
     ),
     Line(
         "/whitepaper check",
-        "what to fix before the paper goes out",
+        "see what to fix before publishing",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper outline",
-        "the sections: whose they are, how far, what is due",
+        "list the sections with their owners, status and due dates",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper edit introduction",
-        "write a section: its key, number or title",
+        "edit a section, by number or title",
         Permission.WRITE_SECTION,
     ),
     Line(
         "/whitepaper section introduction",
-        "its text, its history, and what changed",
+        "show a section's text and history",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper comment introduction",
-        "say what you think of a section, or propose a text",
+        "comment on a section or suggest new wording",
         Permission.COMMENT_WHITEPAPER,
     ),
     Line(
         "/whitepaper position introduction",
-        "the one position of your cluster on a section",
+        "give your cluster's position on a section",
         Permission.COMMENT_WHITEPAPER,
     ),
     Line(
         "/whitepaper comments",
-        "what was said, until when, and the answers",
+        "list comments, replies and the deadline",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper import",
-        "take a draft back that you edited in a file",
+        "upload a draft that you've edited in Word or another editor",
         Permission.IMPORT_WHITEPAPER,
     ),
     Line(
         "/whitepaper conflicts",
-        "choose where two people changed the same lines",
+        "resolve conflicts where two people edited the same text",
         Permission.IMPORT_WHITEPAPER,
     ),
     Line(
         "/whitepaper export pdf",
-        "an edition as a file for you: md, html, pdf, docx or canvas, and 0.3",
+        "download the paper as `md`, `html`, `pdf`, `docx` or `canvas`; add 0.3 for "
+        "that edition",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper draft booklet",
-        "a practice a page; also: position (a short paper), slides, slides P-7",
+        "create a booklet with one practice per page; also `position` (a short "
+        "paper), `slides` or `slides P-7`",
         Permission.DRAFT_WHITEPAPER,
     ),
-    Line("/whitepaper logo", "the logo on these", Permission.DRAFT_WHITEPAPER),
+    Line(
+        "/whitepaper logo",
+        "set the logo for these documents",
+        Permission.DRAFT_WHITEPAPER,
+    ),
     Line(
         "/whitepaper status",
-        "how far the paper is, and what is missing",
+        "see the paper's progress and what's missing",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper coverage",
-        "which themes and countries it covers, and each cluster's contributions",
+        "see the themes and countries covered, and contributions by cluster",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper credit",
-        "the roles you are credited with; editors name somebody: @name",
+        "set your contributor roles; editors can add an @name",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper history",
-        "all editions so far",
+        "list all editions",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper diff 0.3 0.4",
-        "what changed between two editions",
+        "compare two editions",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper recommend",
-        "propose a recommendation; with R-3: look at it, answer for your cluster",
+        "propose a recommendation; add R-3 to view it and respond for your cluster",
         Permission.PROPOSE_RECOMMENDATION,
     ),
     Line(
         "/whitepaper amend R-3",
-        "correct an adopted recommendation, or add its evidence",
+        "correct an adopted recommendation or add evidence",
         Permission.DRAFT_WHITEPAPER,
     ),
     Line(
         "/whitepaper recommendations",
-        "all of them: open, adopted, rejected",
+        "list open, adopted and rejected recommendations",
         Permission.READ_WHITEPAPER,
     ),
     Line(
         "/whitepaper publish",
-        "make it the paper itself (chair, secretariat)",
+        "publish the white paper (chair, secretariat)",
         Permission.PUBLISH_WHITEPAPER,
     ),
     Line(
         "/whitepaper withdraw 1.0",
-        "take a published edition back, and say why",
+        "withdraw a published edition and give a reason",
         Permission.PUBLISH_WHITEPAPER,
     ),
-    Line("/whitepaper help", "this list"),
+    Line("/whitepaper help", "show this list"),
 )

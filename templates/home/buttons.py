@@ -1,4 +1,4 @@
-"""Buttons and menus of Home and of answers to whoever speaks to the bot."""
+"""Buttons and menus on Home and in replies to mentions and direct messages."""
 
 import json
 from collections.abc import Mapping
@@ -12,7 +12,7 @@ GROUP = "home_group"
 BEFORE = "home_before"
 AFTER = "home_after"
 START = "home_start"
-# These do what a command does, for those who would rather press.
+# Each of these runs a command (see ``COMMANDS``).
 NEW_ACTION = "home_new_action"
 PROPOSE = "home_propose"
 MEETING = "home_meeting"
@@ -28,7 +28,7 @@ DRAFT = "home_draft"
 INBOX = "home_inbox"
 SCHEDULE = "home_schedule"
 ASK_FOR_PRACTICES = "home_ask_for_practices"
-# Does what somebody asked for in their own words, once they said yes.
+# Runs the command recognised in a plain-language request, once it is confirmed.
 WISHES = ("home_wish", "home_other_wish")
 COMMANDS: Mapping[str, str] = {
     NEW_ACTION: "/action",
@@ -56,43 +56,43 @@ def button(
     about: str = "",
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button that does what a command does, about ``about`` (``M-4``).
+    """Return a button that runs a command with the argument ``about`` (``M-4``).
 
-    It carries the group: where it stands no channel says which one it is.
+    The value includes the group, because Home has no channel to derive it from.
     """
-    carried = json.dumps({"g": sig_id, "a": about}, separators=(",", ":"))
-    return messages.button(text, action_id, carried, style=style)
+    value = json.dumps({"g": sig_id, "a": about}, separators=(",", ":"))
+    return messages.button(text, action_id, value, style=style)
 
 
 def start(sig_id: int, about: str = "") -> ButtonElement:
-    """Return the button by which somebody comes in."""
+    """Return the button with which a new user joins the group."""
     return button("Start", START, sig_id, about=about, style="primary")
 
 
 def read(value: str) -> tuple[int, str]:
-    """Read the group that a button carries, and what it is about.
+    """Return the group id and the argument in a button's value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value was not written by ``button``.
     """
-    said = messages.read_value(value)
-    if not isinstance(said.get("g"), int):
+    fields = messages.read_value(value)
+    if not isinstance(fields.get("g"), int):
         raise ValueError("no group")  # noqa: TRY004 - wrong content, not a wrong type
-    return said["g"], str(said.get("a") or "")
+    return fields["g"], str(fields.get("a") or "")
 
 
 def read_page(value: str) -> tuple[Part, int]:
-    """Read which page of which list is asked for.
+    """Return the list and the offset in a paging button's value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
     part, _, offset = value.partition(":")
     return Part(part), int(offset)
 
 
 def first_steps(*, asks_cluster: bool) -> str:
-    """Say what happens after *Start*."""
+    """Explain what the *Start* button does."""
     if asks_cluster:
-        return "Press *Start*: I ask which cluster you speak for, and you are in."
-    return "Press *Start*, and you are in."
+        return "Select *Start* to join, and I'll ask which cluster you represent."
+    return "Select *Start* to join."

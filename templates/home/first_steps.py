@@ -1,4 +1,4 @@
-"""The checklist of a new group, in the reply to its setup and on Home."""
+"""The checklist for a new group, shown after setup and on Home."""
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
@@ -14,7 +14,7 @@ INVITE = "home_invite_channel"
 
 
 def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
-    """Return the steps, each open one with its button; nothing once all are done."""
+    """Return the steps, with a button for each open one; empty once all are done."""
     if steps.is_done:
         return []
     schedule = buttons.button("Schedule", buttons.SCHEDULE, sig_id)
@@ -25,26 +25,29 @@ def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
         section("*Get started*"),
         _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
         _step("Invite the people in the channel", invite, is_done=steps.has_invited),
-        _step("Ask for first practices", ask, is_done=steps.has_asked),
+        _step(
+            "Ask clusters to share their first practices", ask, is_done=steps.has_asked
+        ),
         _step("Add your own cluster (optional)", cluster, is_done=steps.has_cluster),
     ]
 
 
 def founded(sig: Sig, steps: FirstSteps) -> Post:
-    """Confirm the setup to the new chair, with what to do next."""
+    """Confirm the setup to the new chair and show the checklist."""
     text = (
-        f"*{mrkdwn(sig.name)}* has been set up, and you're its chair. Its time zone is "
-        f"{mrkdwn(sig.zone)}; `/sig setup` changes this and the other settings."
+        f"*{mrkdwn(sig.name)}* has been set up, and you're its chair. Its time zone "
+        f"is {mrkdwn(sig.zone)}. You can change this and other settings with `/sig "
+        "setup`."
     )
     return Post.of(text, checklist(steps, sig.id))
 
 
 def invited(number: int) -> Post:
-    """Say how many people got an invitation."""
+    """Say how many people were invited."""
     if not number:
         return paragraph(
-            "There's nobody in the channel to invite. Add people to it, and I'll "
-            "invite each of them as they arrive."
+            "There's no one in the channel to invite. Add people to it, and I'll "
+            "invite them as they join."
         )
     return paragraph(
         f"I've sent {count(number, 'invitation')} by direct message. Anyone you add to "

@@ -1,7 +1,7 @@
-"""App Home: the short screen, and below *More* everything else that is somebody's.
+"""App Home: the summary and, under *More*, the user's full lists.
 
-At most a hundred blocks: each list has its size (``bot.domain.home.SIZES``), and every
-text is cut, so that the whole stays far below Slack's 250 kB.
+Slack allows 100 blocks and 250 kB, so each list has a page size
+(``bot.domain.home.SIZES``) and every text is truncated.
 """
 
 from collections.abc import Iterator, Sequence
@@ -35,30 +35,28 @@ _SAID = 600
 _TITLE = 200
 _SUMMARY = 1500
 _NOWHERE = (
-    "*Welcome! You are in none of my groups yet.*\n"
-    "A group works in a channel of this workspace. Go to the channel of yours and type "
-    "any command there, for example `/practice list`: I say what comes next, and "
-    "then this page fills with your meetings, actions and practices.\n"
-    "You do not know the channel? Ask the person who told you of the group, or an "
-    "admin of this workspace. There is no group yet? An admin makes one with "
-    "`/sig setup` in its channel."
+    "*Welcome! You're not in a group yet.*\nEach group has its own channel. Go to "
+    "your group's channel and type `/sig` to join. Your meetings, actions and "
+    "practices will then appear here.\nNot sure which channel? Ask the person who "
+    "invited you, or a workspace admin. If there's no group yet, an admin can create "
+    "one with `/sig setup` in its channel."
 )
-_NEWCOMER = "*Welcome!*\n{} Then your meetings, actions and practices are on this page."
+_NEWCOMER = "*Welcome!*\n{} Your meetings, actions and practices will then appear here."
 _STATES = {
-    SectionState.EMPTY: "not begun",
-    SectionState.DRAFT: "a draft",
-    SectionState.IN_REVIEW: "being read",
+    SectionState.EMPTY: "not started",
+    SectionState.DRAFT: "in draft",
+    SectionState.IN_REVIEW: "in review",
     SectionState.AGREED: "agreed",
 }
 
 
 def view(screen: Screen, *, notice: str = "") -> View:
-    """Return Home; ``notice`` is what the last press came to, escaped mrkdwn."""
+    """Return the Home view; ``notice`` is the last click's result, as escaped mrkdwn."""
     sig = screen.sig
     blocks = blocks_of(_blocks(screen, sig) if sig else _NOWHERE)
     if notice:
         blocks[:0] = section(cut(notice, _SAID), block_id=NOTICE), DividerBlock()
-    # It tells a button on Home which group it is about.
+    # The metadata tells the handlers of Home's buttons which group is shown.
     meta = forms.packed({"g": sig.id, "c": sig.channel_id} if sig else {})
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
 
@@ -87,7 +85,7 @@ def _choice(groups: Sequence[Sig], chosen: Sig) -> Block:
         options=list(offered.values()),
         initial_option=offered.get(chosen.id),
     )
-    text = "You are in several groups. Show me:"
+    text = "You're in several groups. Choose one:"
     return section(text, menu, block_id="home_groups")
 
 
@@ -95,31 +93,29 @@ def _rest(home: Home) -> Iterator[Content]:
     yield from (DividerBlock(), *_meeting(home), *_quick(home))
     yield from _list("Your actions", home.actions, _actions(home))
     if not home.actions.total:
-        yield note("None is open." + (" Well done!" if home.has_finished else ""))
+        yield note("No open actions." + (" Well done!" if home.has_finished else ""))
     practices = map(short.practice, home.practices.items)
     yield from _list("Your practices", home.practices, practices)
     if not home.practices.total and home.may_submit:
-        yield note(
-            "None yet. Send me a description you have, or fill in the short form."
-        )
+        yield note("None yet. Send me a description, or select *Share a practice*.")
     if home.reviews.total:
         reviews = map(short.review, home.reviews.items)
         yield from _list("Waiting for your review", home.reviews, reviews)
     if home.polls.total:
         polls = (short.poll(each, home.sig.id) for each in home.polls.items)
-        yield from _list("Waiting for your answer", home.polls, polls)
+        yield from _list("Polls waiting for your reply", home.polls, polls)
     if home.unanswered:
         yield from (DividerBlock(), *short.calls(home))
     if home.rounds.total:
         rounds = map(short.recommendation, home.rounds.items)
-        yield from _list("Waiting for the word of your cluster", home.rounds, rounds)
+        yield from _list("Waiting for your cluster's response", home.rounds, rounds)
     yield from (DividerBlock(), *_paper(home))
     if home.holes and (alerts := [*short.holes(home, home.holes)]):
-        yield from (DividerBlock(), "*For you who lead the group*", alerts)
+        yield from (DividerBlock(), "*For the chair and secretariat*", alerts)
 
 
 def _meeting(home: Home) -> Iterator[Content]:
-    """Show more of the next meeting: where it is, and who comes."""
+    """Show the next meeting's location and attendance."""
     if home.next is not None:
         summary = cards.summary(home.next.meeting)
         yield cut(f"*Next meeting*\n{summary}", _SUMMARY)
@@ -128,29 +124,31 @@ def _meeting(home: Home) -> Iterator[Content]:
 
 
 def _quick(home: Home) -> list[Block]:
-    named = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
-    named |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
-    ways = (buttons.button(text, each, home.sig.id) for each, text in named.items())
+    labels = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
+    labels |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
+    elements = (
+        buttons.button(text, each, home.sig.id) for each, text in labels.items()
+    )
     data = button("My data", privacy.MINE, home.sig.id)
-    return row(*ways, data, block_id="home_quick")
+    return row(*elements, data, block_id="home_quick")
 
 
 def _actions(home: Home) -> Iterator[Content]:
-    """Show what somebody has to do, each with its buttons."""
-    named = {DONE: "Done", SNOOZE: "Snooze", SHOW: "Show"}
+    """Show the user's open actions, each with its buttons."""
+    labels = {DONE: "Done", SNOOZE: "Snooze", SHOW: "View"}
     for to_do in home.actions.items:
         value = f"{home.sig.id}:{to_do.number}"
-        ways = (button(text, each, value) for each, text in named.items())
+        elements = (button(text, each, value) for each, text in labels.items())
         yield short.action(home, to_do)
-        yield from row(*ways, block_id=f"home_action_{to_do.number}")
+        yield from row(*elements, block_id=f"home_action_{to_do.number}")
 
 
 def _paper(home: Home) -> Iterator[Content]:
-    """Say how far the paper is, and which sections somebody writes."""
+    """Show the paper's progress and the user's own sections."""
     yield f"*White paper:* {status.drafted(home.edition)}."
     if home.sections.total:
         lines = (_section(home, each) for each in home.sections.items)
-        yield "\n".join(("You write:", *lines))
+        yield "\n".join(("Your sections:", *lines))
         yield from _pager(home.sections)
 
 
@@ -172,12 +170,15 @@ def _list(title: str, page: Page[Any], rows: Content) -> list[Content]:
 
 
 def _pager(page: Page[Any]) -> list[Block]:
-    """Return the buttons to the other pages of a list."""
+    """Return the paging buttons of a list."""
     more = f"More ({page.total - page.offset - len(page.items)})"
-    ways = (buttons.BEFORE, "Back", page.before), (buttons.AFTER, more, page.after)
-    found = (
+    directions = (
+        (buttons.BEFORE, "Back", page.before),
+        (buttons.AFTER, more, page.after),
+    )
+    page_buttons = (
         button(text, action_id, page.part, offset)
-        for action_id, text, offset in ways
+        for action_id, text, offset in directions
         if offset is not None
     )
-    return row(*found, block_id=f"home_pages_{page.part}")
+    return row(*page_buttons, block_id=f"home_pages_{page.part}")

@@ -1,7 +1,7 @@
-"""The one short screen: what waits for somebody, the next meeting, and the way on.
+"""The summary: what needs the user's attention, the next meeting and the main buttons.
 
-It opens wherever somebody begins: a command alone, a mention, a direct message, and
-as the first lines of App Home.
+It is the reply to a bare command, a mention or a direct message, and the top of App
+Home.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -36,53 +36,53 @@ _NAMED = 8
 _CALLS = 5
 _TITLE = 200
 _SUMMARY = 1500
-_SHARES = {Share.CLUSTER: "your cluster does it", Share.HELPS: "you help"}
+_SHARES = {Share.CLUSTER: "assigned to your cluster", Share.HELPS: "you're helping"}
 _PRACTICE_BUTTONS = {
     PracticeStatus.DRAFT: ("Continue", practice_buttons.CONTINUE),
-    PracticeStatus.IDEA: ("Complete it", practice_buttons.COMPLETE),
-    PracticeStatus.CHANGES_REQUESTED: ("Change it", practice_buttons.EDIT),
+    PracticeStatus.IDEA: ("Complete", practice_buttons.COMPLETE),
+    PracticeStatus.CHANGES_REQUESTED: ("Edit", practice_buttons.EDIT),
 }
 
 
 def screen(home: Home) -> Post:
-    """Return the short screen as a message."""
+    """Return the summary as a message."""
     more = buttons.button("More", buttons.MORE, home.sig.id)
     blocks = [section(f"*{mrkdwn(home.sig.name)}*"), *lines(home, more)]
-    said = (each.text for each in blocks if isinstance(each, SectionBlock))
-    return Post(text="\n".join(e.text for e in said if e and e.text), blocks=blocks)
+    texts = (each.text for each in blocks if isinstance(each, SectionBlock))
+    return Post(text="\n".join(e.text for e in texts if e and e.text), blocks=blocks)
 
 
 def lines(home: Home, more: ButtonElement) -> list[Block]:
-    """Return the same few lines for everybody, and one more for those who lead."""
+    """Return the summary's blocks; the chair and secretariat also get the top alert."""
     blocks = [*checklist(home.first_steps, home.sig.id), *inbox.blocks(home.inbox)]
     blocks += _waiting(home) or ([] if blocks else [section(_NOTHING)])
     blocks += _meeting(home) if home.first_steps.has_meeting else []
     if home.holes is not None:
         blocks += islice(holes(home, home.holes), 1)
-    ways = [more]
+    elements = [more]
     if home.may_submit:
         share = buttons.button(
             "Share a practice", buttons.PROPOSE, home.sig.id, style="primary"
         )
-        ways.insert(0, share)
-    return [*blocks, *row(*ways)]
+        elements.insert(0, share)
+    return [*blocks, *row(*elements)]
 
 
 def _waiting(home: Home) -> list[Block]:
-    """Show what waits longest or ends first, and count the others."""
-    found = list(_tasks(home))
-    if not found:
+    """Show the most urgent task, and count the others."""
+    tasks = list(_tasks(home))
+    if not tasks:
         return []
     lists = (home.polls, home.rounds, home.reviews, home.actions)
     unseen = sum(each.total - len(each.items) for each in lists)
-    others = len(found) + unseen - 1
-    where = " below" if home.is_unfolded else ": press *More*"
-    more = f" (and {count(others, 'more thing')}{where})" if others else ""
-    return [section(f"*Needs your attention*{more}:"), found[0]]
+    others = len(tasks) + unseen - 1
+    where = " below" if home.is_unfolded else " under *More*"
+    more = f" (plus {count(others, 'other item')}{where})" if others else ""
+    return [section(f"*Needs your attention*{more}:"), tasks[0]]
 
 
 def _tasks(home: Home) -> Iterator[Block]:
-    """Yield what waits; of actions those that nobody put off, with one button."""
+    """Yield the user's pending tasks, each with one button, except snoozed actions."""
     yield from calls(home)
     yield from (poll(each, home.sig.id) for each in home.polls.items)
     yield from map(recommendation, home.rounds.items)
@@ -98,36 +98,38 @@ def _tasks(home: Home) -> Iterator[Block]:
 
 def _meeting(home: Home) -> list[Block]:
     if home.next is None:
-        return [section("No meeting is planned yet.")]
-    coming = home.next.meeting
-    when = reader_time(coming.starts_at)
-    said = f"*Next meeting:* {meeting_words.named(coming)}, {when}"
-    if not is_open(coming, now=home.as_of):
-        return [section(cut(said, _SAID))]
+        return [section("No meeting has been scheduled yet.")]
+    meeting = home.next.meeting
+    when = reader_time(meeting.starts_at)
+    line = f"*Next meeting:* {meeting_words.named(meeting)}, {when}"
+    if not is_open(meeting, now=home.as_of):
+        return [section(cut(line, _SAID))]
     own = rsvps.own(home.next.own, home.next.own_represented_by)
-    return [section(cut(f"{said}\n{own}", _SAID)), rsvps.buttons(coming)]
+    return [section(cut(f"{line}\n{own}", _SAID)), rsvps.buttons(meeting)]
 
 
 def holes(home: Home, found: Holes) -> Iterator[Block]:
-    """Yield what needs those who lead, the most urgent first, and the way on."""
+    """Yield the alerts for the chair and secretariat, most urgent first."""
     sig_id = home.sig.id
     if home.next is not None and home.next.is_in_danger(home.as_of):
         ref = home.next.meeting.ref
-        who = buttons.button("Attendees", buttons.RSVPS, sig_id, about=ref)
-        yield _row(f":rotating_light: *{ref}* {rsvps.quorum(home.next.forecast)}", who)
+        attendees = buttons.button("Attendees", buttons.RSVPS, sig_id, about=ref)
+        yield _row(
+            f":rotating_light: *{ref}* {rsvps.quorum(home.next.forecast)}", attendees
+        )
     if found.without_minutes:
-        named = _refs(found.without_minutes, Kind.MEETING)
+        refs = _refs(found.without_minutes, Kind.MEETING)
         latest = label(Kind.MEETING, found.without_minutes[0])
         write = buttons.button("Add notes", buttons.MINUTES, sig_id, about=latest)
-        yield _row(f":memo: The minutes of {named} are due.", write)
+        yield _row(f":memo: The minutes of {refs} are due.", write)
     if found.without_owner:
         many = count(len(found.without_owner), "action")
-        named = _refs(found.without_owner, Kind.ACTION)
-        show = buttons.button("Show", buttons.ALL_ACTIONS, sig_id)
-        yield _row(f":bust_in_silhouette: {many} without an owner: {named}.", show)
+        refs = _refs(found.without_owner, Kind.ACTION)
+        show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
+        yield _row(f":bust_in_silhouette: {many} without an owner: {refs}.", show)
     if lost := status.tally({"failed": found.failed, "missed": found.missed}):
         log = button("Delivery log", status.BUTTON)
-        yield _row(f":mailbox: Messages of the last 30 days: {lost}.", log)
+        yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
     for each in home.calls[:_CALLS]:
         yield call_cards.progress(each)
 
@@ -136,24 +138,24 @@ def _refs(numbers: Sequence[int], kind: Kind) -> str:
     return ", ".join(label(kind, each) for each in numbers[:_NAMED]) + _more(numbers)
 
 
-def _more(found: Sequence[object]) -> str:
-    return f" and {len(found) - _NAMED} more" if len(found) > _NAMED else ""
+def _more(numbers: Sequence[object]) -> str:
+    return f" and {len(numbers) - _NAMED} more" if len(numbers) > _NAMED else ""
 
 
 def calls(home: Home) -> list[Block]:
-    """Show what the group asks somebody's cluster."""
+    """Show the surveys that the user's cluster has not answered."""
     return [call_cards.waiting(each) for each in home.unanswered[:_CALLS]]
 
 
 def action(home: Home, to_do: ToDo) -> str:
-    """Say what somebody has to do, and how it stands."""
+    """Describe an action and its status."""
     ref, facts = label(Kind.ACTION, to_do.number), " · ".join(_facts(home, to_do))
     return f"*{ref}* {mrkdwn(cut(to_do.title, _TITLE))}\n{facts}"
 
 
 def _facts(home: Home, to_do: ToDo) -> Iterable[str]:
     if to_do.due_on is None:
-        yield "no date yet"
+        yield "no due date"
     elif to_do.is_overdue(home.today):
         yield f":warning: was due on {long_date(to_do.due_on)}"
     elif to_do.due_on == home.today:
@@ -164,15 +166,15 @@ def _facts(home: Home, to_do: ToDo) -> Iterable[str]:
         why = f": {mrkdwn(cut(to_do.reason, _TITLE))}" if to_do.reason else ""
         yield f":no_entry: blocked{why}"
     elif to_do.status is ActionStatus.IN_PROGRESS:
-        yield "begun"
+        yield "in progress"
     if to_do.snoozed_until and to_do.is_snoozed(home.today):
         yield f":zzz: snoozed until {long_date(to_do.snoozed_until)}"
-    if said := _SHARES.get(Share(to_do.share)):
-        yield said
+    if share := _SHARES.get(Share(to_do.share)):
+        yield share
 
 
 def practice(one: Practice) -> SectionBlock:
-    """Show a practice and its state, with what its author does next."""
+    """Show a practice and its status, with a button for the author's next step."""
     name, action_id = _PRACTICE_BUTTONS.get(one.status, ("Read", practice_buttons.READ))
     standing = labels.STATUSES[one.status]
     if one.label is not None:
@@ -182,30 +184,32 @@ def practice(one: Practice) -> SectionBlock:
 
 
 def review(task: Task) -> SectionBlock:
-    """Show what somebody was asked to review."""
-    text = f"{_named(task.practice)}\nAsked {reader_time(task.asked_at)}"
-    way = practice_buttons.button("Review", practice_buttons.REVIEW, task.practice)
-    return _row(text, way)
+    """Show a practice that the user was asked to review."""
+    text = f"{_named(task.practice)}\nRequested {reader_time(task.asked_at)}"
+    open_button = practice_buttons.button(
+        "Review", practice_buttons.REVIEW, task.practice
+    )
+    return _row(text, open_button)
 
 
 def poll(asked: Poll, sig_id: int) -> SectionBlock:
-    """Show a poll that somebody has not answered."""
-    text = f"{poll_words.named(asked)}\nUntil {reader_time(asked.deadline_at)}"
-    way = button("Answer", poll_words.ANSWER, poll_words.value(asked, sig_id))
-    return _row(text, way)
+    """Show a poll that the user has not answered."""
+    text = f"{poll_words.named(asked)}\nCloses {reader_time(asked.deadline_at)}"
+    open_button = button("Reply", poll_words.ANSWER, poll_words.value(asked, sig_id))
+    return _row(text, open_button)
 
 
 def recommendation(asked: Proposed) -> SectionBlock:
-    """Show a recommendation to which somebody's cluster has not answered."""
+    """Show a recommendation that the user's cluster has not responded to."""
     text = recommendation_words.named(asked)
     if asked.round is not None:
         until = reader_time(asked.round.closes_at)
-        text += f"\nUntil {until}. Silence is consent."
+        text += f"\nRespond by {until}. No response counts as agreement."
     return _row(text, recommendations.open_button(asked))
 
 
 def _named(practice: Practice) -> str:
-    title = mrkdwn(cut(practice.content.title, _TITLE)) or "(no title yet)"
+    title = mrkdwn(cut(practice.content.title, _TITLE)) or "(untitled)"
     return f"*{practice.ref}* {title}"
 
 
