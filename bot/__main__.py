@@ -6,10 +6,10 @@ from bot import cli
 
 
 def main() -> None:
-    """Run it, without collecting garbage until the command is loaded.
+    """Run it with garbage collection off until the command has been imported.
 
-    What is imported stays, so looking for garbage in it would only cost time: a third
-    of what it takes to start.
+    Imported objects are permanent, and scanning them costs a third of the start-up
+    time.
     """
     gc.disable()
     cli.main()

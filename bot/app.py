@@ -1,4 +1,4 @@
-"""The composition root: makes every part and knows how they start and stop."""
+"""The composition root: builds all components, and starts and stops them."""
 
 import logging
 import threading
@@ -48,9 +48,9 @@ LAST_WORK_SECONDS = 3.0
 
 
 class Convenor:
-    """The running bot. Nothing starts before ``start``; ``close`` drains it.
+    """The running bot. Nothing runs before ``start``; ``close`` drains it.
 
-    ``slack`` is the Bolt app, ready for ``dispatch``; ``tick`` does what is due now.
+    ``slack`` is the Bolt app, ready for ``dispatch``; ``tick`` runs whatever is due.
     """
 
     def __init__(
@@ -93,7 +93,7 @@ class Convenor:
         self._listeners = handlers.register(self.slack, deps)
 
     def start(self) -> None:
-        """Start the clock and the connection to Slack; returns at once."""
+        """Start the scheduler and the connection to Slack, without blocking."""
         self._scheduler.add_job(
             self._on_clock,
             "interval",
@@ -119,13 +119,12 @@ class Convenor:
             self.deps.slow.submit(self._meet_slack)
 
     def set_up(self) -> None:
-        """Ask Slack who we are and make the configured channel home of a group.
+        """Identify the bot to Slack and set up the group in the configured channel.
 
-        Then look at every group's channel: what happened to it meanwhile was told to
-        nobody.
+        Then check every group's channel, because events during downtime were missed.
 
         Raises:
-            SlackApiError: Slack refuses the token.
+            SlackApiError: Slack rejects the token.
             OSError: Slack cannot be reached.
         """
         if self._is_set_up and self._knows_slack:
@@ -139,15 +138,18 @@ class Convenor:
         else:
             self._is_set_up = True  # no channel is configured
         self._knows_slack = True
-        with suppress(RuntimeError):  # shutting down: the next start looks
+        with suppress(RuntimeError):  # shutting down: the next start checks
             self.deps.slow.submit(self._look_around)
             self.deps.slow.submit(self._remember)
 
     def _sees_channel(self, slack: WebClient) -> bool:
-        """Whether the configured channel is there; if not, say what to do."""
+        """Whether the configured channel is usable; if not, log what to do."""
         channel = self._settings.convenor_channel
         if channel is None:
-            logger.info("No CONVENOR_CHANNEL: /sig setup in Slack sets a group up.")
+            logger.info(
+                "CONVENOR_CHANNEL is not set. Type /sig setup in Slack to set up a "
+                "group."
+            )
             return True
         try:
             answer = slack.conversations_info(channel=channel)
@@ -156,19 +158,21 @@ class Convenor:
             if code == "unknown_method":
                 return True
             logger.warning(
-                "Channel %s: Slack says %s. Is the id right? Type /invite @Convenor "
-                "in it.",
+                "Channel %s: Slack returned %s. Check the ID and type /invite "
+                "@Convenor in the channel.",
                 channel,
                 code,
             )
             return False
-        found = answer["channel"]
-        if found.get("is_archived"):
+        info = answer["channel"]
+        if info.get("is_archived"):
             logger.warning("Channel %s is archived; choose another one.", channel)
             return False
-        if not found.get("is_member", True):
-            logger.warning("I am not in channel %s; /invite @Convenor.", channel)
-        self._is_shared = bool(found.get("is_ext_shared"))
+        if not info.get("is_member", True):
+            logger.warning(
+                "The bot isn't in channel %s. Type /invite @Convenor there.", channel
+            )
+        self._is_shared = bool(info.get("is_ext_shared"))
         return True
 
     def _look_around(self) -> None:
@@ -177,14 +181,14 @@ class Convenor:
                 if not self._is_closing:
                     look_around(workspace, self.deps)
         except ConvenorError as error:
-            logger.warning("The channels were not looked at: %s", error)
+            logger.warning("The channels could not be checked: %s", error)
 
     def _remember(self) -> None:
-        with suppress(ConvenorError):  # then the first form waits for it
+        with suppress(ConvenorError):  # the first form will load it instead
             practices.remember(self.deps.db)
 
     def set_up_in(self, team_id: str) -> None:
-        """Make the configured channel of this workspace home of a group, once."""
+        """Set up the group in this workspace's configured channel, once."""
         settings = self._settings
         if self._is_set_up:
             return
@@ -225,7 +229,7 @@ class Convenor:
             logger.warning("Slack cannot be reached yet: %s", type(error).__name__)
 
     def beat(self) -> None:
-        """Note whether the bot works, by the machine's clock: the demo's one jumps."""
+        """Record a heartbeat, by the system clock: the demo's clock jumps."""
         try:
             pulse.beat(self.deps.db, system_clock(), is_ready=not self._hindrances())
         except NotSavedError:
@@ -234,12 +238,12 @@ class Convenor:
             self._can_write = True
 
     def is_at_home(self, body: Mapping[str, Any]) -> bool:
-        """Whether it is a command from the configured channel, which so exists."""
+        """Whether it is a command from the configured channel, which must exist."""
         home = self._settings.convenor_channel
         return "command" in body and body.get("channel_id") == home
 
     def tick(self) -> None:
-        """Plan what time brings and deliver what is due now, in this thread."""
+        """Run the periodic jobs and deliver due messages, in this thread."""
         for work in self._hosted.works() if self._hosted else ():
             work()
         self._upkeep.run()
@@ -250,21 +254,21 @@ class Convenor:
         self._resume_jobs()
 
     def page(self, token: str, typed: Mapping[str, str]) -> Page:
-        """Return the page behind a link in an e-mail, after its form if that came."""
+        """Return the page for a link in an email, handling its form if submitted."""
         return linked.page(self.deps, token, typed)
 
     def calendar(self, secret: str) -> bytes | None:
-        """Return the calendar that a secret address opens; None when it opens none.
+        """Return the calendar feed for a secret link; None if there is none.
 
         Raises:
-            NotSavedError: the database does not answer.
+            NotSavedError: the database is unavailable.
         """
-        found = feeds.read(self.deps.db, self.deps.clock, secret=secret)
+        calendar = feeds.read(self.deps.db, self.deps.clock, secret=secret)
         mail_from = self._settings.convenor_mail_from
-        return feed(found, mail_from=mail_from) if found else None
+        return feed(calendar, mail_from=mail_from) if calendar else None
 
     def problems(self) -> list[str]:
-        """Say what keeps the bot from working; empty when it is ready."""
+        """Return the reasons why the bot is not ready; empty if it is."""
         problems = [] if not self._is_closing else ["shutting down"]
         try:
             problems += self._hindrances()
@@ -273,22 +277,22 @@ class Convenor:
         return problems if self._can_write else [*problems, "nothing can be saved"]
 
     def _hindrances(self) -> list[str]:
-        found = []
+        problems = []
         if self._socket is not None and not self._socket.is_healthy():
-            found.append("Slack is not connected")
+            problems.append("Slack is not connected")
         elif not self._knows_slack:
-            found.append("Slack has not answered yet")
-        # What one workspace refuses must not take the server away from the others.
+            problems.append("Slack has not responded yet")
+        # One workspace's errors must not mark the server as unready for the others.
         overdue = outbox.overdue_since(self.deps.db, untried=self._hosted is not None)
         if overdue and self.deps.clock() - overdue > LATE:
-            found.append("messages have been waiting for more than 10 minutes")
-        return found
+            problems.append("messages have been waiting for more than 10 minutes")
+        return problems
 
     def close(self) -> bool:
-        """Finish what was begun and let go; say whether all of it was finished.
+        """Drain and shut down; return whether all work finished.
 
-        Takes at most about eight seconds: requests finish and acknowledge first,
-        then the work behind them. What does not finish is in the database.
+        Takes at most about eight seconds: requests are acknowledged first, then their
+        follow-up work runs. Unfinished work is in the database.
         """
         self._is_closing = True
         if self._socket is not None:
@@ -320,16 +324,16 @@ def build(
     lease: timedelta = LEASE,
     db: Database | None = None,
 ) -> Convenor:
-    """Make the bot and bring its database up to date.
+    """Build the bot and upgrade its database.
 
-    No thread runs and nothing is asked of Slack before ``start``. ``lease`` is how
-    long one worker may take over a message before another looks it up in Slack;
-    ``db`` the database of the settings, where it was opened before.
+    No thread runs and Slack is not called before ``start``. ``lease`` is how long a
+    worker holds a message before another looks it up in Slack. ``db`` is the configured
+    database, if it is already open.
 
     Raises:
-        NotSavedError: the database does not answer.
-        UnavailableError: its address is not understood, or a package is missing.
-        ConvenorError: a template of the group's own has a mistake.
+        NotSavedError: the database is unavailable.
+        UnavailableError: its URL is invalid, or a package is missing.
+        ConvenorError: a custom template has an error.
     """
     if slack_url is not None:
         settings = settings.model_copy(update={"slack_api_url": slack_url})
@@ -379,7 +383,7 @@ def _workspaces(settings: Settings, db: Database, clock: Clock) -> Only | Hosted
 
 
 def _set_up_with_first_command(convenor: Convenor) -> None:
-    """A command tells the workspace too, should it come before Slack's answer."""
+    """Learn the workspace from a command that arrives before ``auth.test`` returns."""
 
     @convenor.slack.middleware
     def set_up(

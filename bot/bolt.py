@@ -1,4 +1,4 @@
-"""Bolt, as this program wants it."""
+"""Creates and configures the Bolt app."""
 
 import logging
 import os
@@ -20,41 +20,43 @@ _VARIABLES = ("SLACK_CLIENT_ID", "SLACK_CLIENT_SECRET", "SLACK_BOT_TOKEN")
 def make(
     settings: Settings, workspaces: Workspaces, listeners: ThreadPoolExecutor
 ) -> App:
-    """Return the Bolt app, with a pool of its own for its listeners."""
+    """Return the Bolt app, which runs its listeners in the given pool."""
     secret = settings.slack_signing_secret
     if settings.slack_bot_token and settings.slack_client_id:
         logger.warning("SLACK_CLIENT_ID is ignored while SLACK_BOT_TOKEN is set.")
     with _without_variables_of_bolt():
         return App(
-            name="convenor",  # or Bolt looks for a name in the source of its callers
+            name="convenor",  # otherwise Bolt inspects its callers' source for a name
             client=client(settings),
             authorize=_authorizing(workspaces),  # type: ignore[arg-type]  # Bolt takes None
-            user_facing_authorize_error_message="Convenor has to be added to this "
-            f"workspace first: {settings.convenor_url}/slack/install",
+            user_facing_authorize_error_message=(
+                "Please add Convenor to this workspace first: "
+                f"{settings.convenor_url}/slack/install"
+            ),
             signing_secret=secret.get_secret_value() if secret else "",
             process_before_response=True,
             listener_executor=listeners,
-            # Bolt gives every logger of its own the level of this one.
+            # Bolt copies this logger's level to all its own.
             logger=logging.getLogger("slack_bolt"),
         )
 
 
 def _authorizing(workspaces: Workspaces) -> Callable[..., AuthorizeResult | None]:
-    """Answer Bolt without asking Slack: its own way costs the first acknowledgement."""
+    """Authorise without calling Slack; Bolt's default would delay the first ack."""
 
     def authorize(
         enterprise_id: str | None, team_id: str | None
     ) -> AuthorizeResult | None:
-        if (found := workspaces.of(team_id)) is None:
+        if (workspace := workspaces.of(team_id)) is None:
             return None
         return AuthorizeResult(
             enterprise_id=enterprise_id,
             # Which workspace a payload from a shared channel names is not documented
-            # for every kind; the bot's own is certain once Slack has told it.
-            team_id=found.team_id or team_id,
-            bot_token=found.client.token,
-            bot_id=found.bot_id,
-            bot_user_id=found.bot_user_id,
+            # for every type, so prefer the bot's own once it is known.
+            team_id=workspace.team_id or team_id,
+            bot_token=workspace.client.token,
+            bot_id=workspace.bot_id,
+            bot_user_id=workspace.bot_user_id,
         )
 
     return authorize
@@ -62,7 +64,7 @@ def _authorizing(workspaces: Workspaces) -> Callable[..., AuthorizeResult | None
 
 @contextmanager
 def _without_variables_of_bolt() -> Iterator[None]:
-    """Hide what Bolt reads by itself: it would keep tokens in files, unencrypted."""
+    """Hide variables that Bolt reads itself: it would store tokens unencrypted."""
     hidden = {name: os.environ.pop(name) for name in _VARIABLES if name in os.environ}
     try:
         yield

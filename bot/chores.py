@@ -1,4 +1,4 @@
-"""What is done now and then, may take long, and must keep no message waiting."""
+"""Slow periodic jobs, which must not delay messages."""
 
 import threading
 from collections.abc import Iterator, Sequence
@@ -14,7 +14,7 @@ from bot.services.upkeep import Upkeep, Work
 
 
 class Chores(Upkeep):
-    """Has a thread of its own; ``folder`` is that of the nightly backups, if any."""
+    """Runs in its own thread; ``folder`` is for the nightly backups, if enabled."""
 
     def __init__(self, deps: Deps, folder: Path | None) -> None:
         super().__init__(*deps.given)
@@ -24,19 +24,18 @@ class Chores(Upkeep):
         self._turn = threading.Lock()
 
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
-        """Yield each thing to do alone."""
-        given, keeping = self._deps.given, self._deps.keeping
+        context, retention = self._deps.given, self._deps.keeping
         works: list[Work] = [
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             self._back_up,
-            partial(self._daily, "sweep", partial(privacy.sweep, *given, keeping)),
+            partial(self._daily, "sweep", partial(privacy.sweep, *context, retention)),
         ]
         for work in works:
             yield partial(self._in_turn, work)
 
     def _in_turn(self, work: Work) -> None:
-        """Let ``run`` wait for what the thread has begun."""
+        """Serialise ``run`` with the background thread."""
         with self._turn:
             work()
 

@@ -1,4 +1,4 @@
-"""Who takes messages out: to Slack, as files, and by e-mail."""
+"""Builds the outbox workers for Slack messages, files and email."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -22,9 +22,9 @@ def make(
     *,
     lease: timedelta,
 ) -> tuple[Delivery, Delivery]:
-    """Return who delivers to Slack, and who sends e-mails.
+    """Return the worker for Slack and the worker for email.
 
-    An e-mail may take minutes, for which nothing else shall wait.
+    They are separate because an email can take minutes.
     """
     mail_from = settings.convenor_mail_from
     files = FileCarrier(db=db, clock=clock, workspaces=workspaces, mail_from=mail_from)

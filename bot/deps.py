@@ -1,4 +1,4 @@
-"""What handlers are given, and nothing more."""
+"""The dependencies that handlers receive."""
 
 from collections.abc import Callable
 from concurrent.futures import Executor
@@ -16,16 +16,12 @@ from templates.documents.own_templates import NONE, Custom
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Deps:
-    """The database, the clock, a pool for slow work, and a nudge for the outbox.
+    """The database, clock, slow pool and configuration that handlers use.
 
-    ``public_url`` is where browsers reach the bot; None where they do not. ``has_mail``
-    says whether it can send e-mails.
-
-    ``reviews`` is how many reviewers a practice needs.
-
-    ``custom`` are a group's own templates of the white paper.
-
-    ``wake`` asks the delivery worker to look at the outbox now; it returns at once.
+    ``public_url`` is where browsers reach the bot, if anywhere. ``has_mail`` says
+    whether it can send email. ``reviews`` is the number of reviewers a practice needs.
+    ``custom`` holds the custom white paper templates. ``wake`` asks the outbox worker
+    to run now, without blocking.
     """
 
     workspaces: Workspaces
@@ -43,10 +39,10 @@ class Deps:
 
     @property
     def has_links(self) -> bool:
-        """Whether people can take part by e-mail: it is sent, and its links work."""
+        """Whether people can take part by email: it can be sent and its links work."""
         return self.has_mail and self.public_url is not None
 
     @property
     def given(self) -> tuple[Database, Clock]:
-        """What every use case takes first."""
+        """The first two arguments of every use case."""
         return self.db, self.clock

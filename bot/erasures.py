@@ -1,6 +1,6 @@
-"""Finishes deletions: the bot's own messages lose the name, the database its remains.
+"""Completes erasures: removes names from the bot's messages and compacts the database.
 
-How far it has come is stored, so a restart or a Slack that asks to wait only delays it.
+Progress is stored, so a restart or a rate limit only delays it.
 """
 
 import logging
@@ -23,7 +23,7 @@ _PAGE = 200
 
 
 def finish(deps: Deps) -> None:
-    """Do what is left of all deletions, as far as Slack lets it."""
+    """Continue all unfinished erasures, as far as Slack allows."""
     with deps.db.read() as session:
         waiting = erasing.unfinished(session)
     done = [each for each in waiting if _edited(deps, each)]
@@ -36,7 +36,7 @@ def finish(deps: Deps) -> None:
 def _edited(deps: Deps, erasure: Erasure) -> bool:
     workspace = deps.workspaces.of(erasure.team_id)
     if workspace is None:
-        return True  # without the app there, no message can be changed
+        return True  # the app is uninstalled, so no message can be edited
     if workspace.bot_user_id is None:
         return False
     places = dict(erasure.places)
@@ -45,7 +45,7 @@ def _edited(deps: Deps, erasure: Erasure) -> bool:
         for channel in erasure.places:
             editor.read(channel)
     except refusals.UNANSWERED as error:
-        logger.info("A deletion goes on later: %s", type(error).__name__)
+        logger.info("An erasure will continue later: %s", type(error).__name__)
     with deps.db.begin() as session:
         erasing.note(session, erasure.id, places)
     return not places
@@ -59,7 +59,7 @@ class _Editor:
     places: dict[str, str]
 
     def read(self, channel: str) -> None:
-        """Go through a channel from its newest message on, threads too."""
+        """Redact a channel and its threads, newest message first."""
         try:
             for page in self.client.conversations_history(
                 channel=channel, latest=self.places[channel] or None, limit=_PAGE
@@ -84,15 +84,15 @@ class _Editor:
             _give_up(error)
 
     def _edit(self, channel: str, message: Mapping[str, Any]) -> None:
-        said = [message.get("text") or "", message.get("blocks")]
-        text, blocks = after = self.signs.taken_out(said)
-        if message.get("user") == self.bot and after != said:
+        before = [message.get("text") or "", message.get("blocks")]
+        text, blocks = after = self.signs.taken_out(before)
+        if message.get("user") == self.bot and after != before:
             content = Post(text=text).content() | {"blocks": blocks}
             self.client.chat_update(channel=channel, ts=message["ts"], **content)
 
 
 def _give_up(error: SlackApiError) -> None:
-    """Leave what Slack refuses for good; what passes is tried the next time."""
+    """Skip a permanent error; re-raise a temporary one to retry next time."""
     refusal = refusals.read(error)
     if refusal.passes or refusal.meaning is Meaning.OFF:
         raise error

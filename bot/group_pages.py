@@ -1,4 +1,4 @@
-"""The group's page in Slack: a canvas of its own, written anew when it is not true."""
+"""The group's page in Slack: a canvas that is rewritten when its content changes."""
 
 import logging
 from dataclasses import replace
@@ -20,14 +20,14 @@ _GONE = {"canvas_not_found", "canvas_deleted"}
 
 
 def refresh(deps: Deps, sig: Sig) -> None:
-    """Bring a group's page up to date; what fails is tried the next time."""
-    found = outlook.page_of(*deps.given, sig)
-    if found and (workspace := deps.workspaces.of(sig.team_id)):
-        write(deps.db, workspace.client, *found)
+    """Update a group's page; a failure is retried in the next round."""
+    page_and_outlook = outlook.page_of(*deps.given, sig)
+    if page_and_outlook and (workspace := deps.workspaces.of(sig.team_id)):
+        write(deps.db, workspace.client, *page_and_outlook)
 
 
 def write(db: Database, client: WebClient, page: GroupPage, found: Outlook) -> str:
-    """Make a page, or let it say what is true; return why not, if that fails."""
+    """Create or update the page; return the error code, or "" on success."""
     text = views.page(found)
     if digest(text) == page.fingerprint:
         return ""
@@ -35,7 +35,7 @@ def write(db: Database, client: WebClient, page: GroupPage, found: Outlook) -> s
         canvas_id = _written(client, page, {"type": "markdown", "markdown": text})
     except refusals.UNANSWERED as error:
         why = refusals.word(error)
-        logger.info("The page of group %s is not written: %s", page.sig_id, why)
+        logger.info("The page of group %s could not be updated: %s", page.sig_id, why)
         if why in _GONE or not page.canvas_id:
             outlook.note_page(db, replace(page, canvas_id=""))
         return why
@@ -48,7 +48,7 @@ def _written(client: WebClient, page: GroupPage, content: dict[str, str]) -> str
         change = {"operation": "replace", "document_content": content}
         client.canvases_edit(canvas_id=page.canvas_id, changes=[change])
         return page.canvas_id
-    made = client.canvases_create(
+    response = client.canvases_create(
         title=_TITLE, document_content=content, channel_id=page.channel_id
     )
-    return str(made["canvas_id"])
+    return str(response["canvas_id"])

@@ -1,8 +1,8 @@
-"""Publishes App Home: when somebody opens it, and when what is on it has changed.
+"""Publishes the Home tab when a user opens it and when its content changes.
 
-Slack compares a hash, so that a view that comes late never takes the place of a newer
-one (https://docs.slack.dev/reference/methods/views.publish). Whoever was late reads
-everything anew and tries again.
+Slack compares a hash so that a late view never replaces a newer one
+(https://docs.slack.dev/reference/methods/views.publish). After a conflict, the data is
+reloaded and published again.
 """
 
 import hashlib
@@ -30,7 +30,7 @@ logger = logging.getLogger(__name__)
 
 _TRIES = 4
 _MOMENTS = (0.1, 0.3)
-# Tier 4 allows a hundred a minute; people who press come first.
+# Tier 4 allows a hundred calls a minute; users' clicks take priority.
 _AT_ONCE = 6
 _REST_SECONDS = 5.0
 _LATE = "hash_conflict"
@@ -38,7 +38,7 @@ _LATE = "hash_conflict"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HomeTabs:
-    """Shows people their Home."""
+    """Publishes Home tabs in one workspace."""
 
     db: Database
     clock: Clock
@@ -47,25 +47,25 @@ class HomeTabs:
     def show(
         self, origin: Origin, *, seen: str | None = None, notice: str = ""
     ) -> bool:
-        """Show somebody their Home as it is now; say whether it is there.
+        """Publish a user's Home tab; return whether that succeeded.
 
-        Where Slack cannot be reached it waits for the next round of ``HomeKeeper``.
-        ``seen`` is the hash of the view that Slack has just said they see; ``notice``
-        is escaped mrkdwn that is shown on top, until there is something new.
+        If Slack cannot be reached, the background refresh retries. ``seen`` is the hash
+        that Slack has just reported for the current view. ``notice`` is escaped mrkdwn,
+        shown at the top until the next update.
         """
         screen = home.screen(self.db, self.clock, origin=origin)
         shown_hash = seen or _hash_of(screen)
         try:
             return self._publish(origin, screen, shown_hash, notice=notice)
         except refusals.UNANSWERED as error:
-            logger.warning("Home was not shown: %s", type(error).__name__)
+            logger.warning("The Home tab was not published: %s", type(error).__name__)
             return False
 
     def bring_up_to_date(self, origin: Origin) -> Screen | None:
-        """Show somebody their Home anew where it says something else now.
+        """Republish a user's Home tab if its content has changed.
 
         Returns:
-            What they see, where that was true already.
+            The screen, if it was already up to date.
         """
         screen = home.screen(self.db, self.clock, origin=origin)
         if _is_shown(screen):
@@ -94,20 +94,20 @@ class HomeTabs:
                 screen = self._read_anew(origin, other_than=shown_hash)
                 before, shown_hash = shown_hash, _hash_of(screen)
                 if shown_hash == before:
-                    # Nobody who was faster is known: what Slack answered got lost.
-                    # What is shown now has just been read.
+                    # No competing publish is recorded, so Slack's response was lost.
+                    # The data has just been read, so publish without a hash.
                     shown_hash = None
                 elif not notice and _is_shown(screen):
-                    return True  # whoever was faster showed the same
+                    return True  # the competing publish had the same content
             else:
-                mark = _mark(_view(screen))
-                self._note(screen, str(answer["view"]["hash"]), mark)
+                fingerprint = _mark(_view(screen))
+                self._note(screen, str(answer["view"]["hash"]), fingerprint)
                 return True
-        logger.warning("Home was not shown: others were faster each time.")
+        logger.warning("The Home tab was not published: every attempt conflicted.")
         return False
 
     def _read_anew(self, origin: Origin, *, other_than: str | None) -> Screen:
-        """Read what is true now; whoever was faster needs a moment to note it."""
+        """Reload the screen, giving a competing publish time to record its hash."""
         screen = home.screen(self.db, self.clock, origin=origin)
         for seconds in _MOMENTS:
             if _hash_of(screen) != other_than:
@@ -122,21 +122,21 @@ class HomeTabs:
         )
 
     def _note_refusal(self, screen: Screen, error: SlackApiError) -> None:
-        """Let a Home rest that Slack does not want, until it is opened again.
+        """Stop refreshing a Home tab that Slack rejects, until it is opened again.
 
         Raises:
-            SlackApiError: Slack asks to wait.
+            SlackApiError: the call was rate-limited.
         """
         refusal = refusals.read(error)
         if refusal.wait is not None:
             raise error
-        logger.warning("Home was not shown: %s", refusal.code)
+        logger.warning("The Home tab was not published: %s", refusal.code)
         self._note(screen, None, "")
 
 
 @dataclass(slots=True, kw_only=True)
 class HomeKeeper:
-    """Keeps every Home up to date that was opened, in a thread of its own."""
+    """Keeps all opened Home tabs up to date, in its own thread."""
 
     db: Database
     clock: Clock
@@ -148,7 +148,7 @@ class HomeKeeper:
         self.courier = Courier(self.refresh)
 
     def refresh(self) -> None:
-        """Show each stale Home anew, a few at once in each workspace."""
+        """Republish stale Home tabs, a few per workspace in each round."""
         now, published = self.clock(), Counter[str]()
         unchanged: list[Screen] = []
         for origin in home.due(self.db, self.clock):
@@ -172,7 +172,7 @@ class HomeKeeper:
             wait = refusals.read(error).wait or 0
         except refusals.UNANSWERED as error:
             # It stays stale, so the next round tries again.
-            logger.info("Home was not shown: %s", type(error).__name__)
+            logger.info("The Home tab was not published: %s", type(error).__name__)
         self.rests_until[origin.team_id] = self.clock() + timedelta(seconds=wait)
         return None
 
@@ -186,11 +186,11 @@ def _hash_of(screen: Screen) -> str | None:
 
 
 def _is_shown(screen: Screen) -> bool:
-    """Whether this is what the person sees, but for the notice on top."""
+    """Whether the user already sees this screen, apart from the notice."""
     return screen.tab is not None and screen.tab.fingerprint == _mark(_view(screen))
 
 
 def _mark(view: dict[str, Any]) -> str:
-    """Return what tells two views apart."""
-    said = json.dumps(view, sort_keys=True)
-    return hashlib.sha256(said.encode()).hexdigest()
+    """Return a view's fingerprint."""
+    serialised = json.dumps(view, sort_keys=True)
+    return hashlib.sha256(serialised.encode()).hexdigest()

@@ -1,7 +1,6 @@
-"""Several workspaces with one installation: how each adds the app, and its tokens.
+"""OAuth installation and token storage, for serving several workspaces.
 
-Nothing is kept in memory, so each process knows at once what another has done.
-
+Nothing is cached in memory, so every process sees the others' changes at once.
 https://docs.slack.dev/authentication/installing-with-oauth
 """
 
@@ -45,13 +44,13 @@ logger = logging.getLogger(__name__)
 # Half the life of a token that rotates:
 # https://docs.slack.dev/authentication/using-token-rotation
 _EVERY = timedelta(hours=6)
-# Soon: a refresh token whose answer got lost works again only for a short time.
+# Retry soon: if the response was lost, the refresh token stays valid only briefly.
 _AGAIN = timedelta(minutes=1)
-# A token that is only out of date, as after a restore, is refused with other words.
+# A token that is merely outdated, as after a restore, gets a different error.
 _REMOVED = frozenset({"account_inactive"})
 _WRONG_KEY = (
-    "CONVENOR_KEY does not open the tokens that are stored. Write the earlier key "
-    "behind it, after a comma; see .env.example"
+    "CONVENOR_KEY can't decrypt the stored tokens. Add the previous key after it, "
+    "separated by a comma; see .env.example"
 )
 
 
@@ -61,7 +60,7 @@ class _Tokens(NamedTuple):
 
 
 class Hosted:
-    """The workspaces that added the app with OAuth."""
+    """The workspaces that installed the app through OAuth."""
 
     def __init__(self, settings: Settings, db: Database, clock: Clock) -> None:
         self.settings, self._db, self._clock = settings, db, clock
@@ -69,12 +68,12 @@ class Hosted:
         self._keys = MultiFernet([Fernet(base64.urlsafe_b64encode(e)) for e in digests])
 
     def of(self, team_id: str | None, /) -> Workspace | None:
-        """Return a workspace, while the app is in it."""
+        """Return a workspace, if the app is installed in it."""
         with self._db.read() as session:
             return self._opened(rows.find(session, team_id or ""))
 
     def of_message(self, message: Message, /) -> Workspace | None:
-        """Return that of its group; a greeting has none, and names it in its key."""
+        """Return the workspace of a message's group; a greeting has it in its key."""
         if not message.sig_id:
             return self.of(message.key.split(":")[1])
         with self._db.read() as session:
@@ -82,85 +81,96 @@ class Hosted:
             return self._opened(rows.find(session, team_id or ""))
 
     def every(self) -> Sequence[Workspace]:
-        """Return all that have the app."""
+        """Return all workspaces that have the app installed."""
         return [*filter(None, map(self._opened, self.listed()))]
 
     def listed(self) -> Sequence[Installation]:
-        """Return all, also those that removed the app and are not erased yet."""
+        """Return all installations, including removed ones not yet erased."""
         with self._db.read() as session:
             return rows.listed(session)
 
     def install(self, code: str, redirect_uri: str) -> str:
-        """Exchange the code that Slack gave for tokens; return the workspace's name.
+        """Exchange an OAuth code for tokens; return the workspace's name.
 
         Raises:
-            NotAllowedError: this server is not for that workspace.
-            SlackClientError: Slack refuses the code.
+            NotAllowedError: the workspace is not on the allow list.
+            SlackClientError: Slack rejects the code.
         """
         answer = self._exchange(code=code, redirect_uri=redirect_uri)
-        team, welcome = answer.get("team"), self.settings.convenor_workspaces
+        team, allowed = answer.get("team"), self.settings.convenor_workspaces
         if not team:
-            raise NotAllowedError("Please choose one workspace, not an organization.")
-        if welcome and team["id"] not in welcome:
-            ask = f"Ask whoever runs it to let {team['id']} in, then try again."
-            raise NotAllowedError(f"This Convenor is for some workspaces only. {ask}")
-        me = client(self.settings, answer["access_token"]).auth_test()
+            raise NotAllowedError(
+                "Please select a single workspace, not an organisation."
+            )
+        if allowed and team["id"] not in allowed:
+            advice = (
+                f"Ask your Convenor administrator to allow {team['id']}, then try "
+                "again."
+            )
+            raise NotAllowedError(
+                f"This Convenor is restricted to certain workspaces. {advice}"
+            )
+        identity = client(self.settings, answer["access_token"]).auth_test()
         new = Installation(
             team_id=team["id"],
             name=team["name"],
-            bot_id=me["bot_id"],
-            bot_user_id=me["user_id"],
+            bot_id=identity["bot_id"],
+            bot_user_id=identity["user_id"],
             sealed=self._sealed(answer),
             due_at=self._clock() + _EVERY,
         )
         with self._db.begin() as session:
             rows.save(session, new)
-        logger.info("Workspace %s added the app.", new.team_id)
+        logger.info("Workspace %s installed the app.", new.team_id)
         return new.name
 
     def seal_anew(self) -> None:
-        """Encrypt all tokens with the first key, so that the others can go.
+        """Re-encrypt all tokens with the first key, so that old keys can be dropped.
 
         Raises:
-            SettingsError: no key opens them.
+            SettingsError: no key decrypts them.
         """
         for each in self.listed():
             if self._opened(each) and len(self.settings.keys) > 1:
-                # Not while it is renewed: that encrypts it anew, too.
+                # Skip one that is being refreshed: that re-encrypts it too.
                 is_renewed = timedelta() < each.due_at - self._clock() <= _AGAIN
                 if not is_renewed:
                     self._change(each, sealed=self._keys.rotate(each.sealed).decode())
 
     def doubt(self, team_id: str) -> None:
-        """See whether the app was removed: the event may come after it is back."""
+        """Verify an uninstall event, which may arrive after a reinstall."""
         with self._db.read() as session:
-            found = rows.find(session, team_id)
-        if found and not found.removed_at:
-            self._check(found, refusals.UNINSTALLED | {"invalid_auth"})
+            installation = rows.find(session, team_id)
+        if installation and not installation.removed_at:
+            self._check(installation, refusals.UNINSTALLED | {"invalid_auth"})
 
     def works(self) -> Iterator[Callable[[], None]]:
-        """Yield what is due: to check and renew tokens, to erase who has left."""
+        """Yield the due jobs: refresh tokens and erase workspaces that have left."""
         with self._db.read() as session:
             due = rows.listed(session, due=self._clock())
         for each in due:
             yield partial(self._erase if each.removed_at else self._renew, each)
 
     def _renew(self, found: Installation) -> None:
-        """A refresh token works once, so only whoever has the turn uses it."""
-        mine = self._change(found, due_at=self._clock() + _AGAIN)
+        """Refresh a token; claim the row first, as a refresh token works only once."""
+        claimed = self._change(found, due_at=self._clock() + _AGAIN)
         try:
-            if mine and self._check(mine, _REMOVED):
-                sealed = self._keys.rotate(mine.sealed).decode()
-                if refresh := self._tokens(mine).refresh:
-                    asked = {"grant_type": "refresh_token", "refresh_token": refresh}
-                    sealed = self._sealed(self._exchange(**asked))
-                self._change(mine, sealed=sealed, due_at=self._clock() + _EVERY)
+            if claimed and self._check(claimed, _REMOVED):
+                sealed = self._keys.rotate(claimed.sealed).decode()
+                if refresh := self._tokens(claimed).refresh:
+                    grant = {"grant_type": "refresh_token", "refresh_token": refresh}
+                    sealed = self._sealed(self._exchange(**grant))
+                self._change(claimed, sealed=sealed, due_at=self._clock() + _EVERY)
         except refusals.UNANSWERED as error:
             why = refusals.word(error)
-            logger.warning("Workspace %s has no new token: %s", found.team_id, why)
+            logger.warning(
+                "The token of workspace %s could not be refreshed: %s",
+                found.team_id,
+                why,
+            )
 
     def _check(self, found: Installation, removed: frozenset[str]) -> bool:
-        """Say whether the app is still there; if not, its tokens go at once."""
+        """Return whether the app is still installed; if not, delete its tokens."""
         try:
             client(self.settings, self._tokens(found).access).auth_test()
         except SlackApiError as error:
@@ -177,7 +187,7 @@ class Hosted:
             if rows.forget(session, found):
                 for sig in sigs.of_team(session, found.team_id):
                     erasing.erase_group(session, sig.id)
-                logger.info("Workspace %s is erased.", found.team_id)
+                logger.info("Workspace %s has been erased.", found.team_id)
 
     def _change(self, found: Installation, **values: Any) -> Installation | None:
         with self._db.begin() as session:
@@ -209,27 +219,27 @@ class Hosted:
 
 
 _BEGIN, _BACK = "/slack/install", "/slack/oauth_redirect"
-# Only the browser that began has it, whichever process is asked. With this prefix no
-# neighbouring host can set it.
+# Only the browser that started the flow has this cookie, whichever process answers. The
+# prefix stops neighbouring hosts from setting it.
 _COOKIE = "__Host-convenor-install"
 _SECONDS = 600
 
 
 def routes(hosted: Hosted) -> list[Route]:
-    """Return the page that leads to Slack, and the one that Slack leads back to."""
+    """Return the routes that start and complete the OAuth flow."""
     return [Route(_BEGIN, partial(_begin, hosted)), Route(_BACK, partial(_end, hosted))]
 
 
 def _begin(hosted: Hosted, _: Request) -> Response:
     settings, state = hosted.settings, secrets.token_urlsafe()
-    asked = {
+    parameters = {
         "client_id": settings.slack_client_id,
         "scope": ",".join([*scopes.REQUIRED, *scopes.OPTIONAL]),
         "redirect_uri": f"{settings.convenor_url}{_BACK}",
         "state": state,
     }
     slack = urljoin(settings.slack_api_url, "../oauth/v2/authorize")
-    answer = RedirectResponse(f"{slack}?{urlencode(asked)}", 302)
+    answer = RedirectResponse(f"{slack}?{urlencode(parameters)}", 302)
     answer.set_cookie(_COOKIE, state, max_age=_SECONDS, secure=True, httponly=True)
     return answer
 
@@ -242,18 +252,20 @@ def _end(hosted: Hosted, request: Request) -> Response:
 
 
 def _installed(hosted: Hosted, request: Request) -> Page:
-    settings, said = hosted.settings, request.query_params
+    settings, parameters = hosted.settings, request.query_params
     failed = partial(linked.not_added, again=f"{settings.convenor_url}{_BEGIN}")
-    began = request.cookies.get(_COOKIE, "").encode()
-    if not began or not hmac.compare_digest(began, said.get("state", "").encode()):
-        return failed("This page is too old, or was begun in another browser.")
-    if not said.get("code"):
-        return failed("It was not allowed in Slack.")
+    state = request.cookies.get(_COOKIE, "").encode()
+    if not state or not hmac.compare_digest(
+        state, parameters.get("state", "").encode()
+    ):
+        return failed("This page has expired or was opened in a different browser.")
+    if not parameters.get("code"):
+        return failed("Permission wasn't granted in Slack.")
     try:
-        name = hosted.install(said["code"], f"{settings.convenor_url}{_BACK}")
+        name = hosted.install(parameters["code"], f"{settings.convenor_url}{_BACK}")
     except ConvenorError as error:
         return failed(str(error))
     except refusals.UNANSWERED as error:
-        logger.warning("The app was not added: %s", refusals.word(error))
-        return failed("Slack did not confirm it.")
+        logger.warning("The app was not installed: %s", refusals.word(error))
+        return failed("Slack didn't confirm the installation.")
     return linked.added(name, days=settings.convenor_keep_removed_days)

@@ -1,4 +1,4 @@
-"""What whoever runs the server sees of the work: a line a request, and figures."""
+"""Metrics for Prometheus, and one log line per request."""
 
 import logging
 import threading
@@ -15,7 +15,7 @@ from bot.domain.errors import ConvenorError, NotSavedError
 logger = logging.getLogger(__name__)
 
 CONTENT_TYPE = prometheus.CONTENT_TYPE_LATEST
-# Slack waits three seconds for the answer to a form.
+# Slack waits three seconds for the response to a submission.
 _SECONDS = (0.05, 0.25, 1, 3, 10)
 _GIVEN_WAY_SECONDS = 1.0
 
@@ -40,17 +40,17 @@ class InFlight:
                 self._changed.notify_all()
 
     def wait_until_idle(self, seconds: float) -> bool:
-        """Wait until nothing is being answered; say whether that came true."""
+        """Wait until no request is in flight; False on timeout."""
         with self._changed:
             return self._changed.wait_for(lambda: self._count == 0, timeout=seconds)
 
     def give_way(self) -> None:
-        """Let those go first whom Slack gives three seconds: threads share one core."""
+        """Wait for requests, which have a 3-second deadline: threads share one core."""
         self.wait_until_idle(_GIVEN_WAY_SECONDS)
 
 
 class Meter:
-    """Counts for one process. It is told names of ours, never what people wrote."""
+    """The metrics of one process. Labels are our own names, never user text."""
 
     def __init__(self) -> None:
         self.in_flight = InFlight()
@@ -58,17 +58,17 @@ class Meter:
         prometheus.ProcessCollector(registry=registry)
         self._requests = prometheus.Histogram(
             "convenor_request_seconds",
-            "Work on requests from Slack.",
+            "Time spent handling requests from Slack.",
             ["feature", "outcome"],
             buckets=_SECONDS,
             registry=registry,
         )
         self._ready = prometheus.Gauge(
-            "convenor_ready", "1 when /readyz says so.", registry=registry
+            "convenor_ready", "1 when /readyz reports ready.", registry=registry
         )
         self._backup_at = prometheus.Gauge(
             "convenor_last_backup_timestamp_seconds",
-            "When the last good nightly backup was made; 0 if there is none.",
+            "Time of the last successful nightly backup; 0 if there is none.",
             registry=registry,
         )
         self._backup_failed = prometheus.Gauge(
@@ -78,13 +78,13 @@ class Meter:
         )
 
     def note_backup(self, last_good: datetime | None, *, has_failed: bool) -> None:
-        """Set the figures of the nightly backup, which any process may have made."""
+        """Set the backup gauges; any process may have made the backup."""
         self._backup_at.set(last_good.timestamp() if last_good else 0)
         self._backup_failed.set(has_failed)
 
     @contextmanager
     def request(self, feature: str) -> Iterator[None]:
-        """Time the work on one request, and note how it ended."""
+        """Time one request and record its outcome."""
         began, outcome = time.perf_counter(), "failed"
         try:
             yield
@@ -99,6 +99,6 @@ class Meter:
             self._requests.labels(feature, outcome).observe(seconds)
 
     def report(self, *, is_ready: bool) -> bytes:
-        """Return all figures, as Prometheus reads them."""
+        """Return all metrics in Prometheus's text format."""
         self._ready.set(is_ready)
         return prometheus.generate_latest(self._registry)

@@ -40,7 +40,7 @@ CHILDREN = 2
 _ELAPSED_PER_CPU_SECOND = 10
 _LARGEST_RESULT = 100_000_000
 _IDLE_SECONDS = 60
-# A job that takes longer gives way to the bot, and its child is not reused.
+# A job that takes longer gets a lower priority, and its child is not reused.
 _USUAL_SECONDS = 3
 _USUAL_MEGABYTES = 250
 _NICE = 10
@@ -193,7 +193,7 @@ def isolated(function: Callable[P, T]) -> Callable[P, T]:
 
 
 def serve(seconds: float, megabytes: int) -> None:
-    """Be the child: do the jobs on standard input until it closes or stays silent."""
+    """Run in the child: do the jobs on standard input until it closes or idles."""
     _in_child.set()
     answers = os.fdopen(os.dup(sys.stdout.fileno()), "wb")
     os.dup2(sys.stderr.fileno(), sys.stdout.fileno())
@@ -222,7 +222,7 @@ def serve(seconds: float, megabytes: int) -> None:
 
 
 def _megabytes() -> float:
-    """Return the memory that this process holds, where the system tells."""
+    """Return this process's resident memory, or 0 if the system does not report it."""
     with suppress(OSError):
         pages = int(Path("/proc/self/statm").read_text("ascii").split()[1])
         return pages * resource.getpagesize() / 10**6

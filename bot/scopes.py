@@ -1,35 +1,34 @@
-"""What the bot asks of Slack, and why; the manifests list the same."""
+"""The scopes, events and shortcuts that the app needs, and why; as in the manifests."""
 
 from collections.abc import Mapping
 from typing import NamedTuple
 
 REQUIRED: Mapping[str, str] = {
     "commands": "slash commands",
-    "chat:write": "announcements and answers",
-    "channels:read": "finding the group's channel and whether the bot is in it",
+    "chat:write": "announcements and replies",
+    "channels:read": "finding the group's channel and checking that the bot is in it",
     "groups:read": "the same for a private channel",
     "users:read": "telling members, guests and other workspaces apart",
-    "files:write": "putting the white paper and calendar files into the channel",
-    "channels:history": "looking up, after a crash, whether a message was posted",
+    "files:write": "uploading the white paper and calendar files to the channel",
+    "channels:history": "checking after a crash whether a message was posted",
     "groups:history": "the same in a private channel",
-    "files:read": "the file fields of forms, and reading a form that a member shares "
-    "with the bot, nothing else",
-    "app_mentions:read": "answering whoever mentions the bot in a channel",
-    "im:history": "answering whoever writes to the bot, and looking up, after a crash, "
-    "whether a direct message was sent",
+    "files:read": "file fields in forms, and reading files sent to the bot",
+    "app_mentions:read": "replying when the bot is mentioned in a channel",
+    "im:history": "replying to direct messages, and checking after a crash whether "
+    "one was sent",
 }
 OPTIONAL: Mapping[str, str] = {
-    "im:write": "looking up, after a crash, whether a direct message was sent",
-    "mpim:write": "introducing two people to each other in a message of their own",
-    "mpim:history": "looking up, after a crash, whether that message was posted",
-    "canvases:write": "minutes as a canvas, for those who ask for one",
+    "im:write": "checking after a crash whether a direct message was sent",
+    "mpim:write": "introducing two people in a group direct message",
+    "mpim:history": "checking after a crash whether that message was posted",
+    "canvases:write": "minutes as a canvas, on request",
 }
-_ARCHIVED = "telling those who lead a group that its channel is archived, and back"
-_LOST = "telling those who lead a group that the bot cannot post there any more"
-_SHARED = "telling those who lead a group that others can read its channel"
+_ARCHIVED = "notifying the chair when the group's channel is archived or unarchived"
+_LOST = "notifying the chair when the bot can no longer post in the channel"
+_SHARED = "notifying the chair when the channel is shared with another organisation"
 # https://docs.slack.dev/reference/events
 EVENTS: Mapping[str, str] = {
-    "member_joined_channel": "greeting a new channel, and who joins a group's",
+    "member_joined_channel": "greeting a new channel, and welcoming new members",
     "channel_archive": _ARCHIVED,
     "channel_unarchive": _ARCHIVED,
     "channel_deleted": _LOST,
@@ -38,16 +37,16 @@ EVENTS: Mapping[str, str] = {
     "group_unarchive": _ARCHIVED,
     "group_deleted": _LOST,
     "group_left": _LOST,
-    "channel_id_changed": "following a channel that gets another id",
+    "channel_id_changed": "following a channel whose ID changes",
     "channel_shared": _SHARED,
     "channel_unshared": _SHARED,
-    "user_change": "knowing that an account was deactivated, or its time zone",
-    "file_shared": "reading a form that a member shares with the bot alone",
-    "app_home_opened": "showing each person their own things on the Home tab",
-    "app_mention": "answering whoever mentions the bot in a channel",
-    "message.im": "answering whoever writes to the bot alone",
+    "user_change": "noticing deactivated accounts and time zone changes",
+    "file_shared": "reading files that members send to the bot",
+    "app_home_opened": "showing each person their Home tab",
+    "app_mention": "replying when the bot is mentioned in a channel",
+    "message.im": "replying to direct messages",
 }
-# Only where one installation serves several workspaces.
+# Only needed when one installation serves several workspaces.
 REMOVAL = ("app_uninstalled", "tokens_revoked")
 SAVE_SHORTCUT = "save_as_practice"
 PROPOSE_SHORTCUT = "propose_practice"
@@ -57,7 +56,7 @@ MEETING_SHORTCUT = "next_meeting"
 
 
 class Shortcut(NamedTuple):
-    """An entry of a menu in Slack: of each message, or of the workspace (global)."""
+    """A Slack shortcut; ``kind`` is "message" or "global"."""
 
     name: str
     kind: str
@@ -71,13 +70,13 @@ SHORTCUTS = (
         "Save as practice",
         "message",
         SAVE_SHORTCUT,
-        "Make this message the beginning of your practice",
+        "Start a practice from this message",
     ),
     Shortcut(
         "Save as action item",
         "message",
         SAVE_ACTION_SHORTCUT,
-        "Note who does what until when, with a link to this message",
+        "Create an action item linked to this message",
     ),
     Shortcut(
         "Propose a practice",
@@ -89,12 +88,12 @@ SHORTCUTS = (
         "New action item",
         "global",
         ACTION_SHORTCUT,
-        "Note who does what until when",
+        "Create an action item with an owner and due date",
     ),
     Shortcut(
         "Next meeting",
         "global",
         MEETING_SHORTCUT,
-        "When your group meets, and whether you come",
+        "See your group's next meeting and reply",
     ),
 )

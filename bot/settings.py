@@ -1,4 +1,4 @@
-"""Settings from the environment and .env; a bad one names itself and .env.example."""
+"""Settings from the environment and .env; errors name the setting and .env.example."""
 
 import re
 from pathlib import Path
@@ -43,7 +43,7 @@ class SettingsError(ConvenorError):
 
 
 class DatabaseSettings(BaseSettings):
-    """Where data and templates are; all that the commands without Slack need."""
+    """The settings for data and templates, which is all that offline commands need."""
 
     model_config = SettingsConfigDict(env_ignore_empty=True, extra="ignore")
 
@@ -58,7 +58,7 @@ class DatabaseSettings(BaseSettings):
 
     @property
     def keeping(self) -> Keeping:
-        """How long things are kept."""
+        """The retention policy."""
         return Keeping(
             days={each: getattr(self, name) for each, name in _PERIODS.items()},
             backups=self.convenor_backup_days,
@@ -84,7 +84,9 @@ class DatabaseSettings(BaseSettings):
     @classmethod
     def _period(cls, value: int) -> int:
         if value and value not in _DAYS:
-            raise ValueError("must be from 30 to 3650 days, or 0 to keep for ever")
+            raise ValueError(
+                "must be between 30 and 3650 days, or 0 to keep the data indefinitely"
+            )
         return value
 
     @field_validator("database_url")
@@ -96,11 +98,11 @@ class DatabaseSettings(BaseSettings):
 
 
 class Settings(DatabaseSettings):
-    """What an operator can set. Names are those of the environment, upper case.
+    """All settings; each is read from the environment variable of the same name.
 
-    ``slack_app_token`` decides the transport: set, Socket Mode; empty, signed HTTP
-    at ``/slack/events`` on ``host``:``port``. Ids, never names, for channel and
-    chairs. Without ``slack_bot_token`` workspaces add the app with OAuth.
+    ``slack_app_token`` selects the transport: Socket Mode if set, otherwise signed HTTP
+    at ``/slack/events`` on ``host``:``port``. The channel and chairs are ids, not
+    names. Without ``slack_bot_token``, workspaces install the app through OAuth.
     """
 
     slack_bot_token: SecretStr | None = None
@@ -135,14 +137,14 @@ class Settings(DatabaseSettings):
     @classmethod
     def _api_url(cls, value: str) -> str:
         if not re.match(r"https?://[^\s/]+", value):
-            raise ValueError("must be an address that starts with https://")
+            raise ValueError("must be a URL that starts with https://")
         return value.rstrip("/") + "/"
 
     @field_validator("convenor_channel")
     @classmethod
     def _channel(cls, value: str | None) -> str | None:
         if value is not None and not _CHANNEL.fullmatch(value):
-            raise ValueError("must be a channel id such as C0123456789, not a name")
+            raise ValueError("must be a channel ID such as C0123456789, not a name")
         return value
 
     @field_validator("convenor_chairs", mode="before")
@@ -180,7 +182,7 @@ class Settings(DatabaseSettings):
         is_here = parts.scheme == "http" and parts.hostname in _HERE
         is_more = parts.query or parts.fragment or parts.username
         if not (parts.scheme == "https" or is_here) or not parts.hostname or is_more:
-            raise ValueError("must be an address such as https://convenor.example.eu")
+            raise ValueError("must be a URL such as https://convenor.example.eu")
         return value.rstrip("/")
 
     @field_validator("convenor_smtp_url")
@@ -196,7 +198,9 @@ class Settings(DatabaseSettings):
         try:
             return None if value is None else read_address(value)
         except InvalidInputError:
-            raise ValueError("must be an address such as group@example.eu") from None
+            raise ValueError(
+                "must be an email address such as group@example.eu"
+            ) from None
 
     @field_validator("log_level")
     @classmethod
@@ -216,10 +220,12 @@ class Settings(DatabaseSettings):
                 raise ValueError(f"SLACK_CLIENT_ID needs {name.upper()}")
         if min(map(len, self.keys)) < _KEY_LENGTH:
             raise ValueError(
-                "CONVENOR_KEY is too short; make one: openssl rand -hex 32"
+                "CONVENOR_KEY is too short; generate one with: openssl rand -hex 32"
             )
         if self.convenor_channel:
-            raise ValueError("CONVENOR_CHANNEL is for one workspace; use /sig setup")
+            raise ValueError(
+                "CONVENOR_CHANNEL only works with a single workspace; use /sig setup"
+            )
         return self
 
     @model_validator(mode="after")
@@ -239,20 +245,19 @@ class Settings(DatabaseSettings):
             )
         if self.convenor_smtp_url is not None and self.convenor_mail_from is None:
             raise ValueError(
-                "CONVENOR_SMTP_URL needs CONVENOR_MAIL_FROM, the address that the "
-                "e-mails come from"
+                "CONVENOR_SMTP_URL needs CONVENOR_MAIL_FROM, the sender's address"
             )
         return self
 
     @property
     def mail_server(self) -> MailServer | None:
-        """Where e-mails are handed over; None: there are none."""
+        """The SMTP server; None if email is off."""
         address = self.convenor_smtp_url
         return read_server(address.get_secret_value()) if address else None
 
     @property
     def keys(self) -> list[str]:
-        """What encrypts tokens, and then what they may still be encrypted with."""
+        """The current encryption key, followed by older ones that still decrypt."""
         return [e.strip() for e in self.convenor_key.get_secret_value().split(",")]
 
     @property
@@ -262,7 +267,7 @@ class Settings(DatabaseSettings):
 
 
 def load(env_file: Path | None = Path(".env"), **values: Any) -> Settings:
-    """Read the settings; ``values`` win over the environment, that over ``.env``.
+    """Read the settings from ``values``, the environment and ``.env``, in that order.
 
     Raises:
         SettingsError: one line naming the setting and ``.env.example``.
@@ -271,7 +276,7 @@ def load(env_file: Path | None = Path(".env"), **values: Any) -> Settings:
 
 
 def load_database_url(given: str | None, env_file: Path | None = Path(".env")) -> str:
-    """Return the address of the database: as given, else as set, else the default.
+    """Return the database URL: the argument, else the setting, else the default.
 
     Raises:
         SettingsError: it is malformed.
@@ -281,12 +286,12 @@ def load_database_url(given: str | None, env_file: Path | None = Path(".env")) -
 
 
 def load_without_slack(env_file: Path | None = Path(".env")) -> DatabaseSettings:
-    """Return what the commands without Slack need, or raise ``SettingsError``."""
+    """Return the settings for offline commands, or raise ``SettingsError``."""
     return _read(DatabaseSettings, env_file, {})
 
 
 def load_templates_folder(env_file: Path | None = Path(".env")) -> Path | None:
-    """Return where a group's own templates of the paper are; None: there are none.
+    """Return the folder of custom white paper templates, if one is set.
 
     Raises:
         SettingsError: a setting is malformed.
@@ -316,7 +321,7 @@ def _ids(value: Any, letters: str, kind: str) -> Any:
     ids = tuple(part for part in re.split(r"[,\s]+", value) if part)
     if not all(re.fullmatch(f"[{letters}][A-Z0-9]{{2,}}", part) for part in ids):
         example = f"{letters[0]}0123456789"
-        raise ValueError(f"must be {kind} ids such as {example}, split by commas")
+        raise ValueError(f"must be {kind} IDs such as {example}, separated by commas")
     return ids
 
 
@@ -324,10 +329,10 @@ def token_problem(token: str, prefix: str) -> str | None:
     """Say what is wrong with a pasted token, without repeating any of it."""
     if not (token.isascii() and token.isprintable()) or {*token} & {*" '\""}:
         return "contains quotation marks, spaces or other stray characters"
-    # Pasting one token in the place of the other is the commonest mistake.
+    # Swapping the two tokens is the commonest mistake.
     if prefix not in token[:10]:
         return f"must start with {prefix}"
-    return "is not filled in" if prefix and token.endswith(prefix) else None
+    return "is incomplete" if prefix and token.endswith(prefix) else None
 
 
 def _one_line(error: ValidationError) -> str:
@@ -335,6 +340,10 @@ def _one_line(error: ValidationError) -> str:
         0
     ]
     name = "_".join(str(part) for part in first["loc"]).upper()
-    said = first["msg"].removeprefix("Value error, ")
-    reason = "is not set" if first["type"] == "missing" else said[:1].lower() + said[1:]
-    return f"{name or ''} {reason if name else said}; see .env.example".strip()
+    message = first["msg"].removeprefix("Value error, ")
+    reason = (
+        "is not set"
+        if first["type"] == "missing"
+        else message[:1].lower() + message[1:]
+    )
+    return f"{name or ''} {reason if name else message}; see .env.example".strip()

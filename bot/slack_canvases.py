@@ -1,4 +1,4 @@
-"""Canvases in Slack, where the workspace has them."""
+"""Creates Slack canvases, if the workspace supports them."""
 
 import logging
 from enum import Enum, auto
@@ -17,7 +17,7 @@ _THERE = {"channel_canvas_already_exists", "free_team_canvas_tab_already_exists"
 
 
 class Made(Enum):
-    """Where a text stands as a canvas now."""
+    """Where a canvas was created."""
 
     FOR_ONE = auto()
     IN_CHANNEL = auto()
@@ -27,11 +27,11 @@ class Made(Enum):
 def make(
     client: WebClient, *, user: str, title: str, markdown: str, channel: str | None
 ) -> Made:
-    """Make a canvas that one person can read, else put it into that of a channel.
+    """Create a canvas for one user, falling back to the channel's canvas.
 
-    ``channel`` is one whose people may all read it. Canvases that are switched off,
-    missing scopes and Markdown that canvases do not know all end the same way: the
-    caller sends files instead.
+    Everyone in ``channel`` must be allowed to read the text. Disabled canvases, missing
+    scopes and unsupported Markdown all return ``NOWHERE``, and the caller sends files
+    instead.
     """
     document = {"type": "markdown", "markdown": markdown}
     try:
@@ -43,10 +43,10 @@ def make(
             _in_channel(client, channel, title, document)
             return Made.IN_CHANNEL
     except SlackApiError as error:
-        logger.info("No canvas: %s", error.response.get("error"))
+        logger.info("The canvas was not created: %s", error.response.get("error"))
         return Made.NOWHERE
     except (SlackClientError, OSError) as error:
-        logger.warning("No canvas: %s", type(error).__name__)
+        logger.warning("The canvas was not created: %s", type(error).__name__)
         return Made.NOWHERE
     return Made.FOR_ONE
 
@@ -54,20 +54,20 @@ def make(
 def _for_one(
     client: WebClient, user: str, title: str, document: dict[str, str]
 ) -> None:
-    """Make a canvas of the bot; nobody sees it before access is given.
+    """Create a canvas owned by the bot and give one user read access.
 
     https://docs.slack.dev/reference/methods/canvases.create
     """
-    made = client.canvases_create(title=title, document_content=document)
+    response = client.canvases_create(title=title, document_content=document)
     client.canvases_access_set(
-        canvas_id=str(made["canvas_id"]), access_level="read", user_ids=[user]
+        canvas_id=str(response["canvas_id"]), access_level="read", user_ids=[user]
     )
 
 
 def _in_channel(
     client: WebClient, channel: str, title: str, document: dict[str, str]
 ) -> None:
-    """Make the canvas of a channel, or put the text above what stands in it.
+    """Create the channel's canvas, or insert the text at the top of the existing one.
 
     https://docs.slack.dev/reference/methods/conversations.canvases.create
     """
@@ -78,12 +78,12 @@ def _in_channel(
     except SlackApiError as error:
         if error.response.get("error") not in _THERE:
             raise
-        found: dict[str, Any] = client.conversations_info(channel=channel)["channel"]
-        canvas_id = _canvas_of(found.get("properties") or {})
+        info: dict[str, Any] = client.conversations_info(channel=channel)["channel"]
+        canvas_id = _canvas_of(info.get("properties") or {})
         if canvas_id is None:
             raise
         text = document["markdown"]
-        if not text.startswith("# "):  # its title was that of the canvas
+        if not text.startswith("# "):  # the title would have been the canvas's own
             text = f"# {title}\n\n{text}"
         change = {
             "operation": "insert_at_start",

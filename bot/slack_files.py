@@ -1,4 +1,4 @@
-"""Files in Slack: sent to one person alone, and fetched where somebody shared one."""
+"""Uploads files to Slack and downloads the files that users share."""
 
 import copy
 import logging
@@ -32,15 +32,15 @@ _HOSTS = ("slack.com", "slack-gov.com")
 # Downloads can be redirected to signed addresses here, which need no token.
 _SIGNED_HOSTS = ("slack-files.com", "slack-edge.com")
 _NOT_PERMITTED = (
-    "I may not read files here. Whoever runs Convenor can add the permission "
-    "files:read to the app and install it again."
+    "I don't have permission to read files here. Ask your Convenor administrator to "
+    "add the files:read permission and reinstall the app."
 )
-_NOT_THERE = "This file is not there any more. Please share it again."
-_SILENT = "Slack did not give me the file just now. Please try again in a minute."
+_NOT_THERE = "This file is no longer available. Please share it again."
+_SILENT = "I couldn't download the file from Slack. Please try again in a minute."
 
 
 class Place(NamedTuple):
-    """Where a message stands."""
+    """The channel and timestamp that identify a message."""
 
     channel: str
     ts: str
@@ -48,7 +48,7 @@ class Place(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SharedFile:
-    """A file as somebody shared it: its name there, its owner, its bytes."""
+    """A downloaded file, with its name and owner in Slack."""
 
     name: str
     user: str
@@ -57,11 +57,11 @@ class SharedFile:
 
 @dataclass(slots=True)
 class Parcel:
-    """Files for one person or channel, with a message that shows how far they are.
+    """An upload to one person or channel, with a progress message.
 
-    Files cannot be ephemeral, so they go where only the person reads: into the direct
-    message with the bot. Posting there opens it and tells its channel; the scope
-    ``im:write`` is not needed for that.
+    Files cannot be ephemeral, so private ones go to the direct message with the bot.
+    Posting there opens the conversation and returns its id, without the ``im:write``
+    scope.
     """
 
     client: WebClient
@@ -69,29 +69,31 @@ class Parcel:
     place: Place | None = None
 
     def open(self, post: Post) -> bool:
-        """Say that it is being made; False: the person cannot be written to."""
+        """Post the progress message; False if the recipient cannot be messaged."""
         try:
             self.start(post)
         except SlackApiError as error:
             code = error.response.get("error")
-            logger.warning("No direct message to who asked for a file: %s", code)
+            logger.warning("Could not message the user who requested a file: %s", code)
             return False
         return True
 
     def start(self, post: Post) -> None:
-        """Say that it is being made, or raise what Slack says against it."""
+        """Post the progress message, or raise ``SlackApiError``."""
         answer = self.client.chat_postMessage(channel=self.to, **post.arguments())
         self.place = Place(str(answer["channel"]), str(answer["ts"]))
 
     def show(self, post: Post) -> None:
-        """Change the message that shows how far it is; without it the work goes on."""
+        """Update the progress message; a failure is only logged."""
         if self.place is None:
             return
         channel, ts = self.place
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
         except (SlackClientError, OSError) as error:
-            logger.warning("Progress is not shown: %s", type(error).__name__)
+            logger.warning(
+                "The progress message was not updated: %s", type(error).__name__
+            )
 
     def move_to(self, file_name: str) -> None:
         """Continue in the message that carries this file, and delete the old one."""
@@ -99,9 +101,9 @@ class Parcel:
             return
         channel, old = self.place
         try:
-            if found := self._message_with(file_name, self.place):
+            if upload_ts := self._message_with(file_name, self.place):
                 self.client.chat_delete(channel=channel, ts=old)
-                self.place = Place(channel, found)
+                self.place = Place(channel, upload_ts)
         except (SlackClientError, OSError) as error:
             logger.info("The progress message stays: %s", type(error).__name__)
 
@@ -144,18 +146,18 @@ class Parcel:
 
 
 def refused(error: SlackApiError) -> Upload:
-    """Say how an upload went that Slack refused: for good, or perhaps not at all."""
+    """Classify a rejected upload as a permanent failure or as uncertain."""
     refusal = refusals.read(error)
     logger.warning("Files cannot be uploaded here: %s.", refusal.code)
     return Upload.UNCERTAIN if refusal.passes else Upload.REFUSED
 
 
 def name_of(client: WebClient, file_id: str) -> str:
-    """Return what a file is called, or nothing where Slack does not say."""
+    """Return a file's name, or "" if Slack does not provide it."""
     try:
         return str(client.files_info(file=file_id)["file"].get("name") or "")
     except (SlackClientError, OSError) as error:
-        logger.info("A shared file has no name: %s.", type(error).__name__)
+        logger.info("A shared file's name could not be read: %s.", type(error).__name__)
         return ""
 
 
@@ -166,17 +168,16 @@ def fetch(
     seconds: int = _SECONDS,
     require: Callable[[int], None] = require_small,
 ) -> SharedFile:
-    """Return a file that somebody shared; it is kept in memory only.
+    """Download a shared file into memory.
 
-    A form or table of the bot's own comes as text, also where Word or Excel saved it.
-
-    ``seconds`` is how long each of the two questions to Slack may take. ``require``
-    refuses a size in bytes, before the file is fetched and again after it.
+    Our own forms and tables are returned as text, even if Word or Excel saved them.
+    ``seconds`` is the timeout for each of the two calls to Slack. ``require`` checks
+    the size in bytes, before and after the download.
 
     Raises:
-        InvalidInputError: it is larger than a form can be.
-        NotFoundError: it is not there any more.
-        UnavailableError: the permission is missing, or Slack does not answer.
+        InvalidInputError: the file is too large.
+        NotFoundError: it has been deleted.
+        UnavailableError: the scope is missing, or Slack does not respond.
     """
     client = copy.copy(client)
     client.timeout = seconds
@@ -184,12 +185,14 @@ def fetch(
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:
         refusal = refusals.read(error)
-        logger.warning("A shared file cannot be looked at: %s.", refusal.code)
+        logger.warning("A shared file could not be looked up: %s.", refusal.code)
         if refusal.code in _GONE:
             raise NotFoundError(_NOT_THERE) from None
         raise UnavailableError(_SILENT if refusal.passes else _NOT_PERMITTED) from None
     except (SlackClientError, OSError) as error:
-        logger.warning("A shared file cannot be looked at: %s.", type(error).__name__)
+        logger.warning(
+            "A shared file could not be looked up: %s.", type(error).__name__
+        )
         raise UnavailableError(_SILENT) from None
     require(int(file.get("size") or 0))
     address = str(file.get("url_private_download") or file.get("url_private") or "")
@@ -200,11 +203,11 @@ def fetch(
 
 
 def _download(client: WebClient, address: str, seconds: int) -> bytes:
-    """Fetch a file with the bot's token, which goes to nobody but Slack."""
+    """Download a file with the bot's token, which is only ever sent to Slack."""
     if not _is_slacks(client, address):
-        logger.warning("A shared file lies outside Slack.")
+        logger.warning("A shared file is hosted outside Slack.")
         raise UnavailableError(
-            "This file lies outside Slack, where I do not fetch it. Please upload it."
+            "This file is stored outside Slack, so I can't open it. Please upload it."
         )
     request = urllib.request.Request(  # noqa: S310 - checked above
         address, headers={"Authorization": f"Bearer {client.token}"}
@@ -217,22 +220,26 @@ def _download(client: WebClient, address: str, seconds: int) -> bytes:
     except urllib.error.HTTPError as error:
         code = error.code
         error.close()
-        logger.warning("A shared file cannot be fetched: HTTP %s.", code)
-        said = _SILENT if code >= HTTPStatus.INTERNAL_SERVER_ERROR else _NOT_PERMITTED
-        raise UnavailableError(said) from None
+        logger.warning("A shared file could not be downloaded: HTTP %s.", code)
+        message = (
+            _SILENT if code >= HTTPStatus.INTERNAL_SERVER_ERROR else _NOT_PERMITTED
+        )
+        raise UnavailableError(message) from None
     except (OSError, HTTPException) as error:
-        logger.warning("A shared file cannot be fetched: %s.", type(error).__name__)
+        logger.warning(
+            "A shared file could not be downloaded: %s.", type(error).__name__
+        )
         raise UnavailableError(_SILENT) from None
     if kind == "text/html":
-        # Instead of a file Slack shows its sign-in page to who may not read it.
+        # Slack returns its sign-in page if the token may not read the file.
         raise UnavailableError(_NOT_PERMITTED)
     return data
 
 
 def _is_slacks(client: WebClient, address: str) -> bool:
-    """Whether the token may go there: Slack's own hosts, or where our Slack is."""
-    there, home = urlsplit(address), urlsplit(client.base_url)
-    if (there.scheme, there.netloc) == (home.scheme, home.netloc):
+    """Whether the token may be sent there: Slack's hosts or the configured API host."""
+    target, api = urlsplit(address), urlsplit(client.base_url)
+    if (target.scheme, target.netloc) == (api.scheme, api.netloc):
         return True
     return _is_on(address, _HOSTS)
 

@@ -1,4 +1,4 @@
-"""Looks up a message that somebody sent earlier, and the members of a channel."""
+"""Looks up an earlier message, and the members of a channel."""
 
 import logging
 from typing import Any
@@ -12,16 +12,16 @@ from bot.domain.errors import NotFoundError, UnavailableError
 
 logger = logging.getLogger(__name__)
 _GONE = "I can't find that message any more. Please send it again."
-_NO_ANSWER = "Slack didn't answer just now. Please try again in a minute."
+_NO_ANSWER = "Slack isn't responding. Please try again in a minute."
 _PAGE = 1000
 
 
 def message(client: WebClient, source: Source) -> dict[str, Any]:
-    """Return a message as its event would have brought it.
+    """Return a message in the shape of its event.
 
     Raises:
         NotFoundError: it has been deleted.
-        UnavailableError: Slack does not answer.
+        UnavailableError: Slack does not respond.
     """
     only: dict[str, Any] = {"oldest": source.ts, "latest": source.ts, "inclusive": True}
     try:
@@ -53,7 +53,9 @@ def members(client: WebClient, channel: str) -> list[str]:
         pages = client.conversations_members(channel=channel, limit=_PAGE)
         return [str(user) for page in pages for user in page["members"]]
     except SlackApiError as error:
-        logger.info("A channel has no members: %s", error.response.get("error"))
+        logger.info(
+            "A channel's members could not be read: %s", error.response.get("error")
+        )
         return []
     except (SlackClientError, OSError):
         raise UnavailableError(_NO_ANSWER) from None

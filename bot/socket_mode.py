@@ -1,4 +1,4 @@
-"""Socket Mode with a watchdog: rebuilds a deaf connection, drains before it closes."""
+"""Socket Mode with a watchdog that replaces dead connections and drains on close."""
 
 import logging
 import socket
@@ -21,7 +21,7 @@ from bot.meter import InFlight
 logger = logging.getLogger(__name__)
 
 PING_SECONDS = 3.0
-# The SDK calls a connection stale after four pings; a little more, and it is ours.
+# The SDK treats a connection as stale after four pings; the watchdog acts just after.
 _DEAF_AFTER_PINGS = 4.5
 _CHECK_SECONDS = 1.0
 _FIRST_RETRY_SECONDS = 1.0
@@ -31,7 +31,7 @@ _CONCURRENCY = 32
 
 
 class _Handler(SocketModeHandler):
-    """Bolt's handler, counted up to and including the acknowledgement."""
+    """Bolt's handler, counting each request as in flight until it is acknowledged."""
 
     in_flight: InFlight
 
@@ -43,10 +43,10 @@ class _Handler(SocketModeHandler):
 class SocketConnection:
     """Keeps one healthy connection to Slack from ``start`` to ``stop``.
 
-    The SDK reconnects by itself in most cases. It stays deaf when its first
-    connection fails, when a refresh is refused (its reading thread dies of it), or
-    when an open socket carries nothing any more; then the watchdog builds a new one.
-    ``before_connecting`` runs before each attempt and may raise to postpone it.
+    The SDK usually reconnects by itself. It does not if its first connection fails, if
+    a refresh is refused (which kills its reader thread), or if an open socket goes
+    silent; the watchdog then creates a new connection. ``before_connecting`` runs
+    before each attempt and may raise to postpone it.
     """
 
     def __init__(
@@ -73,7 +73,7 @@ class SocketConnection:
         )
 
     def start(self) -> None:
-        """Begin to connect; returns at once."""
+        """Start connecting, without blocking."""
         self._thread.start()
 
     def is_healthy(self) -> bool:
@@ -121,7 +121,7 @@ class SocketConnection:
 
     def _rebuild(self) -> bool:
         if self._handler is not None:
-            logger.warning("The connection to Slack went deaf; building a new one.")
+            logger.warning("The connection to Slack has gone silent; reconnecting.")
             self._discard()
         try:
             self._before_connecting()
@@ -140,7 +140,7 @@ class SocketConnection:
             reason = str(error) if is_ours else refusals.word(error)
             if refusals.is_off(reason):
                 logger.error(  # noqa: TRY400 - no trace for a setting
-                    "Slack refuses the token (%s). Run: convenor doctor", reason
+                    "Slack rejected the token (%s). Run: convenor doctor", reason
                 )
             else:
                 logger.warning("Not connected to Slack yet: %s", reason)
@@ -153,7 +153,8 @@ class SocketConnection:
     def _discard(self) -> None:
         handler, self._handler = self._handler, None
         if handler is not None:
-            # Closing waits for the workers of the old connection: not here.
+            # Closing waits for the old connection's workers, so do it in the
+            # background.
             threading.Thread(target=_close, args=(handler,), daemon=True).start()
 
 
@@ -167,14 +168,14 @@ def _close(handler: SocketModeHandler) -> None:
             session.sock.shutdown(socket.SHUT_RDWR)
 
     def close() -> None:
-        # The SDK's own threads may have let go of what its close still touches.
+        # The SDK's threads may already have released what its close method uses.
         with suppress(AttributeError, OSError):
             handler.close()  # type: ignore[no-untyped-call]
 
     closing = threading.Thread(target=close, daemon=True)
     closing.start()
-    # A process that ends does not wait for a thread of the SDK that hangs.
+    # Do not let a hung SDK thread block shutdown.
     ends = time.monotonic() + _CLOSING_SECONDS
     while closing.is_alive() and time.monotonic() < ends:
-        client.message_queue.put(None)  # ignored by the SDK, but it looks up
+        client.message_queue.put(None)  # wakes the SDK's consumer, which ignores it
         closing.join(0.02)

@@ -1,4 +1,4 @@
-"""HTTP: health, calendars, pages behind links, and Slack without Socket Mode."""
+"""HTTP routes: health, metrics, calendar feeds, email links and Slack's HTTP mode."""
 
 import contextlib
 import hashlib
@@ -28,13 +28,13 @@ MAX_BODY_BYTES = 1_000_000
 _STAMP_DIGITS = 12
 _UNREADABLE = (ValueError, TypeError, LookupError, AttributeError, RecursionError)
 _ETAG = 32
-# Kept by nobody on the way, and asked for anew each time (RFC 9111, 5.2.2).
+# Not stored by shared caches, and revalidated every time (RFC 9111, 5.2.2).
 _PRIVATE = {"Cache-Control": "private, no-cache"}
 _FORM_BYTES = 200_000
 
 
 class Service(Protocol):
-    """What the web page side needs of the running bot."""
+    """What the web application needs from the running bot."""
 
     slack: App
     deps: Deps
@@ -44,16 +44,16 @@ class Service(Protocol):
         """Start every thread."""
 
     def close(self) -> bool:
-        """Drain and stop every thread; say whether all of them ended."""
+        """Drain and stop every thread; return whether all of them ended."""
 
     def calendar(self, secret: str) -> bytes | None:
-        """Return the calendar that a secret address opens; None for no such."""
+        """Return the calendar feed for a secret link; None if there is none."""
 
     def page(self, token: str, typed: Mapping[str, str]) -> Page:
-        """Return the page behind a link in an e-mail."""
+        """Return the page for a link in an email."""
 
     def problems(self) -> list[str]:
-        """Say what keeps the bot from working; empty when it is ready."""
+        """Return the reasons why the bot is not ready; empty if it is."""
 
 
 def create(
@@ -64,12 +64,12 @@ def create(
     on_started: Callable[[], None],
     on_stopped: Callable[[bool], None],
 ) -> Starlette:
-    """Build the ASGI application that also owns the bot's life.
+    """Build the ASGI application, whose lifespan starts and stops the bot.
 
-    ``/healthz`` says that the process lives, ``/readyz`` (200 or 503) that it can
-    work, ``/slack/events`` takes Slack's signed requests in HTTP mode. Where the bot
-    has a public address, ``/calendar/<secret>.ics`` gives a person's calendar, and
-    ``/answer/<link>`` the page for an e-mail.
+    ``/healthz`` reports liveness and ``/readyz`` (200 or 503) readiness.
+    ``/slack/events`` receives Slack's signed requests in HTTP mode. With a public URL,
+    ``/calendar/<secret>.ics`` serves a person's calendar and ``/answer/<link>`` the
+    page for an email.
     """
 
     @contextlib.asynccontextmanager
@@ -131,10 +131,12 @@ def _figures(service: Service, _: Request) -> Response:
 
 
 async def _page(service: Service, request: Request) -> Response:
-    """Answer a browser; this address, too, is a key and in no log."""
+    """Serve the page for an email link; the URL is a secret and is never logged."""
     body = await _body_up_to(request, _FORM_BYTES) if request.method == "POST" else b""
     if body is None:
-        return PlainTextResponse("That is too long. Go back and shorten it.", 413)
+        return PlainTextResponse(
+            "Your text is too long. Please go back and shorten it.", 413
+        )
     typed = dict(parse_qsl(body.decode(errors="replace")))
     # A mail program's unsubscribe button may post its field as multipart (RFC 8058).
     if request.headers.get("content-type", "").startswith("multipart/form-data"):
@@ -142,15 +144,15 @@ async def _page(service: Service, request: Request) -> Response:
         typed = {"List-Unsubscribe": "One-Click"} if is_one_click else {}
     page = await run_in_threadpool(service.page, request.path_params["token"], typed)
     if page.file:
-        saved = {"Content-Disposition": 'attachment; filename="my-data.json"'}
-        return Response(page.file, media_type="application/json", headers=saved)
+        attachment = {"Content-Disposition": 'attachment; filename="my-data.json"'}
+        return Response(page.file, media_type="application/json", headers=attachment)
     return HTMLResponse(page.html, page.status)
 
 
 def _calendar(service: Service, request: Request) -> Response:
-    """Answer a calendar program; nothing here may log the address, it is the key.
+    """Serve a calendar feed; the URL is a secret and must never be logged.
 
-    What opens no calendar is not found, whether it was one once or never.
+    Revoked and unknown secrets both get 404.
     """
     try:
         data = service.calendar(request.path_params["secret"])
@@ -168,12 +170,12 @@ def _calendar(service: Service, request: Request) -> Response:
 
 def _knows(if_none_match: str, etag: str) -> bool:
     """Whether the client has this version already (RFC 9110, 13.1.2)."""
-    given = {each.strip().removeprefix("W/") for each in if_none_match.split(",")}
-    return etag in given or given == {"*"}
+    etags = {each.strip().removeprefix("W/") for each in if_none_match.split(",")}
+    return etag in etags or etags == {"*"}
 
 
 async def _body_up_to(request: Request, limit: int) -> bytes | None:
-    """Read the body, or nothing when it is longer than that."""
+    """Read the body; None if it exceeds the limit."""
     body = b""
     async for chunk in request.stream():
         body += chunk

@@ -1,4 +1,4 @@
-"""What stands before every route: headers for browsers, and a limit for each source."""
+"""Middleware for all routes: security headers and a rate limit per client address."""
 
 from collections import Counter
 from dataclasses import dataclass, field
@@ -10,8 +10,8 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 from bot.domain.clock import Clock
 
 PER_MINUTE = 300
-# Strangers reach these. Slack's requests are signed and never held back: behind a
-# proxy that hides the source, a stranger could otherwise shut Slack out.
+# These routes are public. Slack's requests are signed and never limited: behind a proxy
+# that hides the client address, a stranger could otherwise lock Slack out.
 _LIMITED = ("/answer/", "/calendar/", "/slack/install", "/slack/oauth_redirect")
 _HEADERS = {
     "Cache-Control": "no-store",
@@ -25,7 +25,7 @@ _HEADERS = {
 
 @dataclass(slots=True)
 class Guard:
-    """Counts in the event loop, so without a lock, and forgets all each minute."""
+    """Counts requests per minute; it runs in the event loop, so it needs no lock."""
 
     app: ASGIApp
     clock: Clock
@@ -33,7 +33,7 @@ class Guard:
     seen: Counter[str] = field(default_factory=Counter)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """Pass a request on, or say that it is one too many."""
+        """Pass the request on, or respond with 429."""
 
         async def with_headers(message: Message) -> None:
             if message["type"] == "http.response.start":
@@ -44,8 +44,8 @@ class Guard:
 
         app = self.app
         if scope.get("path", "").startswith(_LIMITED) and self._is_too_many(scope):
-            said = "Too many requests. Please try again in a minute."
-            app = PlainTextResponse(said, 429, {"Retry-After": "60"})
+            text = "Too many requests. Please try again in a minute."
+            app = PlainTextResponse(text, 429, {"Retry-After": "60"})
         await app(scope, receive, with_headers)
 
     def _is_too_many(self, scope: Scope) -> bool:

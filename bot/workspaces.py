@@ -1,4 +1,4 @@
-"""Where the bot is installed, and who it is there."""
+"""The workspaces where the bot is installed, and its identity in each."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,8 +13,8 @@ SLACK_TIMEOUT_SECONDS = 10
 
 
 def client(settings: Settings, token: str | None = None) -> WebClient:
-    """Return a client of Slack's Web API."""
-    # No retry handlers: the SDK's default repeats a post whose answer got lost.
+    """Return a Slack Web API client."""
+    # No retry handlers: the SDK's default repeats a post whose response was lost.
     return WebClient(
         token=token,
         base_url=settings.slack_api_url,
@@ -25,7 +25,7 @@ def client(settings: Settings, token: str | None = None) -> WebClient:
 
 @dataclass(slots=True)
 class Workspace:
-    """The bot in one workspace; the ids are known once Slack has told them."""
+    """The bot in one workspace; the ids are set once Slack has reported them."""
 
     client: WebClient
     team_id: str | None = None
@@ -34,27 +34,25 @@ class Workspace:
 
 
 class Workspaces(Protocol):
-    """Finds a workspace; None where the app is not installed."""
+    """Finds workspaces; None if the app is not installed there."""
 
     def of(self, team_id: str | None, /) -> Workspace | None:
-        """Return it by its id."""
+        """Return a workspace by its id."""
 
     def of_message(self, message: Message, /) -> Workspace | None:
-        """Return the one that a message goes to."""
+        """Return the workspace that a message goes to."""
 
     def every(self) -> Sequence[Workspace]:
-        """Return all."""
+        """Return all workspaces."""
 
 
 class Only(Workspace):
-    """The workspace of ``SLACK_BOT_TOKEN``: whichever is asked for, it is this one."""
+    """The workspace of ``SLACK_BOT_TOKEN``, returned for every lookup."""
 
     def of(self, _: object, /) -> Self:
-        """Return it."""
         return self
 
     of_message = of
 
     def every(self) -> Sequence[Workspace]:
-        """Return it."""
         return [self]

@@ -1,4 +1,4 @@
-"""Everything Slack can make the bot do: one file per feature."""
+"""Slack handlers, grouped by feature."""
 
 from slack_bolt import Ack, App
 
@@ -88,10 +88,10 @@ FEATURES = (
 
 
 def register(app: App, deps: Deps) -> Listeners:
-    """Bind every feature, then a catch-all for what none of them answers.
+    """Register every feature, then a catch-all for requests that none of them handles.
 
-    An event that nobody answers would be delivered again three times, and failed
-    deliveries can cost an app its subscriptions.
+    Slack redelivers an unacknowledged event three times, and failed deliveries can cost
+    an app its subscriptions.
     """
     incoming.register(app)
     errors.register(app)

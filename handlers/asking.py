@@ -1,4 +1,4 @@
-"""What a feature's functions are given: one request, and what can be done with it."""
+"""The request object that handlers receive, and the router that registers them."""
 
 import copy
 import uuid
@@ -44,10 +44,10 @@ Then = Callable[[], None]
 
 @dataclass(frozen=True)
 class Ask:
-    """A command, a press or a form of somebody.
+    """One Slack request: a command, button click, form submission or event.
 
-    ``sig_id`` is the group that it is about, where a button says so; ``found`` who
-    asks, where that was looked up already.
+    ``sig_id`` is the group, if a button names one; ``found`` is the caller, if already
+    looked up.
     """
 
     args: Args
@@ -58,120 +58,119 @@ class Ask:
 
     @cached_property
     def who(self) -> Caller:
-        """Who asks; somebody new comes into the group first."""
+        """The caller; a new user is onboarded first."""
         return self.found or caller(self.args, self.deps, sig_id=self.sig_id)
 
     @property
     def origin(self) -> Origin:
-        """Where it comes from, whoever asks."""
+        """The workspace, channel and user that the request comes from."""
         return origin_of(self.args)
 
     @property
     def zone(self) -> str | None:
-        """The time zone of who asks, where that is known."""
+        """The caller's time zone, if known."""
         return self.who.person.zone
 
     @property
     def value(self) -> str:
-        """What the button that was pressed carries, or what was chosen in a menu."""
-        used = self.args.body["actions"][0]
-        return str((used.get("selected_option") or used).get("value") or "")
+        """The value of the clicked button or the selected option."""
+        action = self.args.body["actions"][0]
+        return str((action.get("selected_option") or action).get("value") or "")
 
     @property
     def numbers(self) -> tuple[int, ...]:
-        """The numbers that the button carries, with colons between them."""
+        """The button's value, read as colon-separated integers."""
         return tuple(map(int, self.value.split(":")))
 
     @property
     def pressed(self) -> str:
-        """The action id of the button that was pressed."""
+        """The action id of the clicked button."""
         return str(self.args.body["actions"][0]["action_id"])
 
     @property
     def channel(self) -> str | None:
-        """The channel it comes from."""
         return channel_of(self.args.body)
 
     @property
     def view(self) -> Mapping[str, Any]:
-        """The form that was sent, or in which something was pressed."""
+        """The modal that was submitted or interacted with."""
         view: Mapping[str, Any] = self.args.body["view"]
         return view
 
     @property
     def form(self) -> str:
-        """The callback id of the form that was sent."""
+        """The callback id of the submitted modal."""
         return str(self.view["callback_id"])
 
     @property
     def about(self) -> About:
-        """What the form is about."""
+        """The state stored in the modal's ``private_metadata``."""
         return About.read(self.view)
 
     @property
     def typed(self) -> dict[str, Any]:
-        """What was typed into the form, by the name of the field."""
+        """The modal's input values, by field name."""
         return forms.read_typed(self.view)
 
     @property
     def is_private(self) -> bool:
-        """Whether the message that was used is read by this person alone."""
+        """Whether only the caller can see the message they interacted with."""
         return is_private(self.args)
 
     def of(self, sig_id: int | None) -> "Ask":
-        """Return the same request about a group that its button names."""
+        """Return the same request, scoped to the given group."""
         return replace(self, sig_id=sig_id, found=None)
 
     def as_if(self, body: dict[str, Any]) -> "Ask":
-        """Return a request that says this instead, for an event that is answered."""
+        """Return a request with another payload, so that an event can be replied to."""
         args = copy.copy(self.args)
         args.body = body
         return Ask(args, self.deps, self.listeners)
 
     def text(self, name: str) -> str:
-        """Return the text that was typed into a field, which may be empty."""
+        """Return a text field's value, which may be empty."""
         return str(self.typed.get(name) or "")
 
     def again(self, asked: Mapping[str, Any], *, channel: str | None = None) -> None:
-        """Do what another command or button does, with the trigger of this one."""
+        """Dispatch another command or button, reusing this request's trigger id."""
         self.listeners.again(self.args, asked, channel=channel)
 
     def give(self, who: Caller, file: SharedFile) -> None:
-        """Give a file, or a text that stands for one, to the feature of its kind."""
+        """Pass a file, or pasted text, to the handler for its kind."""
         self.listeners.kind_of(file).then(self.args, who, file)
 
     def read(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-        """Do what changes nothing."""
+        """Run a use case without waking the outbox worker."""
         return use_case(self.deps.db, self.deps.clock, self.who, *args, **kwargs)
 
     def save(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-        """Do what changes something; whoever is to hear of it hears of it now."""
-        done = self.read(use_case, *args, **kwargs)
+        """Run a use case, then wake the outbox worker to send its notifications."""
+        result = self.read(use_case, *args, **kwargs)
         self.deps.wake()
-        return done
+        return result
 
     def tell(self, post: Post, *, instead: bool = False) -> None:
-        """Answer the person alone; ``instead``: in the place of what was pressed."""
+        """Reply privately; ``instead`` replaces the message that was clicked."""
         tell(self.args, post, instead=instead)
 
     def open(self, view: View) -> None:
-        """Open a form; one that can start small does, and offers what was not sent."""
-        shown = growing.small(view)
+        """Open a modal; an expandable one starts collapsed and offers any draft."""
+        modal = growing.small(view)
         if isinstance(view, growing.Growing):
             typed = self.read(unsent.find, form=growing.key_of(view.to_dict()))
-            shown = growing.offering(shown, typed) if typed else shown
-        open_view(self.args, shown)
+            modal = growing.offering(modal, typed) if typed else modal
+        open_view(self.args, modal)
 
     def change(self, view: AnyView) -> bool:
-        """Show a view in the place of the form that was used, if that is there."""
+        """Replace the current modal; False if it has been closed."""
         return update_view(self.args, view)
 
     def require(self, permission: Permission) -> None:
-        """Let somebody pass who may do this, or raise ``NotAllowedError``."""
+        """Raise ``NotAllowedError`` unless the caller has the permission."""
         require_permission(self.deps.clock, self.who, permission)
 
     def new(self, record_id: int = 0, version: int = 1) -> About:
-        """Return what a form that is opened now is about."""
+        """Return the state for a new modal, with a fresh nonce."""
         return About(
             nonce=uuid.uuid4().hex,
             channel=self.channel,
@@ -180,31 +179,31 @@ class Ask:
         )
 
     def attempt(self, work: Then, failed: Callable[[str], None] | None = None) -> None:
-        """Do something whose errors are told privately, or where ``failed`` does."""
+        """Run work and report its errors privately, or through ``failed``."""
         report = None if failed is None else lambda _, sentence: failed(sentence)
         guarded(lambda _: work(), failed=report)(self.args)
 
     def later(self, work: Then, failed: Callable[[str], None] | None = None) -> None:
-        """Attempt it in the small pool, so that nobody else waits for it."""
+        """Like ``attempt``, but in the slow pool, so that no other request waits."""
         self.deps.slow.submit(self.attempt, work, failed)
 
     def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
-        """Do long work in the small pool; after a restart this request is repeated."""
+        """Run a durable job in the slow pool; a restart replays this request."""
         start_job(self.args, self.deps, work, resume)
 
     def send_files(
         self, make: Callable[[], Iterable[File] | Files], said: Sending
     ) -> None:
-        """Make files and send them to this person; one message shows how far it is."""
+        """Create files and send them to the caller, with one progress message."""
         user = str(self.who.person.user_id)
         if said.coming:
             self.tell(paragraph(said.coming))
         self.run_job(partial(deliver_files, self.args, user, make, said))
 
 
-# What a menu offers to whoever types in it.
+# The options that an external select offers for the typed text.
 Options = Sequence[dict[str, Any]]
-# What a form comes to: a view in its place, or once it is closed an answer or work.
+# A submission's result: the next modal, or a reply or callback for after it closes.
 Outcome = AnyView | Post | Then | None
 Does = Callable[[Ask], None]
 Reads = Callable[[Ask, str], None]
@@ -212,27 +211,27 @@ Reads = Callable[[Ask, str], None]
 
 @dataclass(frozen=True, slots=True)
 class Asking:
-    """Binds functions that take an ``Ask``.
+    """Registers handlers, which take the request object.
 
-    Words and forms answer only people of the group, also where nothing of it is read.
-    With ``anybody`` no group has to know who asks, until the function wants to know.
+    Commands and modals are restricted to members of the group, even if they read none
+    of its data. With ``anybody``, the caller is looked up only if the handler asks.
     """
 
     listeners: Listeners
     deps: Deps
 
     def ask(self, args: Args, found: Caller | None = None) -> Ask:
-        """Return a request of Bolt as features know it."""
+        """Wrap Bolt's arguments in a request object."""
         return Ask(args, self.deps, self.listeners, found=found)
 
     def word(
         self, command: str, *words: str, then: Reads, anybody: bool = False
     ) -> None:
-        """Bind words of a slash command; the word "" is the command alone."""
+        """Register sub-commands of a slash command; "" is the bare command."""
         self.listeners.word(command, *words, then=self._answer(then, anybody=anybody))
 
     def otherwise(self, command: str, then: Reads, *, anybody: bool = False) -> None:
-        """Bind what a slash command does with text that begins with no such word."""
+        """Register the handler for text that starts with no known sub-command."""
         self.listeners.command(command).otherwise = self._answer(then, anybody=anybody)
 
     def _answer(self, then: Reads, *, anybody: bool) -> Answer:
@@ -241,7 +240,7 @@ class Asking:
         )
 
     def action(self, *action_ids: str, then: Does, anybody: bool = False) -> None:
-        """Bind buttons or other elements; a form answers only people of the group."""
+        """Register buttons or other elements; in modals, only members may use them."""
 
         def run(args: Args) -> None:
             is_checked = is_in_modal(args.body) and not anybody
@@ -253,7 +252,7 @@ class Asking:
     def pages(
         self, feature: str, listed: UseCase[[], Any], view: Callable[..., Post]
     ) -> None:
-        """Bind the buttons that turn the pages of a list; they carry its ``offset``."""
+        """Register a list's pagination buttons, whose value is the ``offset``."""
 
         def turn(ask: Ask) -> None:
             ask.tell(view(ask.read(listed), offset=int(ask.value)), instead=True)
@@ -261,11 +260,11 @@ class Asking:
         self.action(*pages.turns(feature), then=turn)
 
     def shortcut(self, callback_id: str, then: Does) -> None:
-        """Bind a shortcut, of a message or of the whole workspace."""
+        """Register a message shortcut or a global shortcut."""
         self.listeners.shortcuts[callback_id] = lambda args: then(self.ask(args))
 
     def event(self, *names: str, then: Does) -> None:
-        """Bind events; Slack may deliver one again, so ``then`` must not mind."""
+        """Register events; handlers must be idempotent, as Slack may redeliver."""
         for name in names:
             self.listeners.event(name, then=lambda args: then(self.ask(args)))
 
@@ -275,7 +274,7 @@ class Asking:
         then: Callable[[Ask, SharedFile], None],
         is_it: Callable[[bytes], bool] | None = None,
     ) -> None:
-        """Bind files that ``is_it`` recognises before they are classified, or all."""
+        """Register a handler for all files, or those that ``is_it`` recognises."""
 
         def run(args: Args, who: Caller, file: SharedFile) -> None:
             then(self.ask(args, who), file)
@@ -288,13 +287,13 @@ class Asking:
     def content(
         self, kind: ContentKind, then: Callable[[Ask, SharedFile, str], None]
     ) -> None:
-        """Bind a kind of content; ``then`` gets the file and its readable text."""
+        """Register a handler for a kind of content; it gets the file and its text."""
         self.listeners.contents[kind] = lambda args, who, file, text: then(
             self.ask(args, who), file, text
         )
 
     def options(self, action_id: str, take: Callable[[Ask, str], Options]) -> None:
-        """Bind a menu whose options depend on what is typed."""
+        """Register the options loader of an external select."""
 
         def run(args: Args) -> None:
             typed = str(args.body.get("value") or "")
@@ -312,12 +311,12 @@ class Asking:
         who: Callable[[Ask], Caller] | None = None,
         anybody: bool = False,
     ) -> None:
-        """Bind forms; ``take`` saves what one says before it is acknowledged.
+        """Register modals; ``take`` saves a submission before it is acknowledged.
 
-        ``above``: its view is shown above the form, which stays; ``closes_all``: the
-        forms below it close, too. ``whole`` returns a form that starts small with all
-        that it asks, for *More options* and for an error in what is not shown. ``who``
-        takes somebody into the group who sends it.
+        ``above`` pushes the resulting view on top of the modal; ``closes_all`` closes
+        the whole stack. ``whole`` returns an expandable modal with all its fields, for
+        *More options* and for errors in hidden fields. ``who`` adds the submitter to
+        the group.
         """
         if whole is not None:
             take = self._growing(callback_ids, take, whole)
@@ -326,18 +325,24 @@ class Asking:
             ask = self.ask(args)
             if not anybody:
                 ask = replace(ask, found=who(ask) if who else ask.who)
-            came = take(ask)
-            if isinstance(came, Post) and is_from_home(args.body) and not came.is_short:
-                came = in_same_modal(args, partial(_say, self.ask(args), came))
-            if isinstance(came, View | dict):
-                args.ack(**_shown(came, ask.form, above=above))
+            outcome = take(ask)
+            if (
+                isinstance(outcome, Post)
+                and is_from_home(args.body)
+                and not outcome.is_short
+            ):
+                outcome = in_same_modal(args, partial(_say, self.ask(args), outcome))
+            if isinstance(outcome, View | dict):
+                args.ack(**_shown(outcome, ask.form, above=above))
                 return
-            then = came if callable(came) else partial(_say, self.ask(args), came)
+            then = (
+                outcome if callable(outcome) else partial(_say, self.ask(args), outcome)
+            )
             args.context["then"] = then
             args.ack(response_action="clear" if closes_all else None)
 
         def follow(args: Args) -> None:
-            if then := args.context.get("then"):  # else the form was sent back
+            if then := args.context.get("then"):  # unset if the submission was rejected
                 then()
 
         for callback_id in callback_ids:
@@ -349,7 +354,7 @@ class Asking:
         take: Callable[[Ask], Outcome],
         whole: Callable[[Ask], View],
     ) -> Callable[[Ask], Outcome]:
-        """Show such a form whole when somebody wants more, or has to mend it there."""
+        """Expand the modal on request, or when a hidden field has an error."""
 
         def run(ask: Ask) -> Outcome:
             try:
@@ -374,13 +379,13 @@ class Asking:
 
 
 def keep(ask: Ask, typed: Mapping[str, Any]) -> None:
-    """Keep what somebody has typed into a form, until it is sent."""
+    """Save a modal's input as a draft until it is submitted."""
     form, view = growing.key_of(ask.view), str(ask.view["root_view_id"])
     ask.read(unsent.keep, form=form, view=view, typed=typed)
 
 
 def _say(ask: Ask, said: Post | None) -> None:
-    """Answer a form that was sent, and forget what was typed into it."""
+    """Reply to a submission and delete its draft."""
     if said is not None:
         ask.tell(said)
     with suppress(ConvenorError):
@@ -388,8 +393,8 @@ def _say(ask: Ask, said: Post | None) -> None:
 
 
 def _shown(view: AnyView, before: str, *, above: bool) -> dict[str, Any]:
-    """Return how a view is shown after a form; the same form takes its own place."""
-    shown = growing.small(view).to_dict() if isinstance(view, View) else view
-    is_same = shown.get("callback_id") == before
+    """Return the response that shows a view; the same modal is updated, not pushed."""
+    payload = growing.small(view).to_dict() if isinstance(view, View) else view
+    is_same = payload.get("callback_id") == before
     action = "push" if above and not is_same else "update"
-    return {"response_action": action, "view": view if is_same else shown}
+    return {"response_action": action, "view": view if is_same else payload}

@@ -1,4 +1,4 @@
-"""Who sent this request: asked of the database, and of Slack only the first time."""
+"""Identifies a request's sender: from the database, or from Slack the first time."""
 
 import logging
 from collections.abc import Callable, Mapping
@@ -21,15 +21,13 @@ from bot.services.members import Account, Caller, Origin, Profile
 from handlers.memory import channel_of, group_of, user_of
 
 logger = logging.getLogger(__name__)
-_UNKNOWN = (
-    "I could not check your account with Slack just now. Please try again in a minute."
-)
+_UNKNOWN = "I couldn't check your account with Slack. Please try again in a minute."
 
 
 class NewcomerError(ConvenorError):
-    """Somebody has to come in first, or to read the privacy notice that holds now.
+    """The user must first join the group or read the current privacy notice.
 
-    Whatever asked who they are is done again afterwards: see ``Listeners``.
+    The interrupted request is replayed afterwards: see ``Listeners``.
     """
 
     def __init__(self, origin: Origin, zone: str | None = None) -> None:
@@ -39,74 +37,77 @@ class NewcomerError(ConvenorError):
 
 
 def known_caller(args: Args, deps: Deps) -> Caller:
-    """Return the caller without asking Slack, for answers before the ack.
+    """Return the caller without calling Slack, for use before the ack.
 
-    A form that is open goes on, whatever happened to the privacy notice since.
+    An open modal keeps working even if the privacy notice has changed since.
 
     Raises:
-        SetupNeededError: no group belongs here.
-        NotAllowedError: the group does not know the person any more, or an
-            external's last day is over.
+        SetupNeededError: no group has been set up here.
+        NotAllowedError: the person has left the group, or their guest access has
+            expired.
     """
-    found = members.find(deps.db, origin_of(args))
-    if found is None:
-        raise NotAllowedError("You are not in this group any more. Ask its chair.")
-    members.require_access(deps.clock, found)
-    return found
+    member = members.find(deps.db, origin_of(args))
+    if member is None:
+        raise NotAllowedError(
+            "You're no longer in this group. Please contact the chair."
+        )
+    members.require_access(deps.clock, member)
+    return member
 
 
 def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
-    """Return the caller; somebody new is looked up in Slack and welcomed first.
+    """Return the caller; a new user is looked up in Slack and welcomed first.
 
-    ``sig_id`` is for buttons in direct messages, where no channel says which group
-    they are about.
+    ``sig_id`` is for buttons in direct messages, where no channel identifies the group.
 
     Raises:
-        NewcomerError: the person comes in first; ``Listeners`` sees to it.
-        SetupNeededError: no group belongs here.
-        NotAllowedError: a guest without sponsor, a bot, another workspace, or an
-            external whose last day is over.
-        UnavailableError: Slack does not say who this is.
+        NewcomerError: the user must be onboarded first; ``Listeners`` handles it.
+        SetupNeededError: no group has been set up here.
+        NotAllowedError: a guest without a sponsor, a bot, another workspace, or expired
+            guest access.
+        UnavailableError: Slack cannot identify the user.
     """
     if is_in_modal(args.body):
         return known_caller(args, deps)
     origin = replace(origin_of(args), sig_id=sig_id or group_of(args.body))
-    found = members.find(deps.db, origin)
-    if found is None:
-        found = members.returned(deps.db, deps.clock, origin)
-    if found is None:
-        found = _newcomer(args, deps, origin)
-    if not found.has_seen_notice:
-        team = found.person.team_id
-        raise NewcomerError(replace(origin, user_team_id=team), found.person.zone)
-    members.require_access(deps.clock, found)
-    return found
+    member = members.find(deps.db, origin)
+    if member is None:
+        member = members.returned(deps.db, deps.clock, origin)
+    if member is None:
+        member = _newcomer(args, deps, origin)
+    if not member.has_seen_notice:
+        team = member.person.team_id
+        raise NewcomerError(replace(origin, user_team_id=team), member.person.zone)
+    members.require_access(deps.clock, member)
+    return member
 
 
 def _newcomer(args: Args, deps: Deps, origin: Origin) -> Caller:
-    """Ask Slack who it is; an invited guest may turn out to be known after all."""
+    """Look the user up in Slack; an invited guest may turn out to be a member."""
     profile = Profile(is_outside=True)
     if not origin.is_outside:
         profile = profile_of(args, origin)
         if profile.is_outside and profile.team_id:
-            found = members.find(deps.db, replace(origin, user_team_id=profile.team_id))
-            if found is not None:
-                return found
+            member = members.find(
+                deps.db, replace(origin, user_team_id=profile.team_id)
+            )
+            if member is not None:
+                return member
     members.require_welcome(profile)
     raise NewcomerError(origin, profile.zone)
 
 
 def newcomer(args: Args, deps: Deps, *, team: str | None) -> Origin:
-    """Return who sends the form of the welcome, if they may come in.
+    """Return the origin of a welcome form submission, if the user may join.
 
-    Slack is asked once more about whoever has no place: a form alone is no invitation.
-    ``team`` is the workspace of the account as it was when the form was opened; one
-    that the request itself names counts more.
+    A non-member is checked with Slack again, because having the form is not an
+    invitation. ``team`` is the account's workspace when the form was opened; one named
+    in the request takes precedence.
 
     Raises:
-        NotAllowedError: a guest without sponsor, a bot, or another workspace.
-        SetupNeededError: no group belongs here.
-        UnavailableError: Slack does not say who this is.
+        NotAllowedError: a guest without a sponsor, a bot, or another workspace.
+        SetupNeededError: no group has been set up here.
+        UnavailableError: Slack cannot identify the user.
     """
     origin = origin_of(args)
     if not origin.is_outside:
@@ -117,29 +118,27 @@ def newcomer(args: Args, deps: Deps, *, team: str | None) -> Origin:
 
 
 def rights(deps: Deps) -> Callable[[Args], frozenset[Permission] | None]:
-    """Return what tells, without asking Slack, what a sender may do in the group.
+    """Return a function that gives a sender's permissions without calling Slack.
 
-    It says None of somebody the group does not know, and where there is no group:
-    the help has to come there too.
+    It returns None for a non-member or if there is no group: help must work then too.
     """
 
     def of(args: Args) -> frozenset[Permission] | None:
         try:
-            found = members.find(deps.db, origin_of(args))
+            member = members.find(deps.db, origin_of(args))
         except ConvenorError:
             return None
-        if found is None:
+        if member is None:
             return None
-        day = members.today(deps.clock, found.sig)
+        day = members.today(deps.clock, member.sig)
         return frozenset(
-            each for each in Permission if may(found.actor, each, today=day)
+            each for each in Permission if may(member.actor, each, today=day)
         )
 
     return of
 
 
 def origin_of(args: Args) -> Origin:
-    """Return where a request comes from."""
     body = args.body
     user = body.get("user") or {}
     return Origin(
@@ -152,39 +151,39 @@ def origin_of(args: Args) -> Origin:
 
 
 def is_in_modal(body: Mapping[str, Any]) -> bool:
-    """Whether a form was sent, or something in one was used."""
+    """Whether the request is a modal submission or an interaction inside a modal."""
     return (body.get("view") or {}).get("type") == "modal"
 
 
 def account_of(args: Args, user_id: str) -> Account:
-    """Return somebody's account, so that they can be given a place.
+    """Return a Slack account that can be added to the group.
 
     Raises:
-        InvalidInputError: it is a bot, deactivated, or none that can be seen.
-        UnavailableError: Slack does not answer.
+        InvalidInputError: it is a bot, deactivated or not visible.
+        UnavailableError: Slack does not respond.
     """
     user = _ask_slack(args, user_id)
     if user is not None and (user.get("is_bot") or user.get("deleted")):
-        said = "a bot" if user.get("is_bot") else "deactivated"
-        raise InvalidInputError({"person": f"This account is {said}."})
-    known = user or {}
+        state = "a bot" if user.get("is_bot") else "deactivated"
+        raise InvalidInputError({"person": f"This account is {state}."})
+    details = user or {}
     home = origin_of(args).team_id
     return Account(
         user_id=user_id,
-        team_id=workspace_of(known, home) or home,
-        zone=known.get("tz"),
+        team_id=workspace_of(details, home) or home,
+        zone=details.get("tz"),
     )
 
 
 def profile_of(args: Args, origin: Origin) -> Profile:
-    """Return what Slack says about the sender's account.
+    """Return the sender's Slack profile.
 
     Raises:
-        UnavailableError: it does not answer.
+        UnavailableError: Slack does not respond.
     """
     user = _ask_slack(args, origin.user_id)
     if user is None:
-        return Profile()  # a Slack without guests cannot tell them apart
+        return Profile()  # a server without users.info has no guests
     team = workspace_of(user, origin.team_id)
     return Profile(
         is_admin=any(
@@ -200,7 +199,7 @@ def profile_of(args: Args, origin: Origin) -> Profile:
 
 
 def workspace_of(account: Mapping[str, Any], home: str) -> str | None:
-    """Return an account's workspace: on Enterprise Grid ``home``, if it has that."""
+    """Return an account's workspace; on Enterprise Grid, prefer ``home``."""
     grid = account.get("enterprise_user") or {}
     if home in (grid.get("teams") or ()):
         return home
@@ -209,10 +208,10 @@ def workspace_of(account: Mapping[str, Any], home: str) -> str | None:
 
 
 def _ask_slack(args: Args, user_id: str) -> dict[str, Any] | None:
-    """Return the account as ``users.info`` describes it; None without that method.
+    """Return the result of ``users.info``; None if the server lacks that method.
 
     Raises:
-        UnavailableError: it does not answer.
+        UnavailableError: Slack does not respond.
     """
     try:
         user: dict[str, Any] = args.client.users_info(user=user_id)["user"]

@@ -1,4 +1,4 @@
-"""The one place where errors become Slack messages."""
+"""Replies, modals, and the one place where errors become Slack messages."""
 
 import json
 import logging
@@ -36,21 +36,21 @@ Failed = Callable[[Args, str], None]
 AnyView = View | dict[str, Any]
 _ERROR_TEXT = 300
 _CLOSED = (
-    "You closed the window. Nothing that was saved is lost: do the same again and I "
-    "show it to you."
+    "You closed the window, but nothing you saved has been lost. Repeat the last step "
+    "to see it again."
 )
 _NO_FORM = (
-    "That needs a form, and I can open one only when you press a button or type a "
-    "command, for example /practice or /action."
+    "This needs a form, which I can only open when you click a button or type a "
+    "command such as /practice or /action."
 )
 _UNREADABLE = (
-    "I cannot read what this button says; its message may be from an older time. "
-    "Please ask for a new one: the command with “help” names them all."
+    "This button no longer works, probably because the message is old. Run the "
+    "command again to get a new one, or type /sig help."
 )
 
 
 def register(app: App) -> None:
-    """Answer errors of functions that run before the acknowledgement."""
+    """Handle errors raised before the acknowledgement."""
 
     @app.error
     def answer(error: Exception, body: dict[str, Any]) -> BoltResponse:
@@ -71,9 +71,9 @@ def register(app: App) -> None:
 
 
 def guarded(work: Work, *, failed: Failed | None = None) -> Work:
-    """Wrap work so that its errors are told to the person, privately.
+    """Wrap a handler so that its errors are reported to the user privately.
 
-    ``failed`` tells them elsewhere, where there is a better place.
+    ``failed`` overrides where they are reported.
     """
     report = failed or _tell_problem
 
@@ -85,17 +85,17 @@ def guarded(work: Work, *, failed: Failed | None = None) -> Work:
         except ConvenorError as error:
             report(args, str(error))
         except Exception as error:  # noqa: BLE001 - the boundary for every listener
-            # Whatever it is, the person hears one polite sentence.
+            # Whatever the error, the user gets one polite sentence.
             report(args, _log_unexpected(error))
 
     return run
 
 
 def readable(work: Work) -> Work:
-    """Wrap what a button does: one that says what nobody understands is answered.
+    """Wrap a button handler so that a malformed value gets a reply.
 
-    Slack signs what it sends, so that is a button of an older release, or somebody's
-    attempt. It is logged all the same, because it may be a mistake of ours.
+    Slack signs its requests, so such a value comes from an older release or from
+    tampering. It is still logged, because it may be our bug.
     """
 
     def run(args: Args) -> None:
@@ -104,21 +104,21 @@ def readable(work: Work) -> Work:
         except (ValueError, OverflowError, IndexError) as error:
             actions = args.body.get("actions") or [{}]
             name = actions[0].get("action_id")
-            logger.warning("Button %s is not understood.", name, exc_info=error)
+            logger.warning("Button %s has a malformed value.", name, exc_info=error)
             raise UnavailableError(_UNREADABLE) from None
 
     return run
 
 
 def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
-    """Answer the person alone: ephemeral where Slack allows, else directly.
+    """Reply privately: ephemerally if Slack allows it, else by direct message.
 
-    ``instead`` puts the answer in the place of the private message that was pressed.
-    On Home, where there is no channel, a sentence is shown on top and all else in a
-    modal (see ``Listeners``).
+    ``instead`` replaces the private message that was clicked. The Home tab has no
+    channel, so a short reply appears at the top and a longer one in a modal (see
+    ``Listeners``).
     """
     user = user_of(args.body)
-    # The weekly summary holds many questions: the answer to one does not replace it.
+    # The weekly digest has many buttons: the reply to one must not replace it.
     instead = instead and not memory.outbox_key(args.body).startswith("digest:")
     if _is_told_on_screen(args, post, instead=instead):
         return
@@ -129,7 +129,7 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
         _tell_where_asked(args, post)
         return
     channel, thread = channel_of(args.body), memory.thread_of(args.body)
-    # A response_url writes to the channel, whatever thread the button is in.
+    # A response_url posts to the channel, even if the button is in a thread.
     if thread and not instead and _is_told_in(args, channel, post, thread=thread):
         return
     if args.body.get("response_url") and _has_responded(args, post, instead=instead):
@@ -139,27 +139,27 @@ def tell(args: Args, post: messages.Post, *, instead: bool = False) -> None:
 
 
 def tell_directly(args: Args, post: messages.Post) -> None:
-    """Answer in a direct message, whose buttons know their group."""
+    """Reply by direct message, with metadata that identifies the group."""
     _post(args, post, channel=str(user_of(args.body)))
 
 
 def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None:
-    """Answer with a message; it is the last way, so a refusal is only logged."""
-    about = _about_group(args.body)
+    """Post a reply; this is the last resort, so a failure is only logged."""
+    metadata = _about_group(args.body)
     try:
         args.client.chat_postMessage(
-            channel=channel, metadata=about, **more, **post.arguments()
+            channel=channel, metadata=metadata, **more, **post.arguments()
         )
     except SlackApiError as error:
-        logger.warning("An answer was not shown: %s", error.response.get("error"))
+        logger.warning("A reply could not be posted: %s", error.response.get("error"))
 
 
 def open_view(args: Args, view: View) -> None:
-    """Open a modal, above the one that was used; a second delivery opens nothing.
+    """Open a modal on top of the current one; a redelivered request opens nothing.
 
     Raises:
-        UnavailableError: Slack's three seconds for it were over, or it was asked for
-            in a message: only a press or a command can open one.
+        UnavailableError: the trigger id has expired (after three seconds), or there is
+            none: only clicks and commands have one.
     """
     if not args.body.get("trigger_id"):
         raise UnavailableError(_NO_FORM)
@@ -193,26 +193,28 @@ def in_same_modal(args: Args, work: Callable[[], None]) -> View | None:
 def _triggered(
     args: Args, show: Callable[..., SlackResponse], view: AnyView
 ) -> SlackResponse | None:
-    """Show a modal and return Slack's answer; None if the trigger is used up."""
+    """Show a modal and return Slack's response; None if the trigger is used up."""
     try:
         return show(trigger_id=args.body["trigger_id"], view=view)
     except SlackApiError as error:
         code = error.response.get("error")
         if code == "expired_trigger_id":
-            raise UnavailableError("Slack was slow. Please try that again.") from None
+            raise UnavailableError(
+                "Slack took too long to respond. Please try again."
+            ) from None
         if code != "exchanged_trigger_id":
             raise
         return None
 
 
 def wait_in_view(args: Args, view: View) -> bool:
-    """Open a modal that waits: the next one that is opened takes its place.
+    """Open a loading modal, which the next modal replaces.
 
-    For work that may take longer than the three seconds that a trigger lives. False:
-    the same was asked before.
+    For work that may outlast the trigger id's three seconds. Returns False for a
+    redelivered request.
 
     Raises:
-        UnavailableError: Slack's three seconds were over already.
+        UnavailableError: the trigger id has already expired.
     """
     if modals.is_collecting():  # the submitted modal is still open
         return True
@@ -223,31 +225,31 @@ def wait_in_view(args: Args, view: View) -> bool:
 
 
 def _replace_waiting(args: Args, view: View) -> None:
-    """Show the view in the modal that waits; where it is gone, say so."""
+    """Replace the loading modal, or tell the user if they have closed it."""
     args.body["view"] = {"id": args.body["waiting_view"]}
     if not update_view(args, view):
         tell(args, messages.sentence(_CLOSED))
 
 
 def update_view(args: Args, view: AnyView) -> bool:
-    """Show another view in the modal that was used; say whether it is still there.
+    """Update the current modal; return whether it was still open.
 
-    What was typed is saved by then, so a modal that is gone is no error.
+    The input has been saved by then, so a closed modal is not an error.
     """
-    shown = in_place(args.body, view)
+    payload = in_place(args.body, view)
     try:
-        args.client.views_update(view_id=args.body["view"]["id"], view=shown)
+        args.client.views_update(view_id=args.body["view"]["id"], view=payload)
     except SlackApiError as error:
         code = error.response.get("error")
         if code not in {"not_found", "hash_conflict", "unknown_method"}:
             raise
-        logger.info("The modal was not changed: %s", code)
+        logger.info("The modal was not updated: %s", code)
         return False
     return True
 
 
 def _tell_problem(args: Args, sentence: str) -> None:
-    """Say it where the person looks: in the modal that was used, else privately."""
+    """Show an error in the current modal, or else in a private reply."""
     view = args.body.get("view") or {}
     is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
     if not (is_modal and update_view(args, messages.with_problem(view, sentence))):
@@ -260,30 +262,30 @@ def _has_responded(args: Args, post: messages.Post, *, instead: bool) -> bool:
             response_type="ephemeral", replace_original=instead, **post.arguments()
         )
     except OSError as error:
-        logger.info("The response_url did not answer: %s", type(error).__name__)
+        logger.info("The response_url failed: %s", type(error).__name__)
         return False
-    # It is gone after five uses or thirty minutes; then there is another way.
+    # It expires after five uses or thirty minutes; the caller then falls back.
     return answer.status_code == HTTPStatus.OK
 
 
 def is_private(args: Args) -> bool:
-    """Whether the message that was used is read by this person alone."""
+    """Whether only the user can see the message they interacted with."""
     is_direct = (channel_of(args.body) or "").startswith("D")
     is_ephemeral = (args.body.get("container") or {}).get("is_ephemeral")
     return is_direct or is_on_home(args.body) or bool(is_ephemeral)
 
 
 def in_place(body: Mapping[str, Any], view: AnyView) -> AnyView:
-    """Let a modal remember where it began, or the one before: channel, thread, Home."""
-    shown = view.to_dict() if isinstance(view, View) else view
-    kept = memory.placed(shown.get("private_metadata"), body, channel_of(body))
-    return shown | {"private_metadata": kept} if kept else view
+    """Store in a modal where its flow began: channel, thread or Home tab."""
+    payload = view.to_dict() if isinstance(view, View) else view
+    metadata = memory.placed(payload.get("private_metadata"), body, channel_of(body))
+    return payload | {"private_metadata": metadata} if metadata else view
 
 
 def _is_told_in(
     args: Args, channel: str | None, post: messages.Post, *, thread: str | None = None
 ) -> bool:
-    """Say it to the person alone in a channel; in a direct message there is no such."""
+    """Post an ephemeral message; False in a direct message or if Slack refuses."""
     user = user_of(args.body)
     if not channel or not user or channel.startswith("D"):
         return False
@@ -293,13 +295,13 @@ def _is_told_in(
         )
     except SlackApiError as error:
         code = error.response.get("error")
-        logger.info("No ephemeral answer (%s); answering another way.", code)
+        logger.info("Ephemeral reply failed (%s); falling back.", code)
         return False
     return True
 
 
 def _about_group(body: Mapping[str, Any]) -> dict[str, Any] | None:
-    """Return what tells a button of a direct message which group it is about.
+    """Return the metadata that ties a direct message's buttons to their group.
 
     https://docs.slack.dev/messaging/message-metadata
     """
@@ -310,38 +312,42 @@ def _about_group(body: Mapping[str, Any]) -> dict[str, Any] | None:
 
 
 def _is_told_on_screen(args: Args, post: messages.Post, *, instead: bool) -> bool:
-    """Say it in the modal that shows answers, on top of Home, or in a new modal."""
+    """Reply in the answer modal, at the top of the Home tab, or in a new modal."""
     body, view = args.body, args.body.get("view") or {}
     if view.get("callback_id") == messages.ANSWER and body.get("actions"):
         return update_view(args, messages.as_view(post, view["private_metadata"]))
     is_sent_from_home = is_from_home(body) and body.get("type") == "view_submission"
     if (is_on_home(body) or is_sent_from_home) and (instead or post.is_short):
-        said = args.context.get("home_notice")
-        args.context["home_notice"] = f"{said}\n{post.text}" if said else post.text
-        # Work that takes longer is done after Home was shown: it is told directly.
+        earlier = args.context.get("home_notice")
+        args.context["home_notice"] = (
+            f"{earlier}\n{post.text}" if earlier else post.text
+        )
+        # Slow work ends after Home was published, so it replies by direct message.
         return not args.context.get("home_shown")
-    asks = is_on_home(body) or is_sent_from_home
-    asks = asks or bool((body.get("answer_in") or {}).get("modal"))
-    return asks and _is_shown_in_modal(args, post)
+    wants_modal = is_on_home(body) or is_sent_from_home
+    wants_modal = wants_modal or bool((body.get("answer_in") or {}).get("modal"))
+    return wants_modal and _is_shown_in_modal(args, post)
 
 
 def _is_shown_in_modal(args: Args, post: messages.Post) -> bool:
     body = args.body
-    shown = messages.as_view(post, memory.from_home(body, None))
-    if modals.collect(shown):
+    modal = messages.as_view(post, memory.from_home(body, None))
+    if modals.collect(modal):
         return True
     if not modals.can_open(args):
         return False
     try:
-        args.client.views_open(trigger_id=body["trigger_id"], view=shown)
+        args.client.views_open(trigger_id=body["trigger_id"], view=modal)
     except SlackApiError as error:
-        logger.info("No modal for the answer: %s", error.response.get("error"))
+        logger.info(
+            "The reply modal could not be opened: %s", error.response.get("error")
+        )
         return False
     return True
 
 
 def _tell_where_asked(args: Args, post: messages.Post) -> None:
-    """Answer where somebody wrote to the bot; among others, to them alone."""
+    """Reply where the user wrote to the bot; ephemerally if that is a channel."""
     place = args.body["answer_in"]
     channel, thread = str(place.get("channel") or ""), place.get("thread_ts")
     if channel.startswith("D"):
@@ -359,18 +365,19 @@ def _problems(error: Exception) -> dict[str, str]:
 
 
 def _log_unexpected(error: Exception) -> str:
-    """Log an error that nobody foresaw; return the sentence for the person."""
+    """Log an unexpected error and return the message for the user."""
     error_id = uuid.uuid4().hex[:8]
     if isinstance(error, (SlackClientError, OSError)):
-        # The traceback of a Slack error may print what somebody wrote.
+        # The traceback of a Slack error may contain user text.
         response = getattr(error, "response", None)
         code = response.get("error") if response is not None else type(error).__name__
-        logger.error("Error %s: Slack answered %s.", error_id, code)
+        logger.error("Error %s: Slack returned %s.", error_id, code)
     else:
         logger.error("Error %s", error_id, exc_info=error)
     return (
-        "Sorry, something went wrong on my side. Nothing you typed in a form is lost; "
-        f"please try again. If it happens again, tell your chair: error {error_id}."
+        "Sorry, something went wrong. Anything you entered in a form is still there, "
+        "so please try again. If it keeps happening, give the chair this error code: "
+        f"{error_id}."
     )
 
 
@@ -383,10 +390,12 @@ def _beside_fields(
         for block in view.get("blocks", ())
         if block.get("type") == "input"
     ]
-    shown: dict[str, str] = {}
+    by_block: dict[str, str] = {}
     for name, sentence in problems.items():
         block = name if name in inputs else next(iter(inputs), None)
         if block is not None:
-            said = f"{shown[block]} {sentence}" if block in shown else sentence
-            shown[block] = cut(said, _ERROR_TEXT)
-    return shown
+            combined = (
+                f"{by_block[block]} {sentence}" if block in by_block else sentence
+            )
+            by_block[block] = cut(combined, _ERROR_TEXT)
+    return by_block

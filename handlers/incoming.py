@@ -14,7 +14,6 @@ from handlers.callers import workspace_of
 
 
 def register(app: App) -> None:
-    """Add the middleware."""
     members = _GridMembers()
 
     @app.middleware
@@ -55,7 +54,7 @@ class _GridMembers:
     known: dict[tuple[str, str], bool] = field(default_factory=dict)
 
     def correct(self, body: dict[str, Any], home: str, client: WebClient) -> None:
-        """Name the bot's workspace as the sender's team if they are a member of it."""
+        """Set the sender's team to the bot's workspace if they are a member of it."""
         event, user = body.get("event") or {}, body.get("user") or {}
         account = event.get("user")
         if isinstance(account, dict):  # the account has changed
@@ -69,7 +68,7 @@ class _GridMembers:
                 place[key] = home
 
     def _is_member(self, user_id: str, home: str, client: WebClient) -> bool:
-        # Others are asked about again, so that somebody who joins is let in at once.
+        # Non-members are checked again each time, so a new member gets in at once.
         if not self.known.get((home, user_id)):
             account = slack_messages.account(client, user_id)
             is_member = bool(account) and workspace_of(account, home) == home

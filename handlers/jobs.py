@@ -56,12 +56,12 @@ def deliver_files(
     texts: Sending,
     job: Job,
 ) -> None:
-    """Make files and send them to a person, with one message that shows progress."""
+    """Create files and send them to a user, with one progress message."""
     parcel = job.parcel(user)
 
     def send(_: Args) -> None:
-        made = make()
-        files = made if isinstance(made, Files) else Files(made=made)
+        result = make()
+        files = result if isinstance(result, Files) else Files(made=result)
         parcel.show(texts.delivered(parcel.upload(files.made), trouble=files.trouble))
 
     if parcel.open(paragraph(texts.making)):
@@ -78,7 +78,7 @@ def resume_next(listeners: Listeners, deps: Deps) -> bool:
     try:
         workspace = deps.workspaces.of(record.team_id)
     except ConvenorError as error:
-        logger.warning("Job %s has to wait: %s", record.key[:8], error)
+        logger.warning("Job %s is postponed: %s", record.key[:8], error)
         deps.jobs.finish(record.key, retry=True)
         return True
     if workspace is None:
@@ -126,8 +126,8 @@ def _stored_request(
         names += ["command", "text"] if "command" in body else ["actions"]
     request = {name: body[name] for name in names if name in body}
     for name, parts in _ORIGIN_PARTS.items():
-        if whole := body.get(name):
-            request[name] = {part: whole[part] for part in parts if part in whole}
+        if section := body.get(name):
+            request[name] = {part: section[part] for part in parts if part in section}
     return request | dict(resume or {})
 
 
@@ -142,7 +142,7 @@ def _rebuilt_args(record: JobRecord, workspace: Workspace) -> Args:
     )
     request = BoltRequest(body=dict(record.request), mode="socket_mode")
     request.context.set_authorize_result(authorized)
-    # Home was drawn long ago, so an answer has to come as a message.
+    # The Home tab was published long ago, so a reply has to be a message.
     request.context.update(client=workspace.client, home_shown=True)
     built = build_required_kwargs(
         logger=logger, required_arg_names=["args"], request=request, response=None

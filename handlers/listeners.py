@@ -1,4 +1,4 @@
-"""Binds listeners so that each acknowledges at once and no error is lost."""
+"""Registers Bolt listeners that acknowledge at once and report every error."""
 
 import copy
 import logging
@@ -23,26 +23,26 @@ from handlers.memory import channel_of, is_on_home
 from templates import help as helps
 
 logger = logging.getLogger(__name__)
-# What follows a word of a command: `/practice show P-7` gives "P-7".
+# Gets the text after the sub-command: "P-7" for `/practice show P-7`.
 Answer = Callable[[Args, str], None]
-# What is done with a file, and who gave it to the bot.
+# Handles a file, given who sent it.
 Receive = Callable[[Args, Caller, SharedFile], None]
 # The same for content that has been classified, with its readable text.
 ReceiveText = Callable[[Args, Caller, SharedFile, str], None]
-# What the sender may do, without asking Slack; None for somebody unknown.
+# The sender's permissions, without calling Slack; None for a non-member.
 Rights = Callable[[Args], Collection[Permission] | None]
 Welcome = Callable[[Args, NewcomerError], None]
-# Shows somebody their Home, with what a press came to; empty: nothing to say.
+# Publishes a user's Home tab with a notice at the top, which may be empty.
 Home = Callable[[Args, str], None]
-# What is kept of a request that is done again once somebody has come in.
+# The parts of a request that are stored to replay it after onboarding.
 _ASKED = ("command", "text", "type", "actions", "container")
 _ASKED_BY_SHORTCUT = ("callback_id", "message")
-# What belongs to the request of now: who acts, and where a modal can be shown.
+# The parts that a replay takes from the current request: user and trigger.
 _OF_NOW = ("user", "user_id", "team", "team_id", "trigger_id", "waiting_view")
 
 
 ANYTHING = re.compile(r".*", re.DOTALL)
-# After these words any text is something to look for.
+# After these sub-commands, any text is a search query.
 _TAKES_ANY_TEXT = {"search", "find"}
 _NUMBER, _START = re.compile(r"\b[A-Za-z]-\d"), 20
 
@@ -58,9 +58,10 @@ def _is_pasted(word: str, typed: str) -> bool:
 
 @dataclass(slots=True)
 class Command:
-    """What a slash command understands: words, and what to do with other text.
+    """A slash command's sub-commands, and its handler for any other text.
 
-    With ``takes_pasted_text`` a long text is other text whichever word it starts with.
+    With ``takes_pasted_text``, a long text goes to that handler whatever its first
+    word.
     """
 
     name: str
@@ -70,7 +71,7 @@ class Command:
     takes_pasted_text: bool = False
 
     def __call__(self, args: Args) -> None:
-        """Do what the typed word asks; an unknown word is answered by the help."""
+        """Dispatch the sub-command; reply to an unknown one with help."""
         typed = decode_slack(str(args.body.get("text") or "")).strip()
         word, rest, *_ = (*typed.split(maxsplit=1), "", "")
         about = word.lower() if _asks_help(word, rest) else None
@@ -90,7 +91,7 @@ class Command:
 
 @dataclass(frozen=True, slots=True)
 class FileKind:
-    """A kind of file that people send to the bot; ``command`` is its other way in."""
+    """A kind of file that users send; ``command`` is the equivalent slash command."""
 
     command: str
     is_it: Callable[[bytes], bool]
@@ -99,11 +100,11 @@ class FileKind:
 
 @dataclass(frozen=True, slots=True)
 class Listeners:
-    """The work of all features, by the names under which ``Asking`` has bound it.
+    """The handlers of all features, by command, action id or callback id.
 
-    ``then`` runs after the acknowledgement, in the pool; ``take`` runs before it,
-    commits, and acknowledges itself. Bolt has one listener of each kind, which finds
-    the work by its name: it would ask hundreds of listeners in turn at each request.
+    ``then`` runs in the pool after the acknowledgement; ``take`` runs before it,
+    commits and acknowledges. Bolt gets one listener of each type, which looks the
+    handler up by name; otherwise it would try hundreds of listeners on every request.
     """
 
     app: App
@@ -121,7 +122,7 @@ class Listeners:
     contents: dict[ContentKind, ReceiveText] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        """Take from Bolt whatever is bound under a name."""
+        """Register one dispatching Bolt listener for each type of request."""
         app, command = self.app, self._welcoming(self._timed(_each(self.commands)))
         app.command(ANYTHING, _one_of(self.commands))(
             ack=_acknowledge, lazy=[guarded(command)]
@@ -143,52 +144,52 @@ class Listeners:
     def again(
         self, args: Args, asked: Mapping[str, Any], *, channel: str | None = None
     ) -> None:
-        """Do what somebody asked before they came in, with the trigger of now.
+        """Replay a stored request with the current request's user and trigger id.
 
-        ``channel`` is where it is done, when not where this request comes from.
+        ``channel`` overrides the current request's channel.
         """
         body = dict(asked)
         for name in _OF_NOW:
             body[name] = args.body.get(name)
         body["channel_id"] = channel or channel_of(args.body)
-        later = copy.copy(args)
-        later.body = body
+        replayed = copy.copy(args)
+        replayed.body = body
         if command := self.commands.get(str(body.get("command"))):
-            command(later)
+            command(replayed)
         for action in body.get("actions") or ():
             if work := self.actions.get(str(action.get("action_id"))):
-                work(later)
+                work(replayed)
         if work := self.shortcuts.get(str(body.get("callback_id"))):
-            work(later)
+            work(replayed)
 
     def word(self, command: str, *words: str, then: Answer) -> None:
-        """Bind words of a slash command; the word "" is the command alone."""
-        known = self.command(command)
+        """Register sub-commands of a slash command; "" is the bare command."""
+        slash_command = self.command(command)
         for word in words:
-            if word in known.words:
-                raise ValueError(f"{command} {word} is bound twice")
-            known.words[word] = then
+            if word in slash_command.words:
+                raise ValueError(f"{command} {word} is registered twice")
+            slash_command.words[word] = then
 
     def action(self, action_id: str, *, then: Work) -> None:
-        """Bind a button or another element."""
+        """Register a button or another element."""
         self.actions[action_id] = then
 
     def view(self, callback_id: str, *, take: Work, then: Work | None = None) -> None:
-        """Bind the submission of a modal."""
+        """Register a modal's submission handler."""
         self.views[callback_id] = take
         if then:
             self.followed[callback_id] = self._on_screen(guarded(then))
 
     def event(self, name: str, *, then: Work) -> None:
-        """Bind an event; Slack may deliver it again, so ``then`` must not mind."""
+        """Register an event; Slack may redeliver it, so ``then`` must be idempotent."""
         self.app.event(name)(ack=_acknowledge, lazy=[_logged(self._timed(then, name))])
 
     def kind_of(self, file: SharedFile) -> FileKind:
-        """Return the kind of a file, or of a text that stands for one."""
+        """Return the kind of a file or pasted text."""
         return next(each for each in self.files if each.is_it(file.data))
 
     def command(self, name: str) -> Command:
-        """Return what a slash command understands so far."""
+        """Return a slash command, creating it on first use."""
         return self.commands.setdefault(name, Command(name, self.rights))
 
     def _timed(self, work: Work, name: str = "") -> Work:
@@ -199,7 +200,7 @@ class Listeners:
         return run
 
     def _following(self, take: Work) -> Work:
-        """Begin what follows a form; for lazy work Bolt would copy all of it first."""
+        """Schedule a submission's follow-up; a lazy listener would copy the payload."""
         pool = self.app.listener_runner.listener_executor
 
         def follow(args: Args) -> None:
@@ -210,13 +211,15 @@ class Listeners:
             try:
                 take(args)
             finally:
-                with suppress(RuntimeError):  # shutting down: it is saved all the same
+                with suppress(
+                    RuntimeError
+                ):  # shutting down: the input is already saved
                     pool.submit(_logged(follow), args)
 
         return run
 
     def _on_screen(self, work: Work) -> Work:
-        """After a press on Home, or a form from there, show on Home what came of it."""
+        """Republish the Home tab with the result of a click or form started there."""
 
         def run(args: Args) -> None:
             work(args)
@@ -229,7 +232,7 @@ class Listeners:
         return run
 
     def _welcoming(self, work: Work) -> Work:
-        """Let somebody new come in first, where the work asks who they are."""
+        """Onboard a new user first if the handler needs to know the caller."""
 
         def run(args: Args) -> None:
             try:
@@ -242,16 +245,16 @@ class Listeners:
 
 
 def asked(args: Args) -> dict[str, Any]:
-    """Return what somebody typed or pressed, to be done again later."""
+    """Return the parts of a request that are needed to replay it."""
     is_shortcut = "callback_id" in args.body
     names = (*_ASKED, *_ASKED_BY_SHORTCUT) if is_shortcut else _ASKED
     return {name: args.body[name] for name in names if name in args.body}
 
 
 def _name(body: Mapping[str, Any]) -> str:
-    """Return the name under which the work for a request is bound."""
-    (asked, *_) = body.get("actions") or [body]
-    names = (asked.get(name) for name in ("command", "action_id", "callback_id"))
+    """Return the name under which a request's handler is registered."""
+    (source, *_) = body.get("actions") or [body]
+    names = (source.get(name) for name in ("command", "action_id", "callback_id"))
     return str(next(filter(None, names), None) or body["view"]["callback_id"])
 
 
@@ -260,7 +263,7 @@ def _one_of(works: Mapping[str, Work]) -> list[Callable[..., bool]]:
 
 
 def _each(works: Mapping[str, Work]) -> Work:
-    """Return what does the work of a request, if there is any."""
+    """Return a handler that dispatches by name and ignores unknown names."""
 
     def run(args: Args) -> None:
         if work := works.get(_name(args.body)):
@@ -274,7 +277,7 @@ def _acknowledge(args: Args) -> None:
 
 
 def _with_args(take: Work) -> Callable[[Args], None]:
-    """Wrap work that acknowledges; the next step of a form knows the thread too."""
+    """Wrap a handler that acknowledges, so that the next modal keeps the thread."""
 
     def run(args: Args) -> None:
         ack = args.ack
@@ -291,7 +294,7 @@ def _with_args(take: Work) -> Callable[[Args], None]:
 
 
 def _logged(work: Work) -> Work:
-    """Wrap work that nobody waits for: what fails is logged, without its text."""
+    """Wrap a background handler: failures are logged, without user text."""
 
     def run(args: Args) -> None:
         event: dict[str, Any] = args.body.get("event") or args.body
@@ -299,9 +302,9 @@ def _logged(work: Work) -> Work:
             work(args)
         except ConvenorError as error:
             kind = type(error).__name__
-            logger.info("Nothing was done about %s: %s", event.get("type"), kind)
+            logger.info("Ignored %s: %s", event.get("type"), kind)
         except Exception:
-            # Nobody waits for an answer; the log is the only place.
+            # No one is waiting for a reply, so it can only be logged.
             logger.exception("The event %s failed.", event.get("type"))
 
     return run

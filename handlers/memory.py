@@ -1,4 +1,4 @@
-"""Where a request comes from, and what a form remembers of that from step to step."""
+"""Reads a request's origin and carries it between modals in ``private_metadata``."""
 
 import json
 from collections.abc import Mapping
@@ -10,40 +10,42 @@ _LIMIT = 3000  # https://docs.slack.dev/reference/views/modal-views
 
 
 def read(meta: str | None) -> dict[str, Any]:
-    """Return what a form remembers; empty where it is no object of ours."""
+    """Parse ``private_metadata``; empty if it is not a JSON object."""
     try:
-        said = json.loads(meta or "{}")
+        parsed = json.loads(meta or "{}")
     except ValueError:
         return {}
-    return said if isinstance(said, dict) else {}
+    return parsed if isinstance(parsed, dict) else {}
 
 
 def keep(meta: str | None, kept: dict[str, Any]) -> str:
-    """Return it with more in it, or as it was where there is no room for that."""
-    known = read(meta)
-    if meta and not known:
+    """Add entries to ``private_metadata``; leave it unchanged if they do not fit."""
+    existing = read(meta)
+    if meta and not existing:
         return meta
-    said = json.dumps(known | kept, separators=(",", ":"), ensure_ascii=False)
-    return said if size(said) <= _LIMIT else str(meta)
+    merged = json.dumps(existing | kept, separators=(",", ":"), ensure_ascii=False)
+    return merged if size(merged) <= _LIMIT else str(meta)
 
 
 def placed(
     meta: str | None, body: Mapping[str, Any], channel: str | None
 ) -> str | None:
-    """Return what a form remembers, and where it was opened; None for none."""
-    known = read(meta)
-    if not meta or known.get("c") not in {None, channel}:
+    """Add the channel, thread and Home flag to ``private_metadata``, if any."""
+    existing = read(meta)
+    if not meta or existing.get("c") not in {None, channel}:
         return meta
     before = meta_of(body)
     place = {"c": channel, "thread": thread_of(body), "h": before.get("h")}
-    new = {name: said for name, said in place.items() if said and not known.get(name)}
+    new = {
+        name: value for name, value in place.items() if value and not existing.get(name)
+    }
     return keep(meta, new) if new else meta
 
 
 def thread_of(body: Mapping[str, Any]) -> str | None:
-    """Return the thread that somebody is in; a modal remembers where it began.
+    """Return the thread the user is in, or the one a modal was opened from.
 
-    Whoever presses what a thread begins with may be in the channel: it is none.
+    A click on a thread's parent message does not count: the user may be in the channel.
     """
     message, container = body.get("message") or {}, body.get("container") or {}
     thread = container.get("thread_ts") or message.get("thread_ts")
@@ -54,31 +56,33 @@ def thread_of(body: Mapping[str, Any]) -> str | None:
 
 
 def user_of(body: Mapping[str, Any]) -> str | None:
-    """Return the Slack id of who typed or pressed."""
+    """Return the Slack id of the request's user."""
     user: str | None = body.get("user_id") or (body.get("user") or {}).get("id")
     return user
 
 
 def is_on_home(body: Mapping[str, Any]) -> bool:
-    """Whether something on App Home was pressed."""
+    """Whether the request is a click on the Home tab."""
     return (body.get("view") or {}).get("type") == "home"
 
 
 def is_from_home(body: Mapping[str, Any]) -> bool:
-    """Whether it was pressed on App Home, or in a modal that was opened from there."""
+    """Whether the request comes from the Home tab or a modal opened from it."""
     return is_on_home(body) or bool(meta_of(body).get("h"))
 
 
 def group_of(body: Mapping[str, Any]) -> int | None:
-    """Return the group that a view or message of ours names under "g"."""
+    """Return the group id that our views and messages store under "g"."""
     message = (body.get("message") or {}).get("metadata") or {}
-    said = (message.get("event_payload") or {}).get("g")
-    group = meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or said
+    from_message = (message.get("event_payload") or {}).get("g")
+    group = (
+        meta_of(body).get("g") or (body.get("answer_in") or {}).get("g") or from_message
+    )
     return group if isinstance(group, int) else None
 
 
 def channel_of(body: Mapping[str, Any]) -> str | None:
-    """Return the channel a payload comes from; a modal remembers where it began."""
+    """Return the request's channel, or the one a modal was opened from."""
     if body.get("channel_id"):
         return str(body["channel_id"])
     if (body.get("channel") or {}).get("id"):
@@ -88,17 +92,17 @@ def channel_of(body: Mapping[str, Any]) -> str | None:
 
 
 def meta_of(body: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what a view of ours remembers."""
+    """Return the parsed ``private_metadata`` of the request's view."""
     return read((body.get("view") or {}).get("private_metadata"))
 
 
 def outbox_key(body: Mapping[str, Any]) -> str:
-    """Return the outbox key of the message that was pressed, if it has one."""
+    """Return the outbox key of the clicked message, if it has one."""
     metadata = (body.get("message") or {}).get("metadata") or {}
     return str((metadata.get("event_payload") or {}).get("key") or "")
 
 
 def from_home(body: Mapping[str, Any], meta: str | None) -> str:
-    """Return a modal's memory with the group, and that it was opened from Home."""
-    kept = {"g": group_of(body), "c": channel_of(body)}
-    return keep(meta, kept | read(meta) | {"h": 1})
+    """Add the group and the Home flag to ``private_metadata``."""
+    origin = {"g": group_of(body), "c": channel_of(body)}
+    return keep(meta, origin | read(meta) | {"h": 1})

@@ -18,10 +18,10 @@ _collected: ContextVar[list[View] | None] = ContextVar("modals", default=None)
 @contextmanager
 def collecting() -> Iterator[list[View]]:
     """Collect what this thread wants to show in a modal, instead of opening one."""
-    shown: list[View] = []
-    token = _collected.set(shown)
+    views: list[View] = []
+    token = _collected.set(views)
     try:
-        yield shown
+        yield views
     finally:
         _collected.reset(token)
 
@@ -33,10 +33,10 @@ def is_collecting() -> bool:
 
 def collect(view: View) -> bool:
     """Hand a modal to the waiting submission; False if there is none."""
-    shown = _collected.get()
-    if shown is not None:
-        shown.append(view)
-    return shown is not None
+    views = _collected.get()
+    if views is not None:
+        views.append(view)
+    return views is not None
 
 
 def can_open(args: Args) -> bool:

@@ -1,7 +1,7 @@
-"""All rows as one ZIP file that opens anywhere: a line of JSON for each row.
+"""Portable archives: a ZIP file with one JSON Lines file per table.
 
-It is read and written by what the database says of its own tables, so an archive of any
-schema goes into either kind of database, and is brought up to date there.
+Tables are reflected from the database, so an archive of any schema version can be
+loaded into SQLite or PostgreSQL and migrated there.
 """
 
 import base64
@@ -30,7 +30,7 @@ from storage.tables import metadata
 from storage.tables.personal import Holds
 
 _ABOUT = "about.json"
-_FOREIGN = "{} is no archive of Convenor, or it is damaged. Nothing was changed."
+_FOREIGN = "{} isn't a Convenor archive, or it's damaged. Nothing was changed."
 _AT_ONCE = 500
 # Rebuilt after a restore, or only meaningful to the processes that are running now.
 _NOT_ARCHIVED = {"practice_search", "pulse", "job"}
@@ -44,7 +44,7 @@ _DAMAGED = (
 
 
 class About(NamedTuple):
-    """What an archive says of itself; an export has no time, to stay the same."""
+    """An archive's manifest; an export has no timestamp, so that it is reproducible."""
 
     schema: str
     rows: Mapping[str, int]
@@ -65,37 +65,37 @@ def write(
                 if sig_id is not None and counts[table.name]:
                     _write_csv(archive, table.name, _rows(connection, table, sig_id))
         with _part(archive, _ABOUT) as part:
-            said = About(migrate.revision_of(connection) or "", counts, made_at)
-            json.dump(said._asdict(), part, indent=2)
+            manifest = About(migrate.revision_of(connection) or "", counts, made_at)
+            json.dump(manifest._asdict(), part, indent=2)
 
 
 def about(path: Path) -> About:
-    """Return what an archive holds, or raise ``ConvenorError``."""
+    """Return an archive's manifest, or raise ``ConvenorError``."""
     with _opened(path) as archive, archive.open(_ABOUT) as part:
-        found = About(**json.loads(part.read(_LONGEST_ABOUT)))
-        counts = found.rows.values()
-        if not re.fullmatch(r"\d{4}", found.schema) or {*map(type, counts)} != {int}:
+        manifest = About(**json.loads(part.read(_LONGEST_ABOUT)))
+        counts = manifest.rows.values()
+        if not re.fullmatch(r"\d{4}", manifest.schema) or {*map(type, counts)} != {int}:
             raise BadZipFile
-        if found.made_at != "":
-            datetime.fromisoformat(found.made_at)
-        return found
+        if manifest.made_at != "":
+            datetime.fromisoformat(manifest.made_at)
+        return manifest
 
 
 def load(url: str, path: Path) -> None:
-    """Put an archive in the place of all that a database holds; all or nothing."""
-    said = about(path)
+    """Replace the database's contents with an archive, atomically."""
+    manifest = about(path)
 
     def fill(connection: sa.Connection) -> None:
         with _opened(path) as archive:
             for table in _tables(connection):
                 if (
-                    table.name in said.rows
+                    table.name in manifest.rows
                     or f"{table.name}.jsonl" in archive.namelist()
                 ):
-                    declared = said.rows.get(table.name, 0)
+                    declared = manifest.rows.get(table.name, 0)
                     _fill(connection, table, _read_rows(archive, table.name, declared))
 
-    migrate.replace(url, said.schema, fill)
+    migrate.replace(url, manifest.schema, fill)
 
 
 def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
@@ -107,8 +107,8 @@ def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
             yield json.loads(line)
     if count != declared:
         raise ConvenorError(
-            f"{archive.filename} is damaged: it declares {declared} rows of {name} but "
-            f"holds {count}. Nothing was changed."
+            f"{archive.filename} is damaged: it should have {declared} rows of {name} "
+            f"but has {count}. Nothing was changed."
         )
 
 
@@ -118,7 +118,7 @@ def _opened(path: Path) -> Iterator[ZipFile]:
         with ZipFile(path) as archive:
             yield archive
     except OSError as error:
-        raise ConvenorError(f"{path} cannot be read: {error.strerror}.") from None
+        raise ConvenorError(f"Can't read {path}: {error.strerror}.") from None
     except _DAMAGED:
         raise ConvenorError(_FOREIGN.format(path)) from None
     except sa.exc.StatementError as error:
@@ -128,10 +128,10 @@ def _opened(path: Path) -> Iterator[ZipFile]:
 
 
 def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
-    """Return our tables as they are there, but for those that are made anew."""
-    found, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
-    found.reflect(connection, only=lambda name, _: name in ours)
-    return found.sorted_tables
+    """Reflect our tables, except those that are not archived."""
+    reflected, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
+    reflected.reflect(connection, only=lambda name, _: name in ours)
+    return reflected.sorted_tables
 
 
 def _rows(
@@ -154,7 +154,7 @@ def _rows(
 
 def _written(value: Any) -> Any:
     if isinstance(value, datetime) and value.tzinfo:
-        value = value.astimezone(UTC).replace(tzinfo=None)  # as SQLite has it
+        value = value.astimezone(UTC).replace(tzinfo=None)  # as SQLite stores it
     if isinstance(value, date | time):
         return value.isoformat()
     return base64.b64encode(value).decode() if isinstance(value, bytes) else value
@@ -181,14 +181,21 @@ def _fill(
     for column in table.c:
         if isinstance(column.type, sa.JSON):
             column.type = sa.JSON(none_as_null=bool(column.nullable))
-    # A row may name a later one of its own table, so those links come last.
-    own = [key.parent.name for key in table.foreign_keys if key.column.table is table]
+    # A row may refer to a later row of the same table, so set those links last.
+    self_references = [
+        key.parent.name for key in table.foreign_keys if key.column.table is table
+    ]
     links = []
-    while some := list(islice(rows, _AT_ONCE)):
-        links += [(e["id"], {name: e[name]}) for e in some for name in own if e[name]]
+    while batch := list(islice(rows, _AT_ONCE)):
+        links += [
+            (e["id"], {name: e[name]})
+            for e in batch
+            for name in self_references
+            if e[name]
+        ]
         values = [
-            {e.name: _read(e, row) for e in table.c if e.name not in own}
-            for row in some
+            {e.name: _read(e, row) for e in table.c if e.name not in self_references}
+            for row in batch
         ]
         connection.execute(sa.insert(table), values)
     for row_id, link in links:

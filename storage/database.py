@@ -1,4 +1,4 @@
-"""Transactions, in a fair order, with errors that people can read."""
+"""Transactions, with a fair write lock and readable errors."""
 
 import logging
 from collections import deque
@@ -33,7 +33,7 @@ class FairLock:
         self._waiting: deque[Event] = deque()
 
     def acquire(self, timeout: float) -> bool:
-        """Wait for the lock and say whether it was given within ``timeout`` seconds."""
+        """Wait up to ``timeout`` seconds for the lock; False on timeout."""
         with self._guard:
             if not self._held:
                 self._held = True
@@ -62,20 +62,21 @@ logger = logging.getLogger(__name__)
 # Enough for a queue of a hundred submissions (some 15 ms each on a busy machine).
 _TURN_SECONDS = 2.0
 _POOL = {"pool_size": 20, "max_overflow": 20, "pool_timeout": 2}
-# A machine that is gone says nothing; without these, TCP waits a quarter of an hour.
+# Without these, TCP takes a quarter of an hour to notice a dead server.
 _NETWORK = {
     "connect_timeout": 4,
     "tcp_user_timeout": 8000,
     "keepalives_idle": 4,
     "keepalives_interval": 2,
 }
-# Who writes anywhere on the server, or reads this database, since before a moment.
+# Transactions older than a mark that write anywhere or read this database.
 _EARLIER = """
     SELECT 1 FROM pg_stat_activity, age(%s::xid) AS mark
     WHERE age(backend_xid) > mark
     OR age(backend_xmin) > mark AND (datname IS NULL OR datname = current_database())
 """
 _BUSY = "the database is busy. Please try again in a minute."
+_CONTACT = "Please contact your Convenor administrator."
 _SENTENCES = {
     "locked": _BUSY,
     "busy": _BUSY,
@@ -83,20 +84,18 @@ _SENTENCES = {
     "deadlock": _BUSY,
     "lock timeout": _BUSY,
     "too many": _BUSY,
-    "full": "the disk is full. Please tell whoever runs Convenor.",
-    "no space": "the disk is full. Please tell whoever runs Convenor.",
-    "disk i/o": "the disk is full or faulty. Please tell whoever runs Convenor.",
-    "readonly": "the database is read-only. Please tell whoever runs Convenor.",
-    "read-only": "the database is read-only. Please tell whoever runs Convenor.",
-    "unable to open": "the database file cannot be opened. Please tell whoever runs "
-    "Convenor.",
-    "no such table": "the database is not set up. Run: convenor migrate.",
-    "no such column": "the database is not up to date. Run: convenor migrate.",
-    "malformed": "the database file is damaged. Please tell whoever runs Convenor.",
-    "not a database": "the database file is damaged. Please tell whoever runs "
-    "Convenor.",
+    "full": f"the disk is full. {_CONTACT}",
+    "no space": f"the disk is full. {_CONTACT}",
+    "disk i/o": f"the disk is full or faulty. {_CONTACT}",
+    "readonly": f"the database is read-only. {_CONTACT}",
+    "read-only": f"the database is read-only. {_CONTACT}",
+    "unable to open": (f"the database file can't be opened. {_CONTACT}"),
+    "no such table": "the database hasn't been set up. Run: convenor migrate.",
+    "no such column": "the database is out of date. Run: convenor migrate.",
+    "malformed": f"the database file is damaged. {_CONTACT}",
+    "not a database": f"the database file is damaged. {_CONTACT}",
 }
-_OTHER = "the database does not answer. Please try again in a minute."
+_OTHER = "the database isn't responding. Please try again in a minute."
 
 
 class Database:
@@ -115,20 +114,19 @@ class Database:
 
     @property
     def url(self) -> str:
-        """The address, with stars for the password."""
+        """The URL, with the password masked."""
         return printable(self._engine.url)
 
     @property
     def is_sqlite(self) -> bool:
-        """Whether it is a file."""
         return self._is_sqlite
 
     @contextmanager
     def begin(self) -> Iterator[Session]:
-        """Open a writing transaction: saved at the end, or not at all.
+        """Open a write transaction, which commits on exit or rolls back.
 
         Raises:
-            NotSavedError: the database cannot do it now; the message says why.
+            NotSavedError: the database is unavailable; the message says why.
         """
         with self._my_turn(), _explained("Nothing was saved: "):  # noqa: SIM117
             with Session(self._writing) as session, session.begin():
@@ -136,12 +134,15 @@ class Database:
 
     @contextmanager
     def read(self) -> Iterator[Session]:
-        """Open a transaction that sees one state of everything and changes nothing.
+        """Open a read-only transaction on a consistent snapshot.
 
         Raises:
-            NotSavedError: the database cannot do it now; the message says why.
+            NotSavedError: the database is unavailable; the message says why.
         """
-        with _explained("I cannot read now: "), Session(self._reading) as session:
+        with (
+            _explained("I couldn't load the data: "),
+            Session(self._reading) as session,
+        ):
             session.info[ANSWERS] = {}
             yield session
             if not self._is_sqlite:
@@ -153,22 +154,22 @@ class Database:
 
     @contextmanager
     def together(self, *, is_saved: bool) -> Iterator["Database"]:
-        """Let several use cases be one transaction; a rehearsal unless it is saved."""
+        """Run several use cases in one transaction; a dry run unless ``is_saved``."""
         with self.begin() as session:
             yield _Within(session)
             if not is_saved:
                 session.rollback()
 
     def compact(self) -> bool:
-        """Write its files anew, without what was deleted; False: it is too busy now."""
+        """Rewrite the database files to purge deleted data; False if it is too busy."""
         steps = [f'VACUUM (FULL, ANALYZE) "{name}"' for name in metadata.tables]
         if self._is_sqlite:
-            words = f"INSERT INTO {WORDS}({WORDS}) VALUES ('rebuild')"  # noqa: S608 - constant
-            steps = [words, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
+            rebuild_index = f"INSERT INTO {WORDS}({WORDS}) VALUES ('rebuild')"  # noqa: S608 - constant
+            steps = [rebuild_index, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
         with self._my_turn(), closing(self._engine.raw_connection()) as connection:
             raw: Any = connection.driver_connection
             if not self._is_sqlite:
-                connection.detach()  # nobody else shall get one without transactions
+                connection.detach()  # keep an autocommit connection out of the pool
                 raw.autocommit = True
             try:
                 if not (self._is_sqlite or _outwaited(raw)):
@@ -190,13 +191,17 @@ class Database:
 
     @contextmanager
     def _my_turn(self) -> Iterator[None]:
-        if not self._is_sqlite:  # PostgreSQL lets many write and queues per row
+        if (
+            not self._is_sqlite
+        ):  # PostgreSQL allows concurrent writers and locks per row
             yield
             return
         if self._writer == get_ident():
             raise RuntimeError("begin() inside begin(): pass the session on instead")
         if not self._turn.acquire(_TURN_SECONDS):
-            logger.warning("database: no turn within %s s", _TURN_SECONDS)
+            logger.warning(
+                "database: write lock not acquired within %s s", _TURN_SECONDS
+            )
             raise NotSavedError(f"Nothing was saved: {_BUSY}")
         self._writer = get_ident()
         try:
@@ -207,7 +212,7 @@ class Database:
 
 
 class _Within(Database):
-    """Gives everybody the same open transaction."""
+    """A database whose transactions all share one open session."""
 
     def __init__(self, session: Session) -> None:
         self._session = session
@@ -222,10 +227,10 @@ class _Within(Database):
 
 
 def open_database(url: str, *, clock: Clock = system_clock) -> Database:
-    """Return the database at ``url``; it connects when it is first used.
+    """Return the database at ``url``; it connects on first use.
 
     Raises:
-        UnavailableError: the address is not understood, or a driver is missing.
+        UnavailableError: the URL is invalid, or a driver is missing.
     """
     parsed = read_url(url)
     options: dict[str, Any] = dict(_POOL)
@@ -239,9 +244,9 @@ def open_database(url: str, *, clock: Clock = system_clock) -> Database:
 
 
 def _outwaited(connection: Any) -> bool:
-    """Wait a moment for the transactions that are open now; say whether all ended.
+    """Wait briefly for the open transactions to end; return whether they all did.
 
-    PostgreSQL copies deleted rows into the new files while one of them may see these.
+    PostgreSQL copies deleted rows into the new files while a transaction can see them.
     """
     mark = connection.execute("SELECT pg_current_xact_id()::xid::text").fetchone()[0]
     end = monotonic() + _TURN_SECONDS
@@ -264,7 +269,7 @@ def _explained(prefix: str) -> Iterator[None]:
     ) as error:
         raise _explain(error, prefix) from error
     except sa.exc.IntegrityError:
-        raise  # a mistake of ours: it is logged with its trace by the caller
+        raise  # our bug: the caller logs it with its traceback
     except sa.exc.DatabaseError as error:
         if _sentence(error) is None and not error.connection_invalidated:
             raise
@@ -283,18 +288,20 @@ def _sentence(error: sa.exc.SQLAlchemyError) -> str | None:
     text = str(cause).lower()
     if "relation" in text and "does not exist" in text:
         return _SENTENCES["no such table"]
-    return next((said for sign, said in _SENTENCES.items() if sign in text), None)
+    return next(
+        (sentence for marker, sentence in _SENTENCES.items() if marker in text), None
+    )
 
 
-# Any fixed number; another one than that of the migrations.
+# An arbitrary number, different from the migrations' lock.
 _ALONE = 7_270_832
 
 
 def alone(session: Session) -> None:
-    """Let no other process do what only one may do at a time, until the commit.
+    """Take a global advisory lock until the commit.
 
-    For what has no row to lock yet, such as making the first group. SQLite lets only
-    one write anyway.
+    For work that has no row to lock yet, such as creating the first group. SQLite has
+    only one writer anyway.
     """
     connection = session.connection()
     if connection.dialect.name == "postgresql":

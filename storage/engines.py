@@ -13,35 +13,35 @@ from bot.domain.clock import Clock
 from bot.domain.errors import NotInstalledError, UnavailableError
 
 WRITING = "writing"
-# Slack waits three seconds for an acknowledgement. Waiting for a turn (see
-# storage.database) and then for another process that writes must both fit, so that
-# the form says what happened instead of Slack's time-out.
+# Slack waits three seconds for an acknowledgement. Waiting for this process's write
+# lock and then for another process must both fit, so that the form shows our error
+# instead of Slack's timeout.
 BUSY_MILLISECONDS = 700
 _WRONG_URL = (
-    "I do not understand DATABASE_URL. Write sqlite:///convenor.db or "
+    "DATABASE_URL isn't valid. Use sqlite:///convenor.db or "
     "postgresql://user:password@host/name."
 )
 _WRONG_PORT = "The port in DATABASE_URL must be a number, such as 5432."
 _STRAY_AT = "DATABASE_URL has more than one @. In the password, write %40 for @."
 _IN_MEMORY = (
-    "A database in memory would forget everything at the end. Give DATABASE_URL a "
-    "file, for example sqlite:///convenor.db."
+    "An in-memory database would lose all data on exit. Set DATABASE_URL to a file, "
+    "for example sqlite:///convenor.db."
 )
 
 
 def read_url(text: str) -> URL:
-    """Return the address with the driver that is used for it.
+    """Parse a database URL and set its driver.
 
-    ``postgres://`` is what several hosting services write.
+    ``postgres://`` is accepted because several hosting services use it.
 
     Raises:
-        UnavailableError: it is no SQLite or PostgreSQL address, or the driver is
-            not installed.
+        UnavailableError: it is not a SQLite or PostgreSQL URL, or the driver is not
+            installed.
     """
     try:
         url = make_url(text)
     except (sa.exc.ArgumentError, ValueError) as error:
-        # The address may hold a password: never show it, not even as a cause.
+        # The URL may contain a password: never show it, not even as a cause.
         is_port = isinstance(error, ValueError)
         hint = _STRAY_AT if text.count("@") > 1 else _WRONG_PORT
         raise UnavailableError(hint if is_port else _WRONG_URL) from None
@@ -71,16 +71,16 @@ def _has_stray_at(url: URL, text: str) -> bool:
 
 
 def printable(url: URL) -> str:
-    """Return the address without its password, which may be among the options too."""
+    """Return the URL without its password, which may also be among the options."""
     return url.set(query={}).render_as_string(hide_password=True)
 
 
 def make_engine(
     url: URL, *, clock: Clock, patience: int | None = None, **options: Any
 ) -> sa.Engine:
-    """Return an engine; it connects when it is first used.
+    """Return an engine, which connects on first use.
 
-    ``patience`` is how many milliseconds it waits for a lock.
+    ``patience`` is the lock timeout in milliseconds.
     """
     engine = sa.create_engine(
         url,
@@ -100,8 +100,8 @@ def make_engine(
 
 def _prepare_sqlite(patience: int | None) -> Callable[..., None]:
     def prepare(connection: sqlite3.Connection, _record: object) -> None:
-        # The driver's own idea of transactions starts them late and lost 231 of 600
-        # updates when tried; with None it leaves them to us.
+        # The driver's implicit transactions start too late and lost 231 of 600 updates
+        # in a test; None turns them off.
         connection.isolation_level = None
         run = connection.execute
         milliseconds = patience or BUSY_MILLISECONDS
@@ -117,10 +117,10 @@ def _prepare_sqlite(patience: int | None) -> Callable[..., None]:
 
 
 def _switch_to_wal(connection: sqlite3.Connection, milliseconds: int) -> None:
-    """Let readers and a writer work side by side in this file, from now on.
+    """Switch the file to WAL mode, so that readers do not block the writer.
 
-    While another process switches a new file too, SQLite says "busy" at once, whatever
-    its busy_timeout is (https://www.sqlite.org/wal.html).
+    While another process is switching a new file too, SQLite reports "busy" at once,
+    whatever its busy_timeout (https://www.sqlite.org/wal.html).
     """
     end = monotonic() + milliseconds / 1000
     while True:
@@ -160,12 +160,12 @@ def _begin_sqlite(patience: int | None) -> Callable[[sa.Connection], None]:
 
 
 def _wait_for_lock(connection: sa.Connection, *, milliseconds: int) -> None:
-    """Begin a writing transaction, or give up when the time is over.
+    """Begin a write transaction, or give up after the timeout.
 
-    A transaction that reads first and takes the write lock later fails at once when
-    somebody else wrote in between; IMMEDIATE waits. SQLite sleeps longer and longer
-    while it waits (up to 100 ms), so a process that writes without a pause could keep
-    another one out for seconds; asked anew every 20 ms it comes back sooner.
+    A transaction that reads first and takes the write lock later fails at once if
+    another one wrote in between; IMMEDIATE waits instead. SQLite's own backoff grows to
+    100 ms, so a busy writer could starve another process for seconds; polling every 20
+    ms avoids that.
     """
     raw, end = _raw(connection), monotonic() + milliseconds / 1000
     raw.execute("PRAGMA busy_timeout = 20")
@@ -174,7 +174,7 @@ def _wait_for_lock(connection: sa.Connection, *, milliseconds: int) -> None:
             raw.execute("BEGIN IMMEDIATE")
         except sqlite3.OperationalError as error:
             if not _is_busy(error):
-                break  # the same statement again will say what is wrong
+                break  # the caller repeats the statement and reports the error
     raw.execute(f"PRAGMA busy_timeout = {milliseconds}")
 
 

@@ -1,4 +1,4 @@
-"""The workspaces that added the app."""
+"""OAuth installations, one per workspace."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -17,7 +17,7 @@ from storage.tables import InstallationRow, OutboxRow
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Installation:
-    """The app in one workspace; its tokens are looked after at ``due_at``."""
+    """The app in one workspace; ``due_at`` is its next token refresh or its erasure."""
 
     team_id: str
     name: str
@@ -32,28 +32,27 @@ _ALL = Query(Installation, InstallationRow, "due_at")
 
 
 def find(session: Session, team_id: str) -> Installation | None:
-    """Return that of a workspace."""
     return _ALL.first(session, team_id=team_id)
 
 
 def listed(session: Session, *, due: datetime | None = None) -> Sequence[Installation]:
-    """Return all, or those that are due by then."""
+    """Return all installations, or those due by the given time."""
     return _ALL.all(session, due_at=Before(due)) if due else _ALL.all(session)
 
 
 def save(session: Session, new: Installation) -> None:
-    """Store it in the place of what the workspace had."""
+    """Insert or replace a workspace's installation."""
     key = {"team_id": new.team_id}
     put(session, InstallationRow, key, values_of(new, InstallationRow))
 
 
 def change(session: Session, before: Installation, **values: Any) -> bool:
-    """Change it and say so, unless somebody else has since it was read."""
+    """Update it; False if another process has changed it since it was read."""
     return update_rows(session, InstallationRow, values, **_same(before))
 
 
 def forget(session: Session, before: Installation) -> bool:
-    """Delete it and its greetings, unless the app was added again since."""
+    """Delete it and its greetings, unless the app has been reinstalled since."""
     greeted = col(OutboxRow.key).startswith(f"greeting:{before.team_id}:")
     if is_gone := bool(delete_rows(session, InstallationRow, **_same(before))):
         session.exec(sa.delete(OutboxRow).where(greeted))

@@ -1,8 +1,8 @@
-"""The outbox: what must reach Slack exactly once, and how far each message is.
+"""The outbox: messages that must reach Slack exactly once, and their state.
 
-A message is claimed with a lease, posted, and confirmed. A claim whose lease ran out
-may or may not have been posted: it comes back with ``is_uncertain`` set, and is looked
-up in Slack before it is posted again.
+A message is claimed with a lease, posted and confirmed. If the lease expires, it may or
+may not have been posted: it is claimed again with ``is_uncertain`` set, and looked up
+in Slack before it is reposted.
 """
 
 from collections.abc import Collection
@@ -37,18 +37,18 @@ _SAID = (
 
 
 def enqueue(session: Session, *messages: Message) -> bool:
-    """Store messages with the change they tell about, in one statement.
+    """Insert messages in the caller's transaction, in one statement.
 
     Returns:
-        False when there is one with each of these keys, whatever became of it.
+        False if all their keys already exist, in any state.
     """
     return bool(insert_all_new(session, OutboxRow, [*map(_values, messages)]))
 
 
 def _values(message: Message) -> dict[str, Any]:
-    said = {name: getattr(message, name) for name in _SAID}
+    copied = {name: getattr(message, name) for name in _SAID}
     new = {"state": MessageState.PENDING, "attempts": 0, "uncertain": False}
-    return said | new | {"kind": message.kind.value, "sig_id": message.sig_id or None}
+    return copied | new | {"kind": message.kind.value, "sig_id": message.sig_id or None}
 
 
 def claim(
@@ -60,12 +60,11 @@ def claim(
     without: Collection[str] = (),
     by_mail: bool | None = None,
 ) -> Message | None:
-    """Take the message that has been due longest, for as long as the lease.
+    """Lease the message that has been due longest.
 
-    Recipients ``without`` get nothing now, because Slack asks to wait with them.
-    ``by_mail``: only e-mails, which may take long, or only what is none. One
-    statement, so that two workers never take the same one; on PostgreSQL they do not
-    wait for each other either.
+    ``without`` lists rate-limited recipients to skip. ``by_mail`` selects only emails,
+    which can be slow, or only other messages. It is one statement, so two workers never
+    claim the same row; on PostgreSQL they do not block each other either.
     """
     values = {"now": now, "until": now + lease, "worker": worker, "without": [*without]}
     row = session.connection().execute(_claiming(by_mail=by_mail), values).first()
@@ -80,13 +79,15 @@ def _claiming(*, by_mail: bool | None) -> Any:
         col(OutboxRow.state) == MessageState.PENDING,
         col(OutboxRow.lease_until) < now,
     )
-    wanted = sa.func.coalesce(col(OutboxRow.retry_at), now) <= now
+    may_retry = sa.func.coalesce(col(OutboxRow.retry_at), now) <= now
     waits = sa.or_(_waits_for_channel(), _waits_for_thread())
-    goes_so = sa.true() if by_mail is None else _IS_MAIL if by_mail else ~_IS_MAIL
+    matches_transport = (
+        sa.true() if by_mail is None else _IS_MAIL if by_mail else ~_IS_MAIL
+    )
     chosen = (
         select(OutboxRow.id)
-        .where(_is_unsent(), col(OutboxRow.due_at) <= now, free, wanted, ~waits)
-        .where(col(OutboxRow.recipient).not_in(without), goes_so)
+        .where(_is_unsent(), col(OutboxRow.due_at) <= now, free, may_retry, ~waits)
+        .where(col(OutboxRow.recipient).not_in(without), matches_transport)
         .order_by(col(OutboxRow.due_at), col(OutboxRow.id))
         .limit(ONE)
         .with_for_update(skip_locked=True)
@@ -116,7 +117,7 @@ def confirm(
     channel_id: str,
     now: datetime,
 ) -> bool:
-    """Note that Slack has the message; False when another worker took it over."""
+    """Mark a message as sent; False if another worker has taken it over."""
     return _settle(
         session,
         message,
@@ -137,13 +138,13 @@ def release(
     retry_at: datetime | None,
     is_try: bool = True,
 ) -> bool:
-    """Put a message back that was surely not posted, for example after a 429.
+    """Requeue a message that was definitely not posted, for example after a 429.
 
-    When it was due stays known: by that it is late or not. What was not refused for
-    its own sake is no try.
+    Its due time is unchanged, so it can still count as late. Without ``is_try`` the
+    attempt is not counted, because the failure was not specific to this message.
 
     Returns:
-        False when another worker took it over.
+        False if another worker has taken it over.
     """
     return _settle(
         session,
@@ -181,7 +182,7 @@ def has_sent(
     kinds: Collection[MessageKind],
     since: datetime,
 ) -> bool:
-    """Whether its recipient got one of these kinds from its group since a moment."""
+    """Whether the group has sent this recipient one of these kinds since then."""
     where = {
         "sig_id": message.sig_id,
         "recipient": message.recipient,
@@ -194,10 +195,10 @@ def has_sent(
 def hold(
     session: Session, message: Message, *, worker: str, until: datetime, is_try: bool
 ) -> bool:
-    """Keep a message that may have been posted; then whoever is first looks it up.
+    """Extend the lease of an uncertain message; the next claim looks it up.
 
     Returns:
-        False when another worker took it over.
+        False if another worker has taken it over.
     """
     return _settle(
         session,
@@ -217,19 +218,19 @@ def finish(
     reason: str,
     now: datetime | None = None,
 ) -> bool:
-    """End a message that is not sent: missed, cancelled or failed.
+    """Mark an unsent message as missed, cancelled or failed.
 
-    With ``now`` its lease ends too, and says from then on when that was.
+    With ``now``, ``lease_until`` records when that happened.
 
     Returns:
-        False when another worker took it over.
+        False if another worker has taken it over.
     """
     ends: dict[str, Any] = {} if now is None else {"lease_until": now}
     return _settle(session, message, worker=worker, state=state, reason=reason, **ends)
 
 
 def cancel(session: Session, *keys: str, reason: str) -> bool:
-    """Cancel messages that nobody has begun to send; say whether there was one."""
+    """Cancel pending messages; return whether there were any."""
     ended = {"state": MessageState.CANCELLED, "reason": reason}
     return update_rows(session, OutboxRow, ended, key=keys, state=MessageState.PENDING)
 
@@ -237,21 +238,21 @@ def cancel(session: Session, *keys: str, reason: str) -> bool:
 def lock_pending(
     session: Session, sig_id: int, kind: MessageKind, *, recipient: str
 ) -> bool:
-    """Keep a waiting message from being sent before the commit; False: none waits."""
+    """Stop a pending message being sent before the commit; False if there is none."""
     pending = {"state": MessageState.PENDING}
     where = {"sig_id": sig_id, "kind": kind, "recipient": recipient}
     return update_rows(session, OutboxRow, pending, **where, **pending)
 
 
 def miss_what_waits_too_long(session: Session, now: datetime) -> int:
-    """End what became useless while its group had no channel; return how many."""
+    """Mark as missed, and count, what expired while its group had no channel."""
     ended = {"state": MessageState.MISSED, "reason": "the group had no channel"}
     statement = sa.update(OutboxRow).where(_is_missed(now)).values(ended)
     return int(session.connection().execute(statement).rowcount)
 
 
 def is_anything_missed(session: Session, now: datetime) -> bool:
-    """Whether something became useless while its group had no channel."""
+    """Whether any message expired while its group had no channel."""
     query = select(OutboxRow.id).where(_is_missed(now))
     return session.exec(query.limit(1)).first() is not None
 
@@ -262,10 +263,10 @@ def _is_missed(now: datetime) -> sa.ColumnElement[bool]:
 
 
 def readdress(session: Session, team_id: str, *, old: str, new: str) -> None:
-    """Let what is to be sent to a channel, and what stands in it, follow its new id.
+    """Update pending and sent messages after a channel's id has changed.
 
-    Only what groups of this workspace say: one that shares the channel may know it by
-    the same id.
+    Only this workspace's groups are affected: another workspace that shares the channel
+    may use the same id.
     """
     ours = column(session, SigRow.id, team_id=team_id)
     for place in ("recipient", "channel_id"):
@@ -273,9 +274,9 @@ def readdress(session: Session, team_id: str, *, old: str, new: str) -> None:
 
 
 def redirect(session: Session, sig_id: int, *, old: str, new: str) -> None:
-    """Send to another channel what nobody has begun to send to a group's old one.
+    """Redirect a group's pending messages to its new channel.
 
-    What was begun may stand there already, and is looked up there.
+    Claimed messages may already be in the old channel, so they are looked up there.
     """
     waiting = {"sig_id": sig_id, "recipient": old, "state": MessageState.PENDING}
     update_rows(session, OutboxRow, {"recipient": new}, **waiting)
@@ -284,28 +285,29 @@ def redirect(session: Session, sig_id: int, *, old: str, new: str) -> None:
 def notices_of(
     session: Session, sig_id: int, *, reason: str, reader: str
 ) -> list[Message]:
-    """Return what somebody is told of messages that failed for a reason, latest first.
+    """Return a person's failure notices for one reason, newest first.
 
-    A notice names the first message that it is about as its object.
+    A notice's object is the first failed message that it covers.
     """
-    about = column(session, OutboxRow.id, sig_id=sig_id, reason=reason)
-    told = {"kind": MessageKind.DELIVERY_FAILED, "recipient": reader}
-    return [*reversed(MESSAGES.all(session, sig_id=sig_id, object_id=about, **told))]
+    failed_ids = column(session, OutboxRow.id, sig_id=sig_id, reason=reason)
+    notice = {"kind": MessageKind.DELIVERY_FAILED, "recipient": reader}
+    return [
+        *reversed(MESSAGES.all(session, sig_id=sig_id, object_id=failed_ids, **notice))
+    ]
 
 
 def failed_since(
     session: Session, sig_id: int, *, reason: str, since: datetime | None
 ) -> list[Message]:
-    """Return what failed for a reason, in the order of when it was due."""
+    """Return the messages that failed for a reason, ordered by due time."""
     where = {"state": MessageState.FAILED, "kind": Not(MessageKind.DELIVERY_FAILED)}
     if since is not None:
         where["lease_until"] = After(since)
-    found = MESSAGES.all(session, sig_id=sig_id, reason=reason, **where)
-    return sorted(found, key=lambda each: each.due_at)
+    failed = MESSAGES.all(session, sig_id=sig_id, reason=reason, **where)
+    return sorted(failed, key=lambda each: each.due_at)
 
 
 def by_key(session: Session, key: str) -> Message | None:
-    """Return the message with this key."""
     return MESSAGES.first(session, key=key)
 
 
@@ -316,11 +318,11 @@ def with_reason(session: Session, message_id: int) -> tuple[Message, str] | None
 
 
 def overdue_since(session: Session, *, untried: bool = False) -> datetime | None:
-    """Return when the oldest unsent message was or is due; None when all are sent.
+    """Return the due time of the oldest unsent message; None if there is none.
 
-    What waits until its group has a channel again is not counted, nor are e-mails:
-    other people's mail servers may want to see them again for days. ``untried`` leaves
-    out what Slack has refused as well.
+    Messages held for a missing channel are ignored, and so are emails, which other mail
+    servers may defer for days. ``untried`` also ignores messages that Slack has
+    rejected.
     """
     waits = sa.or_(_waits_for_channel(), _waits_for_thread(), _IS_MAIL)
     query = select(col(OutboxRow.due_at)).where(_is_unsent(), ~waits)
@@ -330,37 +332,36 @@ def overdue_since(session: Session, *, untried: bool = False) -> datetime | None
 
 
 def _is_unsent() -> sa.TextClause:
-    # Written with literal values: only then do both databases see that the partial
-    # index answers the question.
+    # Literal values, or the databases would not use the partial index.
     states = ", ".join(f"'{state.value}'" for state in _UNSENT)
     return sa.text(f"outbox.state IN ({states})")
 
 
 @cache
 def _waits_for_channel() -> sa.ColumnElement[bool]:
-    """Whether it goes to the channel of a group that has none it can use now."""
-    shelf = sa.literal(f"{FILE}:") + col(SigRow.channel_id)
-    homeless = select(SigRow.id).where(
+    """Whether it is addressed to a group channel that is currently unusable."""
+    file_recipient = sa.literal(f"{FILE}:") + col(SigRow.channel_id)
+    archived_group = select(SigRow.id).where(
         SigRow.id == OutboxRow.sig_id,
-        col(OutboxRow.recipient).in_([col(SigRow.channel_id), shelf]),
+        col(OutboxRow.recipient).in_([col(SigRow.channel_id), file_recipient]),
         SigRow.state == SigState.ARCHIVED,
     )
-    return homeless.correlate(OutboxRow).exists()
+    return archived_group.correlate(OutboxRow).exists()
 
 
 @cache
 def _waits_for_thread() -> sa.ColumnElement[bool]:
-    """Whether it answers a message that is not posted yet."""
+    """Whether it is a reply to a message that has not been posted yet."""
     parent = sa.inspect(OutboxRow).local_table.alias().c
     is_it = parent.key == col(OutboxRow.thread_key), parent.state.in_(_UNSENT)
-    # Not EXISTS, for which PostgreSQL reads all that is unsent at each claim.
+    # Not EXISTS, which makes PostgreSQL scan all unsent rows on each claim.
     unsent = sa.select(parent.id).where(*is_it).correlate(OutboxRow)
     return unsent.scalar_subquery().is_not(None)
 
 
 def _settle(session: Session, message: Message, *, worker: str, **values: Any) -> bool:
-    mine = {"id": message.id, "claimed_by": worker, "state": MessageState.CLAIMED}
-    return update_rows(session, OutboxRow, values, **mine)
+    claimed = {"id": message.id, "claimed_by": worker, "state": MessageState.CLAIMED}
+    return update_rows(session, OutboxRow, values, **claimed)
 
 
 def _message(row: OutboxRow) -> Message:

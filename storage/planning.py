@@ -1,4 +1,4 @@
-"""What should wait to be sent, compared with what does, and put right."""
+"""Reconciles the pending outbox messages with those that should be scheduled."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -19,10 +19,10 @@ _UNSENT = (MessageState.PENDING, MessageState.CANCELLED, MessageState.MISSED)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """What has to change so that exactly what is wanted waits to be sent.
+    """The changes that make the pending messages match the wanted ones.
 
-    ``new`` is missing, ``gone`` are the ids of rows that nobody wants any more,
-    ``changes`` what becomes of the others.
+    ``new`` are to be inserted, ``gone`` are the ids to cancel, and ``changes`` the
+    updates by id.
     """
 
     new: tuple[Message, ...] = ()
@@ -31,7 +31,6 @@ class Plan:
 
     @property
     def is_empty(self) -> bool:
-        """Whether everything is as it should be."""
         return not (self.new or self.gone or self.changes)
 
 
@@ -41,7 +40,7 @@ def still_waiting(
     kinds: Collection[MessageKind],
     about: Collection[int] | None = None,
 ) -> Sequence[OutboxRow]:
-    """Return what waits to be sent of some kinds, about these objects or about any."""
+    """Return the pending rows of these kinds, optionally for certain objects only."""
     where = {"sig_id": sig_id, "state": MessageState.PENDING, "kind": kinds}
     if about is not None:
         where["object_id"] = about
@@ -56,25 +55,25 @@ def compared(
     change: Callable[[OutboxRow, Message, datetime], Mapping[str, Any]],
     now: datetime,
 ) -> Plan:
-    """Compare what is wanted with what is ``planned``.
+    """Compare the wanted messages with the ``planned`` rows.
 
-    ``change`` says what becomes of a row that is wanted. What is wanted for a time
-    before ``now`` and was not planned then is left out: that moment is over.
+    ``change`` returns the update for an existing row that is wanted. A new message that
+    was due before ``now`` is skipped: its time has passed.
     """
     missing = {each.key: each for each in wanted}
     gone = tuple(row.id for row in planned if row.key not in missing)
-    known = outbox.MESSAGES.rows(session, key=[*missing])
-    changes = {row.id: change(row, missing.pop(row.key), now) for row in known}
+    existing = outbox.MESSAGES.rows(session, key=[*missing])
+    changes = {row.id: change(row, missing.pop(row.key), now) for row in existing}
     new = tuple(each for each in missing.values() if each.due_at >= now)
     changed = {row_id: values for row_id, values in changes.items() if values}
     return Plan(new=new, gone=gone, changes=changed)
 
 
 def changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
-    """Return what becomes of a row that is wanted; nothing where it is right.
+    """Return the update for a wanted row; empty if it is already correct.
 
-    One that was cancelled waits again when its time has not come yet. One that is due
-    keeps the time by which it is known to be late.
+    A cancelled row is revived if its time is still ahead. A row that is already due
+    keeps its due time, so that it still counts as late.
     """
     values = {
         "recipient": wanted.recipient,
@@ -91,7 +90,7 @@ def changes(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]
 
 
 def carry_out(session: Session, found: Plan) -> None:
-    """Put right what a plan says, but for what a worker has begun meanwhile."""
+    """Apply a plan, skipping rows that a worker has claimed in the meantime."""
     if found.gone:
         ended = {"state": MessageState.CANCELLED, "reason": _PLANNED_ANEW}
         update_rows(
@@ -109,10 +108,10 @@ def let_wait(
     *,
     now: datetime,
 ) -> None:
-    """Let exactly what is wanted wait, also what is due already or was called off."""
-    found = compared(session, wanted, planned, change=_again, now=now)
+    """Make exactly the wanted messages pending, even overdue or cancelled ones."""
+    plan = compared(session, wanted, planned, change=_again, now=now)
     overdue = (each for each in wanted if each.due_at < now)
-    carry_out(session, replace(found, new=(*overdue, *found.new)))
+    carry_out(session, replace(plan, new=(*overdue, *plan.new)))
 
 
 def _again(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
@@ -123,7 +122,7 @@ def _again(row: OutboxRow, wanted: Message, now: datetime) -> Mapping[str, Any]:
 
 
 def doubt(session: Session, *, since: datetime | None, now: datetime) -> None:
-    """Let all that is due be looked up in Slack, from then on, before it is posted."""
+    """Mark all due messages as uncertain, so that they are looked up before posting."""
     is_due = col(OutboxRow.due_at) <= now
     waiting = sa.update(OutboxRow).filter_by(state=MessageState.PENDING).where(is_due)
     over = now - timedelta(seconds=1)

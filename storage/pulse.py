@@ -1,4 +1,4 @@
-"""When the bot last worked, what had to wait, and how its backups went."""
+"""The heartbeat, the messages delayed by downtime, and the backup status."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -18,7 +18,6 @@ class BackupStatus(NamedTuple):
 
 
 def backup_status(session: Session) -> BackupStatus:
-    """Return how the nightly backups have gone."""
     row = session.get(PulseRow, 1, populate_existing=True)
     return BackupStatus(row.backup_at, row.backup_error) if row else BackupStatus()
 
@@ -37,7 +36,7 @@ def note_backup(
 
 
 def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:
-    """Write the pulse; return when a process was ready before this."""
+    """Write the heartbeat; return when a process was last ready before it."""
     insert_new(session, PulseRow, id=1, ready_at=now)
     row = session.get_one(PulseRow, 1, with_for_update=True)
     before = row.ready_at
@@ -48,7 +47,7 @@ def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:
 def late_and_missed(
     session: Session, sig_id: int, since: datetime, until: datetime
 ) -> tuple[int, int]:
-    """Count the messages of that time that came late, and those that were left out."""
+    """Count the messages due in a period that were sent late, and those missed."""
     was_due = col(OutboxRow.due_at).between(since, until)
     rows = session.exec(select(OutboxRow).filter_by(sig_id=sig_id).where(was_due)).all()
     late = sum(each.sent_at - each.due_at > LATE for each in rows if each.sent_at)

@@ -1,4 +1,4 @@
-"""Statements that read the same on both databases."""
+"""SQL statement helpers that work on both databases."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache, partial
@@ -15,10 +15,10 @@ from storage.tables import Table
 
 
 def insert(session: Session, table: type[Table]) -> postgresql.Insert:
-    """Return an INSERT that knows ON CONFLICT.
+    """Return an INSERT that supports ON CONFLICT.
 
-    Both databases know it; SQLAlchemy has one class for each, with the same methods.
-    Rows go in without the ORM, which takes eight times as long for each of them.
+    SQLAlchemy has one class per dialect, with the same methods. It bypasses the ORM,
+    which takes eight times as long per row.
     """
     return _insert(table, session.get_bind().dialect.name)
 
@@ -32,19 +32,19 @@ def _insert(table: type[Table], dialect: str) -> postgresql.Insert:
 
 
 def insert_new(session: Session, table: type[Table], **values: Any) -> bool:
-    """Insert a row and say so; an existing row with a same unique key stays."""
+    """Insert a row; False if one with the same unique key exists."""
     return bool(insert_all_new(session, table, [values]))
 
 
 def insert_once(session: Session, table: type[Table], **values: Any) -> int | None:
-    """Do the same, and return the id of a new row."""
+    """Insert a row and return its id; None if one with the same unique key exists."""
     return next(iter(insert_all_new(session, table, [values])), None)
 
 
 def insert_all_new(
     session: Session, table: type[Table], rows: Sequence[Mapping[str, Any]]
 ) -> list[Any]:
-    """Do the same with several rows; return the keys of the new ones."""
+    """Insert rows, skipping conflicts; return the primary keys of the new ones."""
     statement = _insert_new(table, session.get_bind().dialect.name)
     return [*session.connection().scalars(statement, rows)] if rows else []
 
@@ -57,11 +57,11 @@ def _insert_new(table: type[Table], dialect: str) -> sa.Executable:
 
 
 def insert_row(session: Session, table: type[Table], /, **values: Any) -> int:
-    """Insert a row and return its id; what is None gets its default."""
+    """Insert a row and return its id; None values get the column's default."""
     session.flush()
-    given = {name: value for name, value in values.items() if value is not None}
-    done: Any = session.connection().execute(insert(session, table), given)
-    return int(done.inserted_primary_key[0])
+    present = {name: value for name, value in values.items() if value is not None}
+    result: Any = session.connection().execute(insert(session, table), present)
+    return int(result.inserted_primary_key[0])
 
 
 def insert_record(
@@ -74,26 +74,26 @@ def insert_record(
 def update_rows(
     session: Session, table: Any, values: Mapping[str, Any], /, **where: Any
 ) -> bool:
-    """Change the rows that meet the conditions; say whether there were any."""
+    """Update the matching rows; return whether there were any."""
     return _run(session, sa.update, table, values, where).rowcount > 0
 
 
 def revise_rows(
     session: Session, table: Any, values: Mapping[str, Any], /, **where: Any
 ) -> bool:
-    """Do the same, and let each be a new version."""
+    """Update the matching rows and increment their version."""
     return _run(session, _revising, table, values, where).rowcount > 0
 
 
 def delete_rows(session: Session, table: Any, /, **where: Any) -> int:
-    """Delete the rows that meet the conditions; return how many."""
+    """Delete the matching rows; return how many."""
     return _run(session, sa.delete, table, {}, where).rowcount
 
 
 def lock_rows(
     session: Session, table: Any, /, *, shared: bool = False, **where: Any
 ) -> None:
-    """Let nobody else change these rows until the commit; SQLite has one writer."""
+    """Lock the matching rows until the commit; a no-op on SQLite's single writer."""
     if session.get_bind().dialect.name != "sqlite":
         _run(session, _sharing if shared else _locking, table, {}, where).all()
 
@@ -116,9 +116,11 @@ def _run(
     values: Mapping[str, Any],
     where: Mapping[str, Any],
 ) -> sa.CursorResult[Any]:
-    shape, given = bound(where)
+    shape, parameters = bound(where)
     session.flush()
-    return session.connection().execute(_made(verb, table, shape), {**values, **given})
+    return session.connection().execute(
+        _made(verb, table, shape), {**values, **parameters}
+    )
 
 
 @cache
@@ -129,10 +131,10 @@ def _made(verb: Any, table: Any, shape: Shape) -> Any:
 def advance(
     session: Session, table: Any, before: Any, *, stale: str, **values: Any
 ) -> None:
-    """Change a row that is still as it was when ``before`` was read.
+    """Update a row with optimistic locking on the version of ``before``.
 
     Raises:
-        StaleVersionError: somebody changed it since; ``stale`` is what to say then.
+        StaleVersionError: the row has changed since; ``stale`` is the message.
     """
     if not revise_rows(session, table, values, id=before.id, version=before.version):
         raise StaleVersionError(stale)
@@ -147,9 +149,9 @@ def put(
     first: Mapping[str, Any] | None = None,
     is_revised: bool = False,
 ) -> None:
-    """Store a row in place of the one with its key; a new one has ``first`` as well.
+    """Upsert a row by its key; ``first`` holds values for inserts only.
 
-    One that ``is_revised`` is a new version then.
+    With ``is_revised``, an update increments the version.
     """
     names = *values, "updated_at"
     statement = _put(insert(session, table), (*key,), names, is_revised=is_revised)
@@ -177,7 +179,7 @@ def add_links(
     name: str,
     ids: Iterable[int],
 ) -> None:
-    """Link a row to others in their order; ``name`` is the column of their ids."""
+    """Insert ordered link rows; ``name`` is the column for ``ids``."""
     links = [{**owner, name: each, "position": at} for at, each in enumerate(ids)]
     if links:
         session.connection().execute(insert(session, table), links)

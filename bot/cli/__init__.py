@@ -14,39 +14,41 @@ from typer.main import get_group
 from bot.cli.extras import how_to_add
 from bot.domain.errors import ConvenorError, ImportRejectedError, NotInstalledError
 
-# Where each is, and what the help says of it. Only the one that is asked for is loaded.
+# Location and help line of each command. Only the requested one is imported.
 _COMMANDS = {
     "init": ("init:init", "Connect Convenor to Slack: create the app, write .env."),
-    "run": ("run:run", "Run the bot until it is told to stop."),
-    "demo": ("demo:demo", "Try everything here: a local Slack with a sample group."),
+    "run": ("run:run", "Run the bot until it is stopped."),
+    "demo": (
+        "demo:demo",
+        "Try Convenor in a local, simulated Slack with a sample group.",
+    ),
     "doctor": ("doctor:doctor", "Check tokens, permissions, database and clock."),
-    "import": ("data:import_command", "Take a file into the database."),
-    "export": ("data:export_command", "Write the group into a folder."),
-    "migrate": ("data:migrate_command", "Bring the database up to date."),
-    "backup": ("keeping:backup", "Write the whole database into a file."),
-    "restore": ("keeping:restore", "Put a backup in the place of the database."),
-    "erase": ("keeping:erase", "Delete a group with all that belongs to it."),
-    "retention": ("keeping:sweep", "Delete what has been kept long enough."),
-    "site": ("site:site", "Write what is public and agreed as web pages."),
-    "report": ("reports:report_command", "Print the figures of a year."),
-    "whitepaper": ("papers:commands", "The white paper without Slack."),
-    "meeting": ("meetings:commands", "Minutes from a file of notes, without Slack."),
-    "practice": ("forms:commands", "Practices from people without Slack."),
+    "import": ("data:import_command", "Import a group, form, spreadsheet or document."),
+    "export": ("data:export_command", "Export the group to a folder."),
+    "migrate": ("data:migrate_command", "Upgrade the database to this version."),
+    "backup": ("keeping:backup", "Back up the whole database to a file."),
+    "restore": ("keeping:restore", "Replace the database with a backup."),
+    "erase": ("keeping:erase", "Delete a group and all its data."),
+    "retention": ("keeping:sweep", "Delete data whose retention period has ended."),
+    "site": ("site:site", "Export approved public content as a website."),
+    "report": ("reports:report_command", "Print a year's statistics."),
+    "whitepaper": ("papers:commands", "Draft the white paper and import edits."),
+    "meeting": ("meetings:commands", "Create minutes from a file of notes."),
+    "practice": ("forms:commands", "Collect practices from people outside Slack."),
 }
 _DISK_ERRORS = {errno.ENOSPC, errno.EDQUOT, errno.EROFS, errno.EIO}
 
 
 class _Readable(TyperGroup):
-    """Tells a foreseen error without a trace, and ends with status 1."""
+    """Prints expected errors without a traceback and exits with status 1."""
 
     def resolve_command(self, ctx: Any, args: list[str]) -> Any:
-        """Load the command that is asked for."""
+        """Import the requested command."""
         if args[0] in _COMMANDS:
             self.add_command(_loaded(args[0]))
         return super().resolve_command(ctx, args)
 
     def invoke(self, ctx: Any) -> Any:
-        """Run the command."""
         try:
             return super().invoke(ctx)
         except ConvenorError as error:
@@ -57,20 +59,20 @@ class _Readable(TyperGroup):
             if error.filename is None and error.errno not in _DISK_ERRORS:
                 raise
             place = error.filename or "The disk"
-            typer.echo(f"convenor: {place} cannot be used: {error.strerror}.", err=True)
+            typer.echo(f"convenor: {place} can't be used: {error.strerror}.", err=True)
             raise typer.Exit(1) from None
 
 
 def _loaded(name: str) -> Any:
-    found = pkgutil.resolve_name(f"{__name__}.{_COMMANDS[name][0]}")
+    command = pkgutil.resolve_name(f"{__name__}.{_COMMANDS[name][0]}")
     if not gc.isenabled():
         gc.freeze()
         gc.enable()
     holder = typer.Typer()
-    if isinstance(found, typer.Typer):
-        holder.add_typer(found, name=name)
+    if isinstance(command, typer.Typer):
+        holder.add_typer(command, name=name)
     else:
-        holder.command(name)(found)
+        holder.command(name)(command)
     return get_group(holder).commands[name]
 
 

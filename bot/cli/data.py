@@ -1,4 +1,4 @@
-"""`convenor import`, `export` and `migrate`: the group's data without Slack."""
+"""`convenor import`, `export` and `migrate`."""
 
 from contextlib import closing
 from pathlib import Path
@@ -20,10 +20,10 @@ from storage import migrate
 from storage.database import open_database
 
 _HEAD = 10_000
-_SAVE_AS = "Please save it as CSV in UTF-8."
+_SAVE_AS = "Please save it as CSV (UTF-8)."
 _NO_FORM = (
-    "{file} is a whole group (JSON), for which no cluster answers. Run it without "
-    "--sponsor."
+    "{file} is a whole group (JSON), so it doesn't need a sponsor. Run the command "
+    "without --sponsor."
 )
 
 
@@ -31,41 +31,45 @@ def import_command(
     file: Annotated[
         Path,
         typer.Argument(
-            help="A group, as export writes it (.json), or a form for one practice or "
-            "several that was filled in (.md, .docx, .csv), any table (.xlsx, .csv), "
-            "a document about a practice, your own paper, or everything.zip."
+            help=(
+                "A group export (.json or everything.zip), a completed practice form "
+                "(.md, .docx, .csv), a spreadsheet (.xlsx, .csv), a document about a "
+                "practice, or your own paper."
+            )
         ),
     ],
     *,
     sponsor: Annotated[
         str | None,
-        typer.Option(help="For a form: the cluster whose voice answers for it."),
+        typer.Option(help="For forms: the sponsoring cluster."),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="For a form: do not ask.")] = False,
+    yes: Annotated[
+        bool, typer.Option("--yes", help="For forms: skip the confirmation.")
+    ] = False,
     kind: Annotated[
-        Kind | None, typer.Option("--as", help="For a table: what its rows are.")
+        Kind | None, typer.Option("--as", help="For spreadsheets: what the rows are.")
     ] = None,
     encoding: forms.Encoding = None,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Take a file into the database: all of it, or nothing and a list of reasons.
+    """Import a file. If there are errors, they are listed and nothing is saved.
 
-    Importing the same file again changes nothing; nothing is ever deleted. A form
-    becomes a draft of its sponsor, as with: convenor practice import.
+    Importing the same file again changes nothing, and an import never deletes anything.
+    A form is saved as a draft for its sponsor, as with: convenor practice import.
     """
     url = load_database_url(database_url)
-    brought = forms.Brought(file, sponsor or "", yes, sig, encoding, kind)
+    upload = forms.Brought(file, sponsor or "", yes, sig, encoding, kind)
     if file.suffix == ".zip":
         keeping.take_in(url, file)
     elif _is_table(file):
         _import_table(url, file, encoding, sig)
-    elif brought.is_returned:
+    elif upload.is_returned:
         with opened(url) as database:
-            brought.take_back(database)
-    elif brought.is_form:
+            upload.take_back(database)
+    elif upload.is_form:
         with opened(url) as database:
-            brought.take_in(database)
+            upload.take_in(database)
     elif sponsor is not None:
         raise UnavailableError(_NO_FORM.format(file=file))
     else:
@@ -86,30 +90,33 @@ def _import_table(url: str, file: Path, encoding: str | None, sig: int | None) -
 
 
 def _is_table(file: Path) -> bool:
-    """Whether it is one of the tables that an export wrote."""
+    """Whether it is one of the CSV files of an export."""
     if file.suffix.lower() != ".csv":
         return False
-    # The names of its columns are the same in every encoding of a spreadsheet.
+    # The column headings read the same in every encoding that spreadsheets use.
     head = read_up_to(file, _HEAD).decode("utf-8-sig", "replace")
     return sheets.name_of(file.name, head) is not None
 
 
 def export_command(
-    directory: Annotated[Path, typer.Argument(help="The folder to write into.")],
+    directory: Annotated[Path, typer.Argument(help="The output folder.")],
     *,
     everything: Annotated[
         bool,
         typer.Option(
             "--everything",
-            help="Also polls, reviews, drafts and all else, as everything.zip.",
+            help=(
+                "Also export polls, reviews, drafts and all other data as "
+                "everything.zip."
+            ),
         ),
     ] = False,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Write the group into a folder: JSON and CSV to import again, Markdown to read.
+    """Export the group to a folder: JSON and CSV to re-import, Markdown to read.
 
-    The files hold Slack ids and names of members: keep the folder private.
+    The files contain members' names and Slack IDs, so keep the folder private.
     """
     message = "The database is empty or out of date. Run: convenor migrate"
     with opened(database_url, message) as database:
@@ -122,10 +129,10 @@ def export_command(
 
 
 def migrate_command(*, database_url: DatabaseUrl = None) -> None:
-    """Bring the database to the schema of this version; a new one is made."""
+    """Upgrade the database to this version, or create it if there is none."""
     url = load_database_url(database_url)
-    said = "now up to date" if _upgrade(url) else "already up to date"
-    typer.echo(f"The database is {said} (schema {migrate.head()}).")
+    state = "now up to date" if _upgrade(url) else "already up to date"
+    typer.echo(f"The database is {state} (schema {migrate.head()}).")
 
 
 def _upgrade(url: str) -> bool:

@@ -1,4 +1,4 @@
-"""`convenor doctor`: is everything in place, and if not, what to do."""
+"""`convenor doctor`: checks the installation and says how to fix problems."""
 
 import logging
 import sys
@@ -32,10 +32,10 @@ from templates.documents import own_templates
 _MAX_SKEW_SECONDS = 120
 _MAIL_SECONDS = 10
 _INSTALL = (
-    "The app is not installed any more, or the workspace is switched off. Install the "
-    "app again (OAuth & Permissions) and copy its new token. Messages wait until then."
+    "The app has been uninstalled or the workspace is deactivated. Reinstall the app "
+    "(OAuth & Permissions) and copy its new token. Messages are held until then."
 )
-_ASK = "An admin of the workspace can tell more."
+_ASK = "Ask a workspace admin for details."
 _BAD_APP_TOKEN = refusals.WRONG_TOKEN | {"missing_scope"}
 _GONE = refusals.UNINSTALLED | refusals.WRONG_TOKEN
 _FAILED = (SlackApiError, *refusals.UNANSWERED)
@@ -44,7 +44,7 @@ _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
 
 def doctor() -> None:
     """Check tokens, permissions, channel, database, backups, port and clock."""
-    # The SDK would print its own line about what is explained below.
+    # The SDK would log the same errors that are explained below.
     logging.getLogger("slack_sdk").setLevel(logging.CRITICAL)
     failed = 0
     for finding in findings():
@@ -56,13 +56,13 @@ def doctor() -> None:
     if failed:
         typer.echo(f"\n{failed} to fix. Run convenor doctor again afterwards.")
         raise typer.Exit(1)
-    # In a virtual environment that is not activated, the bare name is not found.
+    # If the virtual environment is not activated, the bare name is not on the PATH.
     program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"
-    typer.echo(f"\nAll in order. Start the bot with: {program} run")
+    typer.echo(f"\nAll checks passed. Start the bot with: {program} run")
 
 
 def findings() -> Iterator[Finding]:
-    """Run every check that makes sense after the ones before it."""
+    """Run the checks, skipping those that depend on a failed one."""
     yield _time_zones()
     try:
         settings = configuration.load()
@@ -86,21 +86,21 @@ def findings() -> Iterator[Finding]:
 
 
 def _templates(settings: Settings) -> Iterator[Finding]:
-    """Try the group's own templates, where there are some."""
+    """Check the group's custom templates, if any."""
     folder = settings.convenor_templates
     if folder is None:
         return
     try:
         custom = own_templates.load(folder)
     except ConvenorError as error:
-        yield Finding("Templates of the white paper", str(error))
+        yield Finding("White paper templates", str(error))
         return
-    found = ", ".join(custom.names) or "none in the folder"
-    yield Finding(f"Templates of the white paper ({found})")
+    names = ", ".join(custom.names) or "none in the folder"
+    yield Finding(f"White paper templates ({names})")
 
 
 def _mail(settings: Settings) -> Iterator[Finding]:
-    """Sign in at the mail server, where one is set; nothing is sent."""
+    """Sign in to the mail server, if one is configured, without sending anything."""
     if settings.mail_server is None:
         return
     name = f"Mail server {settings.mail_server.host}"
@@ -114,12 +114,12 @@ def _mail(settings: Settings) -> Iterator[Finding]:
 
 
 def _address(settings: Settings) -> Iterator[Finding]:
-    """Open a link as one in an e-mail is opened, where there are e-mails."""
+    """Check that links in emails reach the bot, if email is configured."""
     url = settings.convenor_url
     if settings.mail_server is None:
         return
     if url is None:
-        yield Finding("Answers by e-mail are off (optional; set CONVENOR_URL)")
+        yield Finding("Replies by email are off (optional; set CONVENOR_URL)")
         return
     try:
         urlopen(f"{url}/answer/test", timeout=_MAIL_SECONDS).close()  # noqa: S310 - the setting is checked
@@ -130,18 +130,21 @@ def _address(settings: Settings) -> Iterator[Finding]:
     except OSError:
         status = HTTPStatus.BAD_GATEWAY
     if status >= HTTPStatus.BAD_GATEWAY:
-        yield Finding(f"Public address {url} is silent: check again while the bot runs")
+        yield Finding(
+            f"Public address {url} isn't responding: check again while the bot is "
+            "running"
+        )
         return
-    advice = f"Your web server has to pass {url}/answer/ on to HOST and PORT."
+    advice = f"Your web server must forward {url}/answer/ to HOST and PORT."
     yield Finding(
         f"Public address {url}", None if status == HTTPStatus.GONE else advice
     )
 
 
 def _hosted(settings: Settings) -> Iterator[Finding]:
-    """Ask each workspace that added the app whether its token works."""
+    """Check the token of each workspace that has installed the app."""
     address = f"{settings.convenor_url}/slack/install"
-    yield Finding(f"Workspaces add the app at {address}")
+    yield Finding(f"Workspaces can install the app at {address}")
     if token := settings.slack_app_token:
         yield _app_token(workspaces.client(settings), token.get_secret_value())
     if not migrate.is_current(settings.database_url):
@@ -154,11 +157,17 @@ def _hosted(settings: Settings) -> Iterator[Finding]:
                 if workspace := hosted.of(each.team_id):
                     workspace.client.auth_test()
                 else:
-                    name += f" removed the app and is erased on {each.due_at:%Y-%m-%d}"
+                    name += (
+                        " has removed the app; its data will be deleted on "
+                        f"{each.due_at:%Y-%m-%d}"
+                    )
             except SettingsError as error:
                 advice = str(error)
             except _FAILED as error:
-                again = f"If that lasts while the bot runs, its admin opens {address}"
+                again = (
+                    "If this persists while the bot is running, ask a workspace "
+                    f"admin to open {address}"
+                )
                 advice = _said(error, _GONE, again)
             yield Finding(name, advice)
 
@@ -183,8 +192,8 @@ def _slack(settings: Settings, client: WebClient) -> Iterator[Finding]:
     channel = settings.convenor_channel
     if channel is None:
         yield Finding(
-            "Channel (none in the settings: an admin or owner of the workspace types "
-            "/sig setup in Slack)"
+            "Channel (not configured: a workspace admin or owner can type /sig setup "
+            "in Slack)"
         )
         return
     yield _channel(client, channel)
@@ -197,12 +206,17 @@ def _chair(client: WebClient, chair: str) -> Finding:
     try:
         user = client.users_info(user=chair)["user"]
     except _FAILED as error:
-        advice = "Nobody has this id. In Slack: profile, three dots, Copy member ID."
+        advice = (
+            "No user has this ID. In Slack, open the profile, click the three dots "
+            "and select Copy member ID."
+        )
         return Finding(name, _said(error, {"user_not_found"}, advice))
     if user.get("deleted"):
         return Finding(name, "This account is deactivated. Choose another chair.")
     if user.get("is_bot") or user.get("is_restricted"):
-        return Finding(name, "This is a bot or a guest. A chair is a full member.")
+        return Finding(
+            name, "This is a bot or a guest. The chair must be a full member."
+        )
     return Finding(name)
 
 
@@ -211,13 +225,13 @@ def _channel(client: WebClient, channel: str) -> Finding:
     try:
         info = client.conversations_info(channel=channel)["channel"]
     except _FAILED as error:
-        advice = "Is the id right, and the bot inside?"
+        advice = "Check the ID and make sure the bot is in the channel."
         return Finding(name, _said(error, {"channel_not_found"}, advice))
     title = info.get("name", channel)
     if info.get("is_archived"):
         return Finding(name, f"#{title} is archived. Choose another one.")
     if not info.get("is_member"):
-        advice = f"The bot is not in #{title} yet. Type /invite @Convenor there."
+        advice = f"The bot isn't in #{title} yet. Type /invite @Convenor there."
         return Finding(name, advice)
     return Finding(f"{name} (#{title})")
 
@@ -233,31 +247,34 @@ def _app_token(client: WebClient, token: str) -> Finding:
 
 
 def _said(error: Exception, codes: Collection[str], advice: str) -> str:
-    """Give the advice where Slack's answer calls for it, else say what helps."""
+    """Return ``advice`` if Slack's error is one of ``codes``, else general advice."""
     if not isinstance(error, SlackApiError):
         return _reason(error)
     refusal = refusals.read(error)
     if refusal.code in codes:
-        helps = advice
+        hint = advice
     elif refusal.code in refusals.UNINSTALLED:
-        helps = _INSTALL
+        hint = _INSTALL
     else:
-        helps = "Try again in a minute." if refusal.passes else _ASK
-    return f"Slack says {refusal.code}. {helps}"
+        hint = "Try again in a minute." if refusal.passes else _ASK
+    return f"Slack returned {refusal.code}. {hint}"
 
 
 def _reason(error: Exception) -> str:
-    said = getattr(error, "reason", None) or type(error).__name__
-    return f"Slack does not answer: {said}. Is this machine online?"
+    reason = getattr(error, "reason", None) or type(error).__name__
+    return f"Slack isn't responding: {reason}. Is this machine online?"
 
 
 def _scopes(headers: Mapping[str, str]) -> Iterator[Finding]:
     granted = {each.strip() for each in headers.get("x-oauth-scopes", "").split(",")}
     if granted == {""}:
-        yield Finding("Permissions (not told by this server)")
+        yield Finding("Permissions (not reported by this server)")
         return
     for scope, reason in scopes.REQUIRED.items():
-        advice = f"Needed for {reason}. Add it under OAuth & Permissions, reinstall."
+        advice = (
+            f"Needed for {reason}. Add it under OAuth & Permissions and reinstall the "
+            "app."
+        )
         yield Finding(f"Permission {scope}", None if scope in granted else advice)
     for scope, reason in scopes.OPTIONAL.items():
         if scope not in granted:
@@ -266,10 +283,10 @@ def _scopes(headers: Mapping[str, str]) -> Iterator[Finding]:
 
 def _clock_skew(headers: Mapping[str, str], asked_at: float) -> Finding:
     if "date" not in headers:
-        return Finding("Clock (not told by this server)")
+        return Finding("Clock (not reported by this server)")
     skew = abs(parsedate_to_datetime(headers["date"]).timestamp() - asked_at)
     if skew > _MAX_SKEW_SECONDS:
-        advice = f"This clock is {skew:.0f} seconds off. Switch on NTP."
+        advice = f"The system clock is off by {skew:.0f} seconds. Turn on NTP."
         return Finding("Clock", advice)
     return Finding("Clock")
 

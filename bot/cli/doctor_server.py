@@ -22,24 +22,23 @@ _LONGEST_ANSWER = 10_000
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One check: what was looked at, and what to do if it is not in order."""
+    """The result of one check; ``advice`` is set if it failed."""
 
     name: str
     advice: str | None = None
 
 
 def check_database(settings: Settings) -> Finding:
-    """Open the database."""
     try:
         current = migrate.is_current(settings.database_url)
     except ConvenorError as error:
         return Finding("Database", str(error))
-    later = "" if current else " (convenor run brings it up to date)"
+    later = "" if current else " (convenor run will upgrade it)"
     return Finding(f"Database{later}")
 
 
 def check_backups(settings: Settings, *, has_database: bool) -> Finding:
-    """Try the folder, and ask the database how the last nightly backup went."""
+    """Check that the folder is writable and that the last nightly backup succeeded."""
     folder, status = settings.backup_folder, BackupStatus()
     if folder is None:
         return Finding("Nightly backups are off (CONVENOR_BACKUPS=off)")
@@ -49,16 +48,16 @@ def check_backups(settings: Settings, *, has_database: bool) -> Finding:
     last = f"{status.last_good:%Y-%m-%d %H:%M} UTC" if status.last_good else "none yet"
     name = f"Nightly backups in {folder.absolute()} (last: {last})"
     if reason := _why_unwritable(folder.absolute()):
-        advice = "Fix that, or set CONVENOR_BACKUPS to another folder."
-        return Finding(name, f"The folder cannot be written: {reason}. {advice}")
+        advice = "Fix this, or set CONVENOR_BACKUPS to another folder."
+        return Finding(name, f"The folder isn't writable: {reason}. {advice}")
     if status.error:
-        advice = "The bot tries again every hour, and when it starts."
+        advice = "The bot will try again every hour and whenever it starts."
         return Finding(name, f"The last one failed: {status.error} {advice}")
     return Finding(name)
 
 
 def _why_unwritable(folder: Path) -> str | None:
-    """Try the folder, or the one in which it would be created."""
+    """Try to write to the folder, or to its nearest existing parent."""
     try:
         nearest = next(each for each in (folder, *folder.parents) if each.exists())
         tempfile.TemporaryFile(dir=nearest).close()
@@ -68,13 +67,13 @@ def _why_unwritable(folder: Path) -> str | None:
 
 
 def check_port(settings: Settings) -> Finding:
-    """Try to listen where the bot will; it may be listening there already."""
+    """Check that the port is free, or already used by Convenor."""
     name = f"Port {settings.port}"
     try:
         socket.create_server((settings.host, settings.port)).close()
     except OSError as error:
         if error.errno != errno.EADDRINUSE:
-            advice = f"I cannot listen on {settings.host}. Check HOST and PORT in .env."
+            advice = f"Can't listen on {settings.host}. Check HOST and PORT in .env."
             return Finding(name, advice)
         if _is_convenor(settings.host, settings.port):
             return Finding(f"{name} (Convenor is already running there)")

@@ -1,10 +1,10 @@
-"""Optional packages: what they are for, and how whoever reads this adds them."""
+"""Optional packages: what they enable and how to install them."""
 
 import shlex
 import sys
 from importlib.util import find_spec
 
-# By the name of the extra: the module that it brings, and what that makes possible.
+# For each extra: the module it installs and the feature it enables.
 _EXTRAS = {
     "pdf": ("typst", "PDF files and charts"),
     "pptx": ("pptx", "slides"),
@@ -14,7 +14,7 @@ _EXTRAS = {
 
 
 def missing() -> dict[str, str]:
-    """Return the extras that are not installed, and what each makes possible."""
+    """Return the extras that are not installed, with the feature each enables."""
     return {
         extra: what
         for extra, (module, what) in _EXTRAS.items()
@@ -23,7 +23,7 @@ def missing() -> dict[str, str]:
 
 
 def how_to_add(extra: str) -> str:
-    """Return the command that adds an extra to the Python that runs this."""
+    """Return the command that installs an extra into the running interpreter."""
     python = shlex.quote(sys.executable)
     installer = f"{python} -m pip install"
     if find_spec("pip") is None:

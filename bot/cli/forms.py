@@ -1,4 +1,4 @@
-"""Forms and tables that people filled in, taken in; and `convenor practice`."""
+"""Imports completed forms and spreadsheets; also `convenor practice`."""
 
 import sys
 from dataclasses import dataclass, replace
@@ -42,9 +42,9 @@ from templates.practices import forms_outside
 from templates.practices import imports as views
 
 commands = typer.Typer(
-    help="Practices from people without Slack.", no_args_is_help=True
+    help="Collect practices from people outside Slack.", no_args_is_help=True
 )
-_NO_GROUP = "There is no group here yet. Run: convenor import FILE.json"
+_NO_GROUP = "There is no group yet. Run: convenor import FILE.json"
 _NOTHING = "Nothing was imported."
 _IN_SLACK = "Send them to Convenor in Slack, where you can check them first."
 _ONLY_TABLES = "To import only its tables, use --as."
@@ -54,7 +54,7 @@ _HEAD = 10_000
 _PAPER = b"<!-- sig:begin "
 Encoding = Annotated[
     str | None,
-    typer.Option(help="For a form whose letters can be read in two ways: cp1250 ..."),
+    typer.Option(help="The file's encoding if it is ambiguous, such as cp1250."),
 ]
 
 
@@ -62,15 +62,15 @@ Encoding = Annotated[
 def form_command(
     *,
     as_csv: Annotated[
-        bool, typer.Option("--csv", help="For a spreadsheet; else as text.")
+        bool, typer.Option("--csv", help="Print CSV instead of text.")
     ] = False,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Print the empty form: `convenor practice form > form.md`."""
+    """Print the blank form: `convenor practice form > form.md`."""
     url = load_database_url(database_url)
     themes, chosen = DEFAULT_THEMES, None
-    if migrate.is_current(url):  # with the group's themes, where there is a group
+    if migrate.is_current(url):  # use the group's themes if there is a group
         with opened(url) as database:
             themes, chosen = practices.form_for(database, sig)
     elif sig is not None:
@@ -83,20 +83,19 @@ def form_command(
 
 @commands.command("import")
 def import_command(
-    file: Annotated[Path, typer.Argument(help="A form that was filled in.")],
+    file: Annotated[Path, typer.Argument(help="A completed form.")],
     *,
-    sponsor: Annotated[
-        str, typer.Option(help="The cluster whose voice answers for it.")
-    ],
+    sponsor: Annotated[str, typer.Option(help="The sponsoring cluster.")],
     yes: Yes = False,
     encoding: Encoding = None,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Take a form in as a draft of whoever speaks for a cluster in Slack.
+    """Import a form as a draft for a cluster's representative in Slack.
 
-    They are told, and confirm rights and consent before it is submitted. All of the
-    file is taken in, or nothing; the same file twice is the same draft.
+    The representative is notified and confirms rights and consent before submitting it.
+    The file is imported completely or not at all. Importing it twice doesn't create a
+    second draft.
     """
     with opened(database_url) as database:
         Brought(file, sponsor, yes, sig, encoding).take_in(database)
@@ -104,9 +103,9 @@ def import_command(
 
 @dataclass(frozen=True)
 class Brought:
-    """A file, and what the operator said of it.
+    """A file to import, with its command-line options.
 
-    New practices are drafts of whoever speaks for the ``sponsor``.
+    New practices become drafts of the ``sponsor`` cluster's representative.
     """
 
     file: Path
@@ -118,19 +117,19 @@ class Brought:
 
     @cached_property
     def written(self) -> tuple[str, bytes]:
-        """Its name and bytes, whichever program saved it."""
+        """The file's name and content, converted back if Word or Excel saved it."""
         return workbooks.as_written(self.file.name, read_up_to(self.file, MAX_BYTES))
 
     @property
     def is_returned(self) -> bool:
-        """Whether it is a table that somebody took out of Slack."""
+        """Whether it is an edited copy of a table that was exported from Slack."""
         data = self.written[1] if self.file.exists() else b""
         is_ours = _is_of_practices(data[:_HEAD]) or action_tables.is_known(data[:_HEAD])
         return is_ours and not workbooks.is_table(data)
 
     @property
     def is_form(self) -> bool:
-        """Whether its name is that of a form, table or document, and not of a group."""
+        """Whether the name suggests a form, table or document, not a group export."""
         try:
             outside.require_form(self.file.name, 0)
         except InvalidInputError:
@@ -138,30 +137,30 @@ class Brought:
         return True
 
     def take_in(self, db: Database) -> None:
-        """Read a form, a table or a document, show what is in it, ask, and import it.
+        """Preview a form, table or document, ask for confirmation and import it.
 
         Raises:
-            NotFoundError: there is no group, or no such cluster, or nobody in Slack
-                speaks for it.
-            ConvenorError: the file cannot be read, or is no form.
+            NotFoundError: there is no group, no such cluster, or the cluster has no
+                representative in Slack.
+            ConvenorError: the file cannot be read or is not a form.
         """
         data = self.written[1]
         workbooks.require_size(self.file.stat().st_size, MAX_BYTES)
         if _PAPER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
-            raise ConvenorError(f"{self.file} is a draft of the paper. {advice}")
-        found = self._classified()
-        if found.kind is ContentKind.TABLE:
+            raise ConvenorError(f"{self.file} is a draft of the white paper. {advice}")
+        classification = self._classified()
+        if classification.kind is ContentKind.TABLE:
             self._take_table(db, data)
-        elif found.kind is ContentKind.NOTES:
+        elif classification.kind is ContentKind.NOTES:
             raise ConvenorError(f"{self.file} looks like meeting notes. {_IN_SLACK}")
-        elif found.kind is ContentKind.PAPER:
+        elif classification.kind is ContentKind.PAPER:
             from bot.cli import papers  # noqa: PLC0415 - large, and seldom needed here
 
             typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
             papers.import_paper(db, sigs.only(db, self.sig_id), self.file, yes=self.yes)
         else:
-            self._take_practices(db, found.text)
+            self._take_practices(db, classification.text)
 
     def _classified(self) -> Classification:
         """Classify the file as Slack does, unless the options say what it is."""
@@ -174,15 +173,19 @@ class Brought:
             return Classification(
                 kind=ContentKind.TABLE if is_table else ContentKind.FORM
             )
-        found = classify(name, data)
-        if is_document and self.sponsor and found.kind is not ContentKind.TABLE:
-            return replace(found, kind=ContentKind.PRACTICE)
-        if name.lower().endswith((".csv", ".tsv")) and found.kind in _PROSE:
+        classification = classify(name, data)
+        if (
+            is_document
+            and self.sponsor
+            and classification.kind is not ContentKind.TABLE
+        ):
+            return replace(classification, kind=ContentKind.PRACTICE)
+        if name.lower().endswith((".csv", ".tsv")) and classification.kind in _PROSE:
             return Classification(kind=ContentKind.TABLE)
-        return found
+        return classification
 
     def _take_practices(self, db: Database, text: str) -> None:
-        """Import a filled form, or the description of one practice in a document."""
+        """Import a completed form, or a document that describes one practice."""
         (name, data), sig = self.written, sigs.only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENTS):
             practice = Outside(content=run(extract_practice, text))
@@ -201,7 +204,7 @@ class Brought:
             typer.echo(_NOTHING)
 
     def _take_table(self, db: Database, data: bytes) -> None:
-        """Show what would become of each row of any table, ask, and save."""
+        """Preview each row of a spreadsheet, ask for confirmation and save."""
         who = for_operator(db, sigs.only(db, self.sig_id), self.sponsor)
         told = Told(self.kind) if self.kind else None
         plan = spreadsheets.plan(
@@ -214,28 +217,34 @@ class Brought:
             typer.echo(_NOTHING)
 
     def take_back(self, db: Database) -> None:
-        """Show what a returned table changes, ask, save it, and say what came of it."""
+        """Preview the changes in an edited table, ask for confirmation and save."""
         sig = sigs.only(db, self.sig_id)
-        found = _read_returned(db, sig, self.written[1])
-        typer.echo(returned_views.plain_text(self.file.name, found))
-        if found.problems:
+        edits = _read_returned(db, sig, self.written[1])
+        typer.echo(returned_views.plain_text(self.file.name, edits))
+        if edits.problems:
             raise typer.Exit(1)
-        if not found.changes or not (self.yes or typer.confirm("Save?")):
+        if not edits.changes or not (self.yes or typer.confirm("Save?")):
             return
-        for new in found.changes:
+        for new in edits.changes:
             if "content" in new.values and new.record is None:
                 draft = [Outside(content=new.values["content"])]
                 self._draft(db, sig, Reading(digest=new.digest, practices=draft))
-        if known := [e for e in found.changes if e.record or "title" in e.values]:
-            echo(exchange.import_changes(db, system_clock, known, sig_id=sig.id).lines)
+        if updates := [e for e in edits.changes if e.record or "title" in e.values]:
+            echo(
+                exchange.import_changes(db, system_clock, updates, sig_id=sig.id).lines
+            )
 
     def _draft(self, db: Database, sig: Sig, reading: Reading) -> None:
-        """Make the drafts; say of each what became of it."""
-        for kept in practices.take_in_for(
+        """Create the drafts and print the result for each."""
+        for result in practices.take_in_for(
             db, system_clock, sig=sig, cluster=self.sponsor, reading=reading
         ):
-            said = "Draft saved" if kept.is_new else "There already, from the same file"
-            typer.echo(f"{said}: {kept.practice.content.title or '(without a title)'}")
+            outcome = (
+                "Draft saved" if result.is_new else "Already imported from this file"
+            )
+            typer.echo(
+                f"{outcome}: {result.practice.content.title or '(without a title)'}"
+            )
 
 
 def _is_of_practices(data: bytes) -> bool:
@@ -247,7 +256,7 @@ def _read_returned(db: Database, sig: Sig, data: bytes) -> Returned:
         if not _is_of_practices(data):
             who, day = directory(session, sig.id), today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, who=who)
-            found = common.shown(session, sig.id, items, who=who)
-            return run(action_tables.read, data, found, who.names, today=day)
+            action_views = common.shown(session, sig.id, items, who=who)
+            return run(action_tables.read, data, action_views, who.names, today=day)
         listed = practice_rows.numbered(session, sig.id)
     return run(practice_files.read, data, listed, practices.form_for(db, sig.id)[0])

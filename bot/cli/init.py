@@ -18,7 +18,9 @@ from bot.playground import manifest
 from bot.settings import SettingsError
 
 _ENV = Path(".env")
-_HEADER = "# Convenor's settings. Keep this file private: it holds the Slack tokens.\n"
+_HEADER = (
+    "# Convenor's settings. Keep this file private: it contains the Slack tokens.\n"
+)
 _CREATE = """\
 1. Create the Slack app. Open this link, choose your workspace, and press Next and
    Create. Everything is filled in.
@@ -44,7 +46,8 @@ def init(
         str, typer.Option(envvar="SLACK_APP_TOKEN", help="Starts with xapp-.")
     ] = "",
     slack_api_url: Annotated[
-        str, typer.Option(envvar="SLACK_API_URL", help="A server other than Slack's.")
+        str,
+        typer.Option(envvar="SLACK_API_URL", help="Use this server instead of Slack."),
     ] = "",
     yes: Annotated[
         bool, typer.Option("--yes", help="Replace the tokens in an existing .env.")
@@ -93,10 +96,12 @@ def _read_existing(*, is_allowed: bool) -> str:
     if not _ENV.exists():
         return _HEADER
     question = ".env already exists. Replace its Slack tokens and keep the rest?"
-    with suppress(typer.Abort):  # nobody is there to answer
+    with suppress(typer.Abort):  # not interactive
         is_allowed = is_allowed or typer.confirm(question)
     if not is_allowed:
-        raise SettingsError(".env was not changed. To replace its tokens, add --yes.")
+        raise SettingsError(
+            ".env hasn't been changed. To replace its tokens, add --yes."
+        )
     return _ENV.read_text("utf-8", "surrogateescape")
 
 
@@ -123,11 +128,11 @@ def _with_values(text: str, values: Mapping[str, str]) -> str:
 
 
 def _write_private(file: Path, text: str) -> None:
-    """Replace the file in one step: it may hold a key that must not get lost."""
+    """Replace the file atomically: it may contain a key that must not be lost."""
     with tempfile.TemporaryDirectory(dir=file.parent, prefix=".env-") as folder:
         new = Path(folder, file.name)
         new.touch(mode=0o600)
         new.write_text(text, "utf-8", "surrogateescape")
-        with suppress(OSError):  # root may be mending the file of the service's user
+        with suppress(OSError):  # root may be editing the service user's file
             os.chown(new, file.stat().st_uid, file.stat().st_gid)
         new.replace(file)

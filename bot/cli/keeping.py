@@ -1,4 +1,4 @@
-"""`convenor backup`, `restore`, `retention` and `erase`: what is kept, and what not."""
+"""`convenor backup`, `restore`, `retention` and `erase`."""
 
 from collections.abc import Mapping
 from contextlib import closing
@@ -27,12 +27,12 @@ _SHOWN = {
 
 
 def backup(file: _Archive, *, database_url: DatabaseUrl = None) -> None:
-    """Write the whole database into a file, also while the bot runs."""
+    """Back up the whole database to a file. The bot can keep running."""
     url = load_database_url(database_url)
     if migrate.present(url) is None:
-        raise NotFoundError("There is no database here yet, so nothing to back up.")
+        raise NotFoundError("There is no database to back up yet.")
     if file.exists():
-        archives.about(file)  # nothing but a backup is written over
+        archives.about(file)  # only overwrite a file that is itself a backup
     with closing(open_database(url)) as database:
         backups.write(database, system_clock, file)
     typer.echo(f"{file}: {_counted(archives.about(file).rows)}")
@@ -41,77 +41,98 @@ def backup(file: _Archive, *, database_url: DatabaseUrl = None) -> None:
 def restore(
     file: _Archive, *, yes: Yes = False, database_url: DatabaseUrl = None
 ) -> None:
-    """Put a backup in the place of the database. Stop the bot first."""
-    url, said = load_database_url(database_url), archives.about(file)
-    typer.echo(f"{file}, made {said.made_at or 'as an export'}: {_counted(said.rows)}")
+    """Replace the database with a backup. Stop the bot first."""
+    url, manifest = load_database_url(database_url), archives.about(file)
     typer.echo(
-        "It takes the place of all groups here. Whoever was deleted since is back."
+        f"{file}, created {manifest.made_at or 'as an export'}: "
+        f"{_counted(manifest.rows)}"
     )
-    if not (yes or typer.confirm("Is the bot stopped, and shall I restore it?")):
+    typer.echo(
+        "This will replace all groups in the database. Anyone deleted since the "
+        "backup will be restored too."
+    )
+    if not (
+        yes
+        or typer.confirm(
+            "Have you stopped the bot, and do you want to restore this backup?"
+        )
+    ):
         typer.echo("Nothing was changed.")
         return
     step = f"restore-{system_clock():%H%M%S%f}"
     folder = load_without_slack().chosen_backup_folder
-    if kept := backups.before(step, url, system_clock, folder):
-        typer.echo(f"What was here is in {kept}: {_counted(archives.about(kept).rows)}")
+    if safety_copy := backups.before(step, url, system_clock, folder):
+        typer.echo(
+            f"The previous data has been saved in {safety_copy}: "
+            f"{_counted(archives.about(safety_copy).rows)}"
+        )
     backups.restore(url, system_clock, file)
-    typer.echo("Restored. Start the bot again.")
+    typer.echo("Backup restored. You can start the bot again.")
 
 
 def take_in(url: str, file: Path) -> None:
-    """Import everything of a group, which needs a database without any."""
-    said = archives.about(file)
+    """Import a group's everything.zip; the database must not contain any group."""
+    manifest = archives.about(file)
     if migrate.present(url):
         with opened(url) as database, database.read() as session:
             if sigs.all_sigs(session):
-                advice = "To add a group to others, import its convenor.json."
+                advice = (
+                    "To add the group to an existing database, import its "
+                    "convenor.json."
+                )
                 raise ConvenorError(f"{file} needs an empty database. {advice}")
     archives.load(url, file)
-    typer.echo(f"Imported {_counted(said.rows)}")
+    typer.echo(f"Imported {_counted(manifest.rows)}")
 
 
 def sweep(
     *,
-    dry_run: Annotated[bool, typer.Option("--dry-run", help="Only count.")] = False,
+    dry_run: Annotated[
+        bool, typer.Option("--dry-run", help="Only count; delete nothing.")
+    ] = False,
     database_url: DatabaseUrl = None,
 ) -> None:
-    """Delete what has been kept long enough, as the bot does each night."""
-    keeping = load_without_slack().keeping
-    do = privacy.over if dry_run else privacy.sweep
+    """Delete data whose retention period has ended, as the bot does every night."""
+    policy = load_without_slack().keeping
+    apply_policy = privacy.over if dry_run else privacy.sweep
     with opened(database_url) as database:
-        for sig, counts in do(database, system_clock, keeping).items():
+        for sig, counts in apply_policy(database, system_clock, policy).items():
             typer.echo(f"{sig.name}, {'would be ' if dry_run else ''}deleted:")
             for each, number in counts.items():
-                typer.echo(f"  {each.word}, after {keeping.days[each]} days: {number}")
+                typer.echo(f"  {each.word}, after {policy.days[each]} days: {number}")
 
 
 def erase(
-    group: Annotated[str, typer.Argument(help="Its number or its name.")],
+    group: Annotated[str, typer.Argument(help="The group's number or name.")],
     *,
     yes: Yes = False,
     database_url: DatabaseUrl = None,
 ) -> None:
-    """Delete a group with all that belongs to it, after showing what that is."""
+    """Delete a group and all its data, after showing a summary."""
     with opened(database_url) as database:
         with database.read() as session:
-            known = sigs.all_sigs(session)
-        meant = [each for each in known if group in {str(each.id), each.name}]
-        if len(meant) != 1:
-            listed = ", ".join(f"{each.id} ({each.name})" for each in known) or "none"
+            groups = sigs.all_sigs(session)
+        matches = [each for each in groups if group in {str(each.id), each.name}]
+        if len(matches) != 1:
+            listed = ", ".join(f"{each.id} ({each.name})" for each in groups) or "none"
             raise NotFoundError(
-                f"Please give the number of a group. There are: {listed}"
+                f"Please enter a group's number. Available groups: {listed}"
             )
-        (sig,) = meant
+        (sig,) = matches
         typer.echo(f"{sig.name}: {_counted(privacy.rows_of(database, sig))}")
-        typer.echo("Messages in Slack, backups and people of other groups stay.")
+        typer.echo(
+            "Slack messages, backups and members of other groups won't be deleted."
+        )
         typer.echo(f"To keep a copy: convenor export DIR --everything --sig {sig.id}")
-        if not (yes or typer.confirm("Delete it for good?")):
+        if not (yes or typer.confirm("Delete it permanently?")):
             typer.echo("Nothing was deleted.")
             return
         privacy.erase_group(database, sig)
-    typer.echo("Deleted. If CONVENOR_CHANNEL names its channel, take that out of .env.")
+    typer.echo(
+        "Group deleted. If CONVENOR_CHANNEL is set to its channel, remove it from .env."
+    )
 
 
 def _counted(rows: Mapping[str, int]) -> str:
     listed = ", ".join(f"{word} {rows.get(name, 0)}" for name, word in _SHOWN.items())
-    return f"{listed}; {sum(rows.values())} rows in all."
+    return f"{listed}; {sum(rows.values())} rows in total."

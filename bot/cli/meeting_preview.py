@@ -46,7 +46,7 @@ def as_lines(preview: Preview) -> Iterator[str]:
     draft, meeting = preview.draft, preview.meeting
     name = f"{meeting.ref} {meeting.title}" if meeting else "A new meeting"
     yield f"{name}, {long_date(draft.held_on)}"
-    yield f"Present: {', '.join(_present(preview)) or 'nobody of the group is named'}"
+    yield f"Present: {', '.join(_present(preview)) or 'no members named'}"
     if draft.attendance.apologies:
         yield f"Apologies: {', '.join(_names(preview, draft.attendance.apologies))}"
     if draft.strangers:
@@ -58,16 +58,25 @@ def as_lines(preview: Preview) -> Iterator[str]:
 
 
 def remarks(preview: Preview, *, with_earlier: bool) -> Iterator[str]:
-    """Yield what to know before saving; ``with_earlier``: also the actions now done."""
+    """Yield warnings to show before saving; ``with_earlier`` adds completed actions."""
     draft, meeting = preview.draft, preview.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
         yield f"These notes seem to be for M-{draft.stated_meeting}."
     elif meeting and draft.stated_on not in {None, draft.held_on}:
-        yield f"These notes are dated {draft.stated_on}, not the day of {meeting.ref}."
+        yield (
+            f"These notes are dated {draft.stated_on}, which isn't the date of "
+            f"{meeting.ref}."
+        )
     if meeting and draft.text and meeting.minutes_status is not MinutesStatus.NONE:
-        yield f"{meeting.ref} already has minutes. These replace them as a new version."
+        yield (
+            f"{meeting.ref} already has minutes. These will replace them as a new "
+            "version."
+        )
     if draft.is_attendance_only:
-        yield "Only attendance is kept. For actions, import the recap or your notes."
+        yield (
+            "Only attendance will be saved. To add actions, import the recap or your "
+            "notes."
+        )
     elif not draft.items:
         yield "No decisions or actions were found."
     if draft.is_truncated:
@@ -77,11 +86,11 @@ def remarks(preview: Preview, *, with_earlier: bool) -> Iterator[str]:
 
 
 def saved(result: Imported) -> str:
-    """Say what was saved."""
+    """Return a summary of what was saved."""
     meeting = result.record.meeting
     if result.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
-        return f"Saved the attendance of {meeting.ref}: {present} present."
+        return f"Attendance saved for {meeting.ref}: {present} present."
     changes = (
         f"{count(result.decisions, 'new decision')}, "
         f"{count(result.actions, 'new action')}, {result.updated} updated, "
@@ -89,7 +98,7 @@ def saved(result: Imported) -> str:
     )
     if not result.is_posted:
         return f"The minutes of {meeting.ref} are already up to date: {changes}"
-    return f"Saved the minutes of {meeting.ref}: {changes} The running bot posts them."
+    return f"Minutes saved for {meeting.ref}: {changes} The bot will post them."
 
 
 def _of(preview: Preview, kind: ItemKind) -> list[Item]:
@@ -124,7 +133,7 @@ def _line(preview: Preview, item: Item) -> str:
     if item.kind is ItemKind.ACTION:
         owner, due = _owner(preview, item), _due(preview, item)
         if item.written and preview.sig_id:
-            owner += " - could be several" if item.candidates else " - not in the group"
+            owner += " - several matches" if item.candidates else " - not in the group"
         details += [owner, f"due {long_date(due)}" if due else ""]
     suffix = "; ".join(filter(None, details))
     line = f"  [{'x' if item.selected else ' '}] {item.text}"

@@ -26,7 +26,7 @@ from storage.database import Database
 from templates.minutes import document
 
 commands = typer.Typer(
-    help="Minutes from a file of notes, without Slack.", no_args_is_help=True
+    help="Create minutes from a file of notes.", no_args_is_help=True
 )
 _AT_ONCE = 8
 
@@ -39,7 +39,7 @@ def import_notes(
     ],
     *,
     meeting: Annotated[
-        str | None, typer.Option(help="Such as M-4. Otherwise the notes decide.")
+        str | None, typer.Option(help="Such as M-4. Default: detected from the notes.")
     ] = None,
     dry_run: Annotated[
         bool, typer.Option("--dry-run", help="Only show what was found.")
@@ -54,19 +54,19 @@ def import_notes(
     """Save attendance, decisions and actions from notes, and post the minutes.
 
     Reads .docx, .pdf, .md, .txt, .eml, .vtt and .csv. Only the ticked items are saved,
-    in the chair's name. The same notes twice make no duplicates.
+    on behalf of the chair. Importing the same notes twice creates no duplicates.
     """
     number = parse(meeting, Kind.MEETING) if meeting else None
     data = read_up_to(file, MAX_BYTES)
     require_size(len(data))
     text = documents.read_text(file.name, data)
-    only_shows = dry_run or (as_json and not yes)
+    is_preview = dry_run or (as_json and not yes)
     with ExitStack() as stack:
         try:
             db, group = stack.enter_context(group_in(database_url, sig))
             chair = for_operator(db, group, None)
         except NotFoundError as error:
-            if not only_shows or number or sig:
+            if not is_preview or number or sig:
                 raise
             typer.echo(f"Names are shown as written. {error}", err=True)
             _show(offline.without_group(text, system_clock().date()), as_json=as_json)
@@ -75,7 +75,7 @@ def import_notes(
         preview = offline.preview(
             db, system_clock, chair, text=text, names=names, name=file.name, held=number
         )
-        if only_shows:
+        if is_preview:
             _show(preview, as_json=as_json)
             typer.echo("Nothing was saved.", err=True)
         else:
@@ -84,7 +84,7 @@ def import_notes(
 
 
 def _slack_names(db: Database, chair: Caller) -> SlackNames:
-    """Return the names in Slack, which are not stored; none without a bot token."""
+    """Look up members' Slack names, which are not stored; needs a bot token."""
     try:
         settings = load()
     except SettingsError:
@@ -94,8 +94,8 @@ def _slack_names(db: Database, chair: Caller) -> SlackNames:
     client = workspaces.client(settings, settings.slack_bot_token.get_secret_value())
     ids = owners.accounts(db, system_clock, chair)
     with ThreadPoolExecutor(_AT_ONCE) as pool:
-        found = pool.map(partial(slack_messages.names_of, client), ids)
-        return {user: each[0] for user, each in zip(ids, found, strict=True) if each}
+        names = pool.map(partial(slack_messages.names_of, client), ids)
+        return {user: each[0] for user, each in zip(ids, names, strict=True) if each}
 
 
 def _show(preview: Preview, *, as_json: bool) -> None:
@@ -114,12 +114,13 @@ def _require_meeting(preview: Preview, *, is_chosen: bool) -> None:
     if not is_chosen and draft.stated_meeting not in {None, draft.meeting}:
         raise ConvenorError(
             f"These notes seem to be for M-{draft.stated_meeting}, which hasn't taken "
-            "place. Name the right meeting with --meeting. Nothing was saved."
+            "place. Specify the meeting with --meeting. Nothing was saved."
         )
     if preview.meeting and preview.is_locked:
         raise ConvenorError(
             f"The minutes of {preview.meeting.ref} have been approved and can't be "
-            "changed. If this is another meeting, name it with --meeting."
+            "changed. If these notes are for another meeting, specify it with "
+            "--meeting."
         )
 
 
@@ -135,6 +136,6 @@ def _save(
     saved = saving.save(
         db, system_clock, chair, token=preview.draft.token, compose=document.compose
     )
-    if as_json:  # only now does a new meeting have its number
+    if as_json:  # a new meeting has no number until it is saved
         typer.echo(meeting_preview.as_json(preview, saved.record.meeting))
     typer.echo(meeting_preview.saved(saved), err=as_json)

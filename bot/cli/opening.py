@@ -1,4 +1,4 @@
-"""What the commands without Slack share: which database, which group, and files."""
+"""Options and helpers that commands share: database, group and files."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
@@ -15,22 +15,22 @@ from storage import migrate
 from storage.database import Database, open_database
 
 DatabaseUrl = Annotated[
-    str | None, typer.Option("--database-url", help="As DATABASE_URL in .env.")
+    str | None, typer.Option("--database-url", help="Overrides DATABASE_URL in .env.")
 ]
 Group = Annotated[
     int | None,
-    typer.Option("--sig", help="Number of the group, where there are several."),
+    typer.Option("--sig", help="The group's number, if there are several."),
 ]
-Yes = Annotated[bool, typer.Option("--yes", help="Do not ask.")]
+Yes = Annotated[bool, typer.Option("--yes", help="Skip the confirmation.")]
 _NO_GROUP = (
-    "There is no group here yet. Run: convenor import FILE. After an update, run: "
-    "convenor migrate"
+    "There is no group yet. Run: convenor import FILE. After an update, run: convenor "
+    "migrate"
 )
 
 
 @contextmanager
 def opened(url: str | None, otherwise: str = _NO_GROUP) -> Iterator[Database]:
-    """Give the database, or raise ``NotFoundError`` where it is not up to date."""
+    """Open the database; raise ``NotFoundError`` if its schema is not current."""
     url = load_database_url(url)
     if not migrate.is_current(url):
         raise NotFoundError(otherwise)
@@ -40,41 +40,41 @@ def opened(url: str | None, otherwise: str = _NO_GROUP) -> Iterator[Database]:
 
 @contextmanager
 def group_in(url: str | None, sig_id: int | None) -> Iterator[tuple[Database, Sig]]:
-    """Give the database and the group that is named, or the only one."""
+    """Open the database and yield it with the requested group, or the only one."""
     with opened(url) as database:
         yield database, sigs.only(database, sig_id)
 
 
 def echo(lines: Iterable[object]) -> None:
-    """Print each on a line of its own."""
+    """Print one item per line."""
     for line in lines:
         typer.echo(line)
 
 
 def read_up_to(file: Path, most: int) -> bytes:
-    """Return a file's bytes, and one more than ``most`` where it is larger.
+    """Read at most ``most + 1`` bytes, so that the caller can detect a larger file.
 
     Raises:
-        ConvenorError: it cannot be read.
+        ConvenorError: the file cannot be read.
     """
     try:
         with file.open("rb") as opened:
             return opened.read(most + 1)
     except OSError as error:
         reason = (error.strerror or str(error)).lower()
-        raise ConvenorError(f"{file} cannot be read: {reason}.") from None
+        raise ConvenorError(f"Can't read {file}: {reason}.") from None
 
 
 def write_all(folder: Path, files: Mapping[str, bytes]) -> list[Path]:
-    """Write files into a folder, which is made; return their paths.
+    """Write files into a folder, creating it if needed; return their paths.
 
     Raises:
-        ConvenorError: it cannot be written.
+        ConvenorError: the folder is not writable.
     """
     try:
         folder.mkdir(parents=True, exist_ok=True)
         for name, content in files.items():
             (folder / name).write_bytes(content)
     except OSError as error:
-        raise ConvenorError(f"{folder} cannot be written: {error.strerror}.") from None
+        raise ConvenorError(f"Can't write to {folder}: {error.strerror}.") from None
     return [folder / name for name in files]

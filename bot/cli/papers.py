@@ -40,11 +40,13 @@ from templates.documents.photos import made_small
 from templates.documents.word import is_packed
 from templates.whitepaper import import_previews
 
-commands = typer.Typer(help="The white paper without Slack.", no_args_is_help=True)
+commands = typer.Typer(
+    help="Draft the white paper and import edits.", no_args_is_help=True
+)
 
 
 class FileFormat(StrEnum):
-    """A form the paper can be written in."""
+    """An output format of the paper."""
 
     MARKDOWN = Format.MARKDOWN
     HTML = Format.HTML
@@ -52,11 +54,11 @@ class FileFormat(StrEnum):
     DOCX = Format.DOCX
 
 
-# Without being asked, it writes what needs nothing installed.
+# The default formats need no optional package.
 _ALWAYS = [FileFormat.MARKDOWN, FileFormat.HTML]
 _NOT_STORED = (
-    "Suggestions and edits to generated text are not stored by this command. To keep "
-    "them, send the file to Convenor in Slack and choose “Keep as comments”."
+    "This command doesn't save suggestions or edits to automatically written text. To "
+    "save them, send the file to Convenor in Slack and select “Keep as comments”."
 )
 
 
@@ -65,23 +67,24 @@ def draft(
     *,
     as_of: Annotated[
         datetime | None,
-        typer.Option(formats=["%Y-%m-%d"], help="The day the paper speaks of."),
+        typer.Option(formats=["%Y-%m-%d"], help="The paper's date. Default: today."),
     ] = None,
-    output: Annotated[Path, typer.Option(help="Folder to write into.")] = Path(),
+    output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
     formats: Annotated[
-        list[FileFormat] | None, typer.Option("--format", help="Repeat it for several.")
+        list[FileFormat] | None,
+        typer.Option("--format", help="Repeat for several formats."),
     ] = None,
     publication: Annotated[
-        Publication, typer.Option(help="What to make of the same records.")
+        Publication, typer.Option(help="The type of publication.")
     ] = Publication.REPORT,
     practice: Annotated[
         list[str] | None,
-        typer.Option(help="For slides: of this practice, such as P-7."),
+        typer.Option(help="For slides: the practice, such as P-7."),
     ] = None,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Assemble the white paper from the database and write it as files."""
+    """Create a draft of the white paper and save it as files."""
     written = write(
         database_url,
         output,
@@ -104,29 +107,29 @@ def write(
     kind: Publication = Publication.REPORT,
     numbers: Sequence[int] = (),
 ) -> list[Path]:
-    """Write the files; return their paths.
+    """Write the files and return their paths.
 
     Raises:
-        NotFoundError: there is no group yet, or several and none was named.
-        ConvenorError: the folder cannot be written.
-        UnavailableError: what makes one of the formats is not installed here.
+        NotFoundError: there is no group yet, or several and none was specified.
+        ConvenorError: the folder is not writable.
+        UnavailableError: a package needed for one of the formats is not installed.
     """
     with group_in(database_url, sig_id) as (database, chosen):
-        paper, shown = drafted(database, chosen, as_of)
-        comes_back = {Format.MARKDOWN, Format.DOCX} & {*formats}
-        if comes_back and kind is Publication.REPORT:
+        paper, images = drafted(database, chosen, as_of)
+        editable_formats = {Format.MARKDOWN, Format.DOCX} & {*formats}
+        if editable_formats and kind is Publication.REPORT:
             redrafting.remember(database, chosen.id, paper.markdown)
-    files = publications.files(paper, kind, shown, forms=formats, numbers=numbers)
+    files = publications.files(paper, kind, images, forms=formats, numbers=numbers)
     return write_all(output, files)
 
 
 def drafted(
     database: Database, sig: Sig, as_of: date | None = None
 ) -> tuple[documents.Draft, Sequence[Picture]]:
-    """Return the paper, with the logo and the pictures of its practices."""
+    """Return the paper, with the logo and the images of its practices."""
     snapshot = whitepaper.material_of(database, sig.id)
     custom = own_templates.load(load_templates_folder())
-    # Without a date it is the group's own day, as in Slack.
+    # The default is today in the group's time zone, as in Slack.
     day = as_of or today(system_clock, sig)
     paper = documents.draft(snapshot, as_of=day, custom=custom, draw=pictures.draw)
     numbers = (box.number for box in paper.document.register)
@@ -135,25 +138,25 @@ def drafted(
 
 @commands.command()
 def picture(
-    of: Annotated[str, typer.Argument(help="A practice such as P-7, or: logo.")],
+    of: Annotated[str, typer.Argument(help='A practice such as P-7, or "logo".')],
     file: Annotated[Path, typer.Argument(help="JPEG, PNG, WebP or GIF.")],
     *,
-    alt: Annotated[str, typer.Option(help="What it shows, for who cannot see it.")],
+    alt: Annotated[str, typer.Option(help="Alt text: a description of the image.")],
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Give a practice a picture, or the group a logo."""
+    """Add an image to a practice, or a logo to the group."""
     number, typed = 0 if of == "logo" else parse(of, Kind.PRACTICE), Typed({"alt": alt})
-    words = typed.line("alt", ALT_LIMIT, missing="Please say what it shows.") or ""
+    alt_text = typed.line("alt", ALT_LIMIT, missing="Please describe the image.") or ""
     typed.require()
     content = made_small(read_up_to(file, PICTURE_BYTES))
     with group_in(database_url, sig) as (database, chosen):
-        known = whitepaper.material_of(database, chosen.id).practices
-        if number and number not in {each.number for each in known}:
-            raise NotFoundError(f"No practice P-{number} was submitted in this group.")
-        new = Picture(name=name_of(number), alt=words, content=content)
+        submitted = whitepaper.material_of(database, chosen.id).practices
+        if number and number not in {each.number for each in submitted}:
+            raise NotFoundError(f"This group has no submitted practice P-{number}.")
+        new = Picture(name=name_of(number), alt=alt_text, content=content)
         brought.keep_for(database, chosen.id, [new])
-    typer.echo("Saved, for the booklet, slides and the web pages.")
+    typer.echo("Image saved. It will appear in the booklet, slides and website.")
 
 
 @commands.command("import")
@@ -166,52 +169,54 @@ def import_draft(
 ) -> None:
     """Import an edited draft or your own paper (.docx, .md), after a preview.
 
-    A paper's chapters become sections. Where a section has other text already, both
-    texts are kept and one is chosen in Slack.
+    Chapters become sections. If a section already has different text, both versions are
+    saved and you can choose between them in Slack.
     """
     with group_in(database_url, sig) as (database, chosen):
         import_paper(database, chosen, file, yes=yes)
 
 
 def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:
-    """Show what a file would change in the paper, ask, and import it."""
+    """Preview a file's changes to the paper, ask for confirmation and import it."""
     data = read_up_to(file, MAX_BYTES)
     custom = own_templates.load(load_templates_folder())
     data, notes = redrafting.received(
         database, sig.id, data, custom, name=file.name, beside=_pictures(file, data)
     )
-    looked = importing.look_for(
+    preview = importing.look_for(
         database, sig, file_name=file.name, data=data, notes=notes
     )
-    typer.echo(import_previews.plain_text(looked.name, looked.plan))
-    if looked.plan.generated:
+    typer.echo(import_previews.plain_text(preview.name, preview.plan))
+    if preview.plan.generated:
         typer.echo(_NOT_STORED)
-    if looked.plan.changes_nothing:
+    if preview.plan.changes_nothing:
         typer.echo("There is nothing to import.")
     elif yes or typer.confirm("Import?"):
-        typer.echo(_take(database, sig, looked.import_id))
+        typer.echo(_take(database, sig, preview.import_id))
     else:
         typer.echo("Nothing was imported.")
 
 
 def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
-    """Return the pictures that a Markdown file names, in its folder or below it."""
+    """Return the images that a Markdown file links to, within its own folder tree."""
     from templates.documents.manuscript import picture_addresses  # noqa: PLC0415 - late
 
-    folder, found = file.resolve().parent, dict[str, bytes]()
+    folder, images = file.resolve().parent, dict[str, bytes]()
     for address in [] if is_packed(data) else picture_addresses(decoded(data)):
-        with suppress(OSError, ValueError, ConvenorError):  # the preview names it
+        with suppress(
+            OSError, ValueError, ConvenorError
+        ):  # the preview lists missing images
             path = (folder / address).resolve()
             if path.is_relative_to(folder) and path.is_file():
-                found[address] = read_up_to(path, PICTURE_BYTES)
-    return found
+                images[address] = read_up_to(path, PICTURE_BYTES)
+    return images
 
 
 def _take(database: Database, sig: Sig, import_id: int) -> str:
-    taken = importing.take_for(database, system_clock, sig, import_id=import_id)
-    if not taken.is_taken:
-        advice = "Look again, and run it once more."
-        raise ConvenorError(f"The paper was changed meanwhile. {advice}")
-    if taken.plan.conflicts:
-        return "Imported. Choose the other texts in Slack: /whitepaper conflicts"
+    result = importing.take_for(database, system_clock, sig, import_id=import_id)
+    if not result.is_taken:
+        advice = "Please run the command again."
+        raise ConvenorError(f"The paper has changed in the meantime. {advice}")
+    if result.plan.conflicts:
+        return "Imported. Resolve the conflicts in Slack: /whitepaper conflicts"
     return "Imported."

@@ -1,4 +1,4 @@
-"""`convenor report`: the figures of a year without Slack."""
+"""`convenor report`: a year's statistics."""
 
 from pathlib import Path
 from typing import Annotated
@@ -13,14 +13,12 @@ from templates import reports as views
 
 def report_command(
     *,
-    year: Annotated[
-        int | None, typer.Option(help="The year; without it the present one.")
-    ] = None,
-    output: Annotated[Path, typer.Option(help="Folder to write into.")] = Path(),
+    year: Annotated[int | None, typer.Option(help="Default: the current year.")] = None,
+    output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Print the figures of a year and write them as a table and a chart."""
+    """Print a year's statistics and save them as a spreadsheet and a chart."""
     typed = "" if year is None else str(year)
     with group_in(database_url, sig) as (database, chosen):
         report = reports.read_for(database, system_clock, sig=chosen, year=typed)

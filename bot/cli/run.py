@@ -20,7 +20,7 @@ _HTTP_DRAIN_SECONDS = 2
 
 
 def run() -> None:
-    """Run the bot until it is told to stop (SIGTERM or Ctrl-C)."""
+    """Run the bot until it is stopped (SIGTERM or Ctrl-C)."""
     settings = configuration.load()
     configure_logging(settings.log_level)
     serve(settings)
@@ -57,17 +57,19 @@ def _serve(settings: Settings, listening: socket.socket) -> None:
         signal.signal(number, lambda *_: None)
     server.run(sockets=[listening])
     if drained == [False]:
-        # A listener that does not end would keep the process for ever. What it was
-        # doing is in the database and goes on after the next start.
-        logger.warning("Stopped with work unfinished (%s).", threading.active_count())
+        # A stuck listener would keep the process alive indefinitely. Its work is in the
+        # database and resumes after the next start.
+        logger.warning(
+            "Stopped with unfinished work (%s threads).", threading.active_count()
+        )
         os._exit(0)
 
 
 def _listen(host: str, port: int) -> socket.socket:
-    """Take the port before anything else starts.
+    """Bind the port before anything else starts.
 
     Raises:
-        SettingsError: it is taken, or the address is not one of this machine's.
+        SettingsError: it is in use, or the address is not one of this machine's.
     """
     try:
         return socket.create_server((host, port))

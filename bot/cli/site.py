@@ -12,17 +12,17 @@ from bot.domain.errors import ConvenorError
 from bot.services import whitepaper
 from templates import site as pages
 
-# Lists what was written, so that what is no longer public goes the next time.
+# Lists the files written, so that the next run can remove what is no longer public.
 _WRITTEN = ".convenor-site"
 
 
 def site(
-    folder: Annotated[Path, typer.Argument(help="The folder to write into.")],
+    folder: Annotated[Path, typer.Argument(help="The output folder.")],
     *,
     database_url: DatabaseUrl = None,
     sig: Group = None,
 ) -> None:
-    """Write what is public and agreed as web pages, for a folder or any web host."""
+    """Export approved public content as a static website."""
     with group_in(database_url, sig) as (database, chosen):
         draft, pictures = drafted(database, chosen)
         published = whitepaper.published(database, chosen.id)
@@ -31,16 +31,16 @@ def site(
     write_all(folder, {_WRITTEN: "\n".join(files).encode(), **files})
     typer.echo(f"Practices: {draft.counts.practices}. Open {folder / 'index.html'}")
     if published is None:
-        typer.echo("The white paper joins them once it is published.")
+        typer.echo("The white paper will be included once it has been published.")
 
 
 def _make_room(folder: Path, names: Collection[str]) -> None:
-    """Take away what the last run wrote and this one does not, and nothing else."""
-    listed = folder / _WRITTEN
-    ours = set(listed.read_text().split("\n")) if listed.exists() else set()
-    there = {each.name for each in folder.glob("*")}
-    if others := sorted(there.intersection(names) - ours):
-        said = f"{folder} has a file {others[0]} that is not mine."
-        raise ConvenorError(f"{said} Please choose an empty folder.")
-    for name in there.intersection(ours).difference(names):
+    """Delete obsolete files of the previous run; refuse to overwrite any others."""
+    index = folder / _WRITTEN
+    ours = set(index.read_text().split("\n")) if index.exists() else set()
+    existing = {each.name for each in folder.glob("*")}
+    if others := sorted(existing.intersection(names) - ours):
+        problem = f"{folder} contains {others[0]}, which Convenor didn't create."
+        raise ConvenorError(f"{problem} Please choose an empty folder.")
+    for name in existing.intersection(ours).difference(names):
         (folder / name).unlink()

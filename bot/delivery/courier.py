@@ -1,4 +1,4 @@
-"""The thread in which delivery runs: woken by what people do, and by the clock."""
+"""A background thread that is woken by requests and by the scheduler."""
 
 import logging
 import threading
@@ -11,11 +11,11 @@ logger = logging.getLogger(__name__)
 
 
 class Courier:
-    """Runs the delivery in one thread of its own, when woken or ticked.
+    """Runs ``deliver`` in its own thread whenever it is woken or ticked.
 
-    ``prepare`` says what to do before it, at a tick only: what fails there keeps
-    nothing else from being done, nor from being delivered. ``first`` and ``then`` are
-    called before and after each round.
+    On a tick, the jobs that ``prepare`` yields run first; a failing job blocks neither
+    the other jobs nor delivery. ``first`` and ``then`` are called before and after each
+    round.
     """
 
     def __init__(
@@ -34,7 +34,7 @@ class Courier:
         self._ticked = threading.Event()
 
     def wake(self) -> None:
-        """Ask for a delivery soon; asking again before it begins is one."""
+        """Request a round; requests made before it begins are merged."""
         if not self._waiting.is_set():
             self._waiting.set()
             try:
@@ -43,12 +43,12 @@ class Courier:
                 return  # shutting down: the rows wait for the next start
 
     def tick(self) -> None:
-        """Ask for a delivery soon, and for what comes before it."""
+        """Request a round that includes the ``prepare`` jobs."""
         self._ticked.set()
         self.wake()
 
     def close(self) -> None:
-        """Finish the delivery that runs and start no other."""
+        """Finish the current round and start no more."""
         self._pool.shutdown(wait=True, cancel_futures=True)
 
     def _run(self) -> None:
@@ -69,7 +69,7 @@ def _guarded(name: str, work: Callable[[], object]) -> None:
     try:
         work()
     except NotSavedError:
-        logger.warning("The database cannot be written; %s waits.", name.lower())
+        logger.warning("The database is not writable; %s is postponed.", name.lower())
     except Exception:
-        # The boundary of the clock: nothing above could show the error.
+        # Top of the thread: there is no caller to report the error to.
         logger.exception("%s failed.", name)

@@ -1,4 +1,4 @@
-"""Posts to Slack and finds a post by its key; other addresses have a carrier."""
+"""Posts to Slack and finds posts by key; carriers handle other recipients."""
 
 import uuid
 from collections.abc import Iterator, Mapping
@@ -16,11 +16,11 @@ from templates.messages import Post
 
 
 class RefusedError(Exception):
-    """The message can never arrive; the text says why, in a few words."""
+    """The message can never be delivered; the text gives a short reason."""
 
 
 class NotSentError(Exception):
-    """It was not sent, for certain, and may be tried again after ``wait``."""
+    """The message was definitely not sent and can be retried after ``wait``."""
 
     def __init__(self, reason: str, *, wait: timedelta) -> None:
         self.wait = wait
@@ -28,19 +28,19 @@ class NotSentError(Exception):
 
 
 class Carrier(Protocol):
-    """Takes messages to recipients whose address begins with a scheme (``mailto:``).
+    """Delivers to recipients whose address has a scheme, such as ``mailto:``.
 
-    A carrier renders the message itself, from what is true when it is sent. It returns
-    an id of what it sent, or None when the reason of the message is gone.
+    A carrier renders the message itself at send time. It returns an id of what it sent,
+    or None if the message is no longer relevant.
 
-    Where it cannot find out whether something arrived it raises an ``OSError`` (those
-    of ``smtplib`` are some). The message then comes again after the lease, with
-    ``is_uncertain`` set: whether repeating it does harm is the carrier's to know. What
-    Slack refuses (``SlackApiError``) the worker understands by itself.
+    If it cannot tell whether the message arrived, it raises an ``OSError`` (which
+    includes ``smtplib``'s errors). The message is then retried after the lease with
+    ``is_uncertain`` set, and the carrier decides whether repeating it is safe. The
+    worker handles ``SlackApiError`` itself.
 
     Raises:
-        NotSentError: not yet, for certain.
-        RefusedError: it can never arrive.
+        NotSentError: definitely not sent; retry later.
+        RefusedError: it can never be delivered.
     """
 
     def __call__(self, message: Message) -> str | None:
@@ -48,21 +48,21 @@ class Carrier(Protocol):
 
 
 EVENT_TYPE = "convenor_message"
-# For client_msg_id, a second belt: Slack may drop a repetition by it.
+# For client_msg_id, a second safeguard: Slack may use it to drop a duplicate.
 _NAMESPACE = uuid.UUID("8a1c7d5e-6f3b-4e0c-9b57-2d1f4c0e6a90")
-# The look-up begins that long before the first try: the clock of this machine may
-# have been wrong then, by a time zone, and Slack's is the one that counts there.
+# The lookup starts this long before the first attempt: our clock may have been off by a
+# time zone, and the history uses Slack's.
 _CLOCK_MAY_BE_WRONG = timedelta(hours=26)
 _PAGE = 200
 
 
 class DoubtfulError(Exception):
-    """Whether the message was posted cannot be found out."""
+    """It is impossible to tell whether the message was posted."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """Where a message goes: a recipient, and the thread of a message there."""
+    """A message's recipient and, optionally, thread."""
 
     recipient: str
     thread_ts: str | None = None
@@ -70,15 +70,15 @@ class Place:
 
 @dataclass(frozen=True, slots=True)
 class Poster:
-    """Talks to Slack about one message at a time."""
+    """Posts, updates and finds outbox messages in Slack."""
 
     client: WebClient
 
     def post(self, message: Message, post: Post, place: Place) -> tuple[str, str]:
-        """Post it with its key; return the channel and the time Slack gave it.
+        """Post a message with its key; return its channel and timestamp.
 
         Raises:
-            SlackApiError: Slack refuses it.
+            SlackApiError: Slack rejects it.
         """
         is_shared = "," in place.recipient
         payload: dict[str, Any] = {"key": message.key}
@@ -95,21 +95,21 @@ class Poster:
         return str(answer["channel"]), str(answer["ts"])
 
     def change(self, earlier: Message, post: Post) -> tuple[str, str]:
-        """Let an earlier message say something else.
+        """Update an earlier message.
 
         Raises:
-            SlackApiError: Slack refuses it.
+            SlackApiError: Slack rejects it.
         """
         channel, ts = str(earlier.channel_id), str(earlier.ts)
         self.client.chat_update(channel=channel, ts=ts, **post.content())
         return channel, ts
 
     def find(self, message: Message, place: Place) -> tuple[str, str] | None:
-        """Find a message by its key, in the channel or in the thread.
+        """Find a message by its key, in the channel or the thread.
 
         Raises:
-            DoubtfulError: the bot may not read there.
-            SlackApiError: Slack refuses it for another reason.
+            DoubtfulError: the bot may not read the history.
+            SlackApiError: Slack rejects the call for another reason.
         """
         try:
             channel = self._channel_of(place)
@@ -124,7 +124,7 @@ class Poster:
         return None
 
     def is_deactivated(self, user_id: str) -> bool:
-        """Whether somebody's account is switched off, as far as Slack says so."""
+        """Whether Slack reports the account as deactivated."""
         try:
             user = self.client.users_info(user=user_id)["user"]
         except refusals.UNANSWERED:
@@ -134,17 +134,17 @@ class Poster:
     def _history(
         self, message: Message, place: Place, channel: str
     ) -> Iterator[Mapping[str, Any]]:
-        """Yield what was said since the first try, the latest pages first."""
+        """Yield the messages since the first attempt, newest pages first."""
         since = (message.first_tried_at or message.due_at) - _CLOCK_MAY_BE_WRONG
         return history(
             self.client, channel, place.thread_ts, f"{since.timestamp():.6f}"
         )
 
     def _channel_of(self, place: Place) -> str:
-        """Return the channel; a conversation of several people is always the same.
+        """Return the channel id, opening a direct message if necessary.
 
-        Opening it again returns the one there is, so it can be looked through
-        (https://docs.slack.dev/reference/methods/conversations.open).
+        Opening it again returns the existing conversation, so its history can be
+        searched (https://docs.slack.dev/reference/methods/conversations.open).
         """
         if place.recipient[0] not in "UW":
             return place.recipient
@@ -155,10 +155,10 @@ class Poster:
 def history(
     client: WebClient, channel: str, thread_ts: str | None, oldest: str
 ) -> Iterator[Mapping[str, Any]]:
-    """Yield what was said since then in a channel, or in a thread of it."""
-    asked: dict[str, Any] = {"channel": channel, "oldest": oldest, "limit": _PAGE}
+    """Yield the messages of a channel or thread since ``oldest``."""
+    arguments: dict[str, Any] = {"channel": channel, "oldest": oldest, "limit": _PAGE}
     read = client.conversations_history
     if thread_ts is not None:
         read = partial(client.conversations_replies, ts=thread_ts)
-    for page in read(**asked, include_all_metadata=True):
+    for page in read(**arguments, include_all_metadata=True):
         yield from page["messages"]

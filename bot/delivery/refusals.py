@@ -1,8 +1,8 @@
-"""What Slack's answer no means: the one place that knows, for every method.
+"""Classifies Slack API errors, for all methods.
 
-An answer with ``ok: false`` says that nothing was done. So there is one short list of
-what passes, one of what concerns the app as a whole, and all else, known or not, is
-final (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
+A response with ``ok: false`` means that nothing was done. A short list of errors is
+temporary, another concerns the app as a whole, and all others, known or not, are
+permanent (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
 """
 
 import re
@@ -15,15 +15,15 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.domain.sigs import ChannelStatus
 
-# All that a call of Slack may raise.
+# Everything that a call to Slack can raise.
 UNANSWERED = (SlackClientError, OSError, HTTPException)
 _BUSY = {"ratelimited", "rate_limited"}
-# Of these Slack says that a part of it may have been done all the same.
+# Slack says that the call may have partly succeeded despite these.
 _DOUBTFUL = {"internal_error", "fatal_error"}
 _PASSING = _BUSY | _DOUBTFUL | {"service_unavailable", "request_timeout"}
 UNINSTALLED = frozenset({"account_inactive", "token_revoked", "token_expired"})
 WRONG_TOKEN = frozenset({"invalid_auth", "not_authed", "not_allowed_token_type"})
-# The workspace is on its way to another organization, or keeps this network out.
+# The workspace is migrating to another organisation, or blocks this network.
 _CLOSED = {
     "team_added_to_org",
     "org_login_required",
@@ -33,9 +33,9 @@ _CLOSED = {
 }
 _MISSING_SCOPE = "missing_scope"
 _OFF = UNINSTALLED | WRONG_TOKEN | _CLOSED | {_MISSING_SCOPE}
-# Without this scope the bot can tell nobody that one is missing.
+# Without this scope the bot cannot even report that a scope is missing.
 _TO_SPEAK = "chat:write"
-# What the bot was not told about a channel, because it did not run, shows here.
+# These reveal channel events that the bot missed while it was down.
 _LOST = {
     "is_archived": ChannelStatus.ARCHIVED,
     "is_inactive": ChannelStatus.ARCHIVED,
@@ -47,19 +47,19 @@ _WAIT_SECONDS = 30.0
 
 
 class Meaning(StrEnum):
-    """What is to be done about a refusal."""
+    """How to handle a Slack error."""
 
-    LATER = "later"  # it passes: the same is asked again, some times
-    OFF = "off"  # the app is switched off: everything waits until it is back
+    LATER = "later"  # temporary: retry a limited number of times
+    OFF = "off"  # the app is disabled: hold everything until it is back
     NEVER = "never"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Refusal:
-    """Slack's answer no: ``code`` is its word for why.
+    """A classified Slack error; ``code`` is Slack's error string.
 
-    ``wait`` are the seconds after which Slack wants to be asked again; ``lost`` is what
-    became of the channel. Where it ``is_doubtful`` the thing may have been done.
+    ``wait`` is Retry-After in seconds, and ``lost`` the channel's new status. If
+    ``is_doubtful``, the call may have succeeded.
     """
 
     code: str
@@ -71,16 +71,16 @@ class Refusal:
 
     @property
     def passes(self) -> bool:
-        """Whether the same may be asked again soon."""
+        """Whether the error is temporary."""
         return self.meaning is Meaning.LATER
 
 
 def read(error: SlackApiError) -> Refusal:
-    """Return what an error means.
+    """Classify an error.
 
-    Slack asks to wait with one of two words, or with the status 429 alone
-    (https://docs.slack.dev/apis/web-api/rate-limits). What is no word of Slack's comes
-    from something before it: a page that says that there is trouble.
+    Slack signals a rate limit with one of two codes, or with status 429 alone
+    (https://docs.slack.dev/apis/web-api/rate-limits). Anything that does not look like
+    an error code is a proxy's error page.
     """
     code = str(error.response.get("error"))
     status = error.response.status_code
@@ -100,14 +100,14 @@ def read(error: SlackApiError) -> Refusal:
 
 
 def word(error: Exception) -> str:
-    """Name an error without the address or payload that may stand in its text."""
+    """Name an error without its text, which may contain a URL or payload."""
     return (
         read(error).code if isinstance(error, SlackApiError) else type(error).__name__
     )
 
 
 def is_off(code: str) -> bool:
-    """Whether it says that the app is switched off, and nothing of what was asked."""
+    """Whether the code means that the app is disabled, whatever was requested."""
     return code in _OFF
 
 
@@ -120,5 +120,5 @@ def _meaning(code: str, *, needed: str | None) -> Meaning:
 
 
 def _seconds(error: SlackApiError) -> float:
-    said = str(error.response.headers.get("Retry-After", ""))
-    return float(said) if said.isdecimal() else _WAIT_SECONDS
+    header = str(error.response.headers.get("Retry-After", ""))
+    return float(header) if header.isdecimal() else _WAIT_SECONDS

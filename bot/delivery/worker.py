@@ -1,4 +1,4 @@
-"""Takes what is due, one message after another, and sees each through to its end."""
+"""Claims due outbox messages one at a time, delivers them and records the result."""
 
 import logging
 import uuid
@@ -39,18 +39,18 @@ _MARGIN = 3
 _NEVER_POSTED = {MessageState.CANCELLED, MessageState.MISSED, MessageState.FAILED}
 _SUMMARIES = {MessageKind.ACTION_DIGEST, MessageKind.ACTION_DIGEST_REFRESH}
 _TOO_LATE = "too late to be useful"
-# What passes is asked again after 1, 1, 3, 7 minutes and so on, for almost a day.
+# Temporary errors are retried after 1, 1, 3, 7... minutes, for almost a day.
 _TRIES = 28
 _LONGEST_PAUSE = timedelta(hours=1)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
-    """Sends what is due; several processes may do so at the same time.
+    """Sends due messages; several processes may run one at the same time.
 
-    ``blocked`` says until when Slack wants nothing for a recipient; ``carriers`` takes
-    what goes elsewhere, by the scheme that the recipient begins with (``mailto``).
-    ``by_mail``: it takes e-mails only, or all but them; None takes everything.
+    ``blocked`` holds each rate-limited recipient's retry time. ``carriers`` deliver to
+    other addresses, by scheme (``mailto``). ``by_mail`` selects only emails (True),
+    everything else (False) or both (None).
     """
 
     db: Database
@@ -101,17 +101,17 @@ class Delivery:
             self._send(message, Poster(workspace.client))
 
     def _send(self, message: Message, poster: Poster) -> None:
-        """Post it, unless it stands there already or there is nothing to say."""
+        """Post a message, unless it is already in Slack or no longer relevant."""
         now = self.clock()
-        place = self._place_of(message)
-        post = self._render(message) if place else None
+        destination = self._place_of(message)
+        post = self._render(message) if destination else None
         try:
-            found = None
-            if place is not None and message.is_uncertain:
-                found = poster.find(message, place)
-            if found is not None:
-                self._confirm(message, *found, now=self._when(found[1], message))
-            elif place is None or post is None:
+            posted = None
+            if destination is not None and message.is_uncertain:
+                posted = poster.find(message, destination)
+            if posted is not None:
+                self._confirm(message, *posted, now=self._when(posted[1], message))
+            elif destination is None or post is None:
                 self._cancel(message)
             elif _is_over(message, now):
                 self._finish(message, MessageState.MISSED, _TOO_LATE)
@@ -119,7 +119,7 @@ class Delivery:
                 logger.info("Message %s is held back by the weekly limit.", message.id)
             elif self._has_time(since=now):
                 post = notices.marked_late(post, late=now - message.due_at > LATE)
-                self._confirm(message, *poster.post(message, post, place))
+                self._confirm(message, *poster.post(message, post, destination))
         except SlackApiError as error:
             self._refused(message, refusals.read(error))
         except DoubtfulError:
@@ -128,7 +128,7 @@ class Delivery:
             self._note_doubt(message, type(error).__name__)
 
     def _render(self, message: Message) -> Post | None:
-        """Return what a message says; a weekly summary carries what was deferred."""
+        """Render a message; a weekly digest includes the deferred ones."""
         post = RENDER[message.kind](self.db, message)
         if post is None or message.kind not in _SUMMARIES:
             return post
@@ -136,7 +136,7 @@ class Delivery:
         return with_enclosed(post, (RENDER[e.kind](self.db, e) for e in deferred))
 
     def _update(self, message: Message, poster: Poster) -> None:
-        """Render an earlier message anew where it stands, once it stands somewhere."""
+        """Re-render an earlier message in place, once it has been posted."""
         now = self.clock()
         earlier = UPDATES[message.kind](self.db, message)
         post = self._render(message)
@@ -145,7 +145,7 @@ class Delivery:
         elif earlier is None or post is None or earlier.state in _NEVER_POSTED:
             self._finish(message, MessageState.CANCELLED, "nothing to change")
         elif earlier.ts is None:
-            # It is on its way, perhaps with what was true before: come back later.
+            # It is being sent, perhaps with outdated content: retry later.
             with self.db.begin() as session:
                 later = now + self.lease
                 rows.release(session, message, worker=self.worker, retry_at=later)
@@ -169,7 +169,7 @@ class Delivery:
             self._confirm(message, channel, ts)
 
     def _carry(self, message: Message, scheme: str) -> None:
-        """Let somebody else take it, who knows this kind of address."""
+        """Pass a message to the carrier for its address scheme."""
         carrier = self.carriers.get(scheme)
         if carrier is None:
             self._fail(message, f"I cannot send to {scheme} addresses")
@@ -179,7 +179,7 @@ class Delivery:
             try:
                 sent = carrier(message)
             except NotSentError as error:
-                logger.warning("Message %s waits: %s", message.id, error)
+                logger.warning("Message %s is postponed: %s", message.id, error)
                 self._wait(message, self.clock() + error.wait)
             except RefusedError as error:
                 self._fail(message, str(error))
@@ -194,18 +194,18 @@ class Delivery:
                     self._confirm(message, message.recipient, sent)
 
     def _place_of(self, message: Message) -> Place | None:
-        """Return where it goes; None for a reply to what was never posted."""
+        """Return the destination; None for a reply whose parent was never posted."""
         if message.thread_key is None:
             return Place(recipient=message.recipient, thread_ts=message.thread_ts)
         thread = outbox_cases.thread_of(self.db, message)
         return Place(recipient=thread[0], thread_ts=thread[1]) if thread else None
 
     def _has_time(self, *, since: datetime) -> bool:
-        """Whether the lease still holds long enough; if not, the next one looks."""
+        """Whether enough of the lease is left; if not, the next claim looks it up."""
         return self.clock() - since <= self.lease - self.lease / _MARGIN
 
     def _refused(self, message: Message, refusal: Refusal) -> None:
-        """Let it wait, try it later, or give it up, as the refusal means."""
+        """Hold, retry or fail a message, depending on Slack's error."""
         now = self.clock()
         if refusal.lost is not None and outbox_cases.channel_lost(
             self.db, self.clock, message, refusal.lost
@@ -213,7 +213,7 @@ class Delivery:
             self._wait(message, None, is_try=False)
         elif refusal.meaning is Meaning.OFF:
             logger.warning(
-                "Message %s waits: Slack says %s. Run: convenor doctor",
+                "Message %s is on hold: Slack returned %s. Run: convenor doctor",
                 message.id,
                 refusal.code,
             )
@@ -221,15 +221,15 @@ class Delivery:
         elif not refusal.passes or message.attempts >= _TRIES:
             self._fail(message, self._reason(message, refusal))
         else:
-            logger.info("Message %s is tried again: %s", message.id, refusal.code)
-            said = timedelta(seconds=refusal.wait) if refusal.wait else self.lease
+            logger.info("Message %s will be retried: %s", message.id, refusal.code)
+            delay = timedelta(seconds=refusal.wait) if refusal.wait else self.lease
             if refusal.wait is not None:
-                self.blocked[message.recipient] = now + said
-            again = now + max(said, self._pause(message))
-            self._wait(message, again, is_doubtful=refusal.is_doubtful)
+                self.blocked[message.recipient] = now + delay
+            retry_at = now + max(delay, self._pause(message))
+            self._wait(message, retry_at, is_doubtful=refusal.is_doubtful)
 
     def _reason(self, message: Message, refusal: Refusal) -> str:
-        """Return Slack's word for why; of a person it says too little."""
+        """Return Slack's error code, made more specific for direct messages."""
         place = message.recipient
         is_person = place[0] in "UW" and "," not in place
         if refusal.code != "channel_not_found" or not is_person:
@@ -239,23 +239,24 @@ class Delivery:
         return "user_disabled" if is_gone else "user_not_found"
 
     def _pause(self, message: Message) -> timedelta:
-        """Return how long to wait at least after so many tries: ever longer."""
+        """Return the exponential backoff for a message's next attempt."""
         doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
         return min(self.lease * doubled, _LONGEST_PAUSE)
 
     def _note_doubt(self, message: Message, why: str) -> None:
-        """Let it rest for a lease: Slack may have it, then it is looked up."""
-        logger.warning("Message %s is uncertain: %s", message.id, why)
-        again = self.clock() + self.lease
-        self._wait(message, again, is_doubtful=True, is_try=False)
+        """Retry after one lease, with a lookup first: Slack may have the message."""
+        logger.warning("Delivery of message %s is uncertain: %s", message.id, why)
+        retry_at = self.clock() + self.lease
+        self._wait(message, retry_at, is_doubtful=True, is_try=False)
 
     def _when(self, ts: str, message: Message) -> datetime:
-        """Return when a message that was looked up was posted, as Slack says.
+        """Return when a message found in the history was posted.
 
-        Its clock may differ from ours: it was after the first try, and before now.
+        Slack's clock may differ from ours, so clamp it between the first attempt and
+        now.
         """
-        said = datetime.fromtimestamp(float(ts), UTC)
-        return max(message.first_tried_at or said, min(said, self.clock()))
+        posted_at = datetime.fromtimestamp(float(ts), UTC)
+        return max(message.first_tried_at or posted_at, min(posted_at, self.clock()))
 
     def _confirm(
         self, message: Message, channel: str, ts: str, now: datetime | None = None
@@ -278,7 +279,7 @@ class Delivery:
         is_doubtful: bool = False,
         is_try: bool = True,
     ) -> None:
-        """Let it come again; what Slack may have is looked up before it is posted."""
+        """Schedule a retry; an uncertain message is looked up before it is reposted."""
         with self.db.begin() as session:
             if not (is_doubtful or message.is_uncertain):
                 rows.release(
@@ -315,7 +316,7 @@ class Delivery:
 
 
 def worker_name() -> str:
-    """Return a name for this worker that no other has."""
+    """Return a unique worker name."""
     return uuid.uuid4().hex[:16]
 
 

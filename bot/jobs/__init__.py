@@ -1,5 +1,5 @@
-"""Drafts, exports and imports that finish even if the process is stopped.
+"""Background work: worker threads, periodic jobs and durable jobs.
 
-A job is a row with a lease and the Slack request that started it. When the lease runs
-out, any process dispatches that request again (``handlers/jobs.py``).
+A durable job (a draft, export or import) is a row with a lease and the Slack request
+that started it. When the lease expires, any process replays that request.
 """

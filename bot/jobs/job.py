@@ -109,7 +109,9 @@ class JobParcel(Parcel):
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
         except refusals.UNANSWERED as error:
-            logger.warning("Progress is not shown: %s", refusals.word(error))
+            logger.warning(
+                "The progress message was not updated: %s", refusals.word(error)
+            )
             self.job.needs_retry = is_temporary(error)
         else:
             self.job.needs_retry = False
@@ -161,8 +163,13 @@ class JobParcel(Parcel):
         if self.place is None:
             return ()
         channel, ts = self.place
-        found = [*self._history(channel, ts), *self._history(channel, "0", thread=ts)]
-        return {file.get("title") for each in found for file in each.get("files", ())}
+        messages = [
+            *self._history(channel, ts),
+            *self._history(channel, "0", thread=ts),
+        ]
+        return {
+            file.get("title") for each in messages for file in each.get("files", ())
+        }
 
     def _history(
         self, channel: str, since: str, thread: str | None = None

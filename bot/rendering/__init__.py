@@ -1,4 +1,4 @@
-"""What each kind of message says: rendered when it is sent, from what is true then."""
+"""The renderer of each outbox message kind; they run at send time, on current data."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -12,12 +12,12 @@ from storage.database import Database
 
 
 class Instead(Protocol):
-    """Gives a message up and does something else, in one transaction."""
+    """Abandons a message and runs a fallback, in one transaction."""
 
     def __call__(
         self, db: Database, message: Message, *, worker: str, reason: str, now: datetime
     ) -> None:
-        """Do it; ``reason`` is Slack's word for what does not work."""
+        """Run the fallback; ``reason`` is Slack's error code."""
 
 
 RENDER: Mapping[MessageKind, Render] = {
@@ -27,7 +27,7 @@ RENDER: Mapping[MessageKind, Render] = {
     **whitepaper.RENDER,
     **operations.RENDER,
 }
-# These are no messages of Slack: who takes them out makes them too.
+# Not Slack messages: their carrier renders them itself.
 CARRIED = frozenset(
     {
         MessageKind.MEETING_FILE,
@@ -36,13 +36,13 @@ CARRIED = frozenset(
         MessageKind.LETTER,
     }
 )
-# These change an earlier message: doing it twice is doing it once.
+# These update an earlier message, so they are idempotent.
 UPDATES: Mapping[MessageKind, Earlier] = {
     **group.UPDATES,
     **practices.UPDATES,
     **meetings.UPDATES,
 }
-# Where these cannot be delivered there is another way, and the chairs hear nothing.
+# These have a fallback when delivery fails, so the chairs are not notified.
 INSTEAD: Mapping[MessageKind, Instead] = {
     MessageKind.INTRODUCTION: matching.introduce_directly,
 }

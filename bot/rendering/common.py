@@ -1,4 +1,4 @@
-"""What the renderers of all features share."""
+"""Types and helpers for the renderers of all features."""
 
 from collections.abc import Callable
 from typing import TypeVar
@@ -8,9 +8,9 @@ from storage.database import Database
 from templates.messages import Post
 
 T = TypeVar("T")
-# None: the reason of the message is gone.
+# None: the message is no longer relevant.
 Render = Callable[[Database, Message], Post | None]
-# Finds the message that a later one changes; None: there is none.
+# Finds the message that a later one updates; None if there is none.
 Earlier = Callable[[Database, Message], Message | None]
 
 
@@ -20,7 +20,7 @@ def renderer(
     """Return a renderer that loads the data of a message and passes it to a view."""
 
     def render(db: Database, message: Message) -> Post | None:
-        found = find(db, message)
-        return view(found) if found else None
+        data = find(db, message)
+        return view(data) if data else None
 
     return render

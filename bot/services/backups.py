@@ -1,4 +1,4 @@
-"""Backups: each night, before an update, and on request; and restoring one."""
+"""Creates backups (nightly, before an upgrade and on request) and restores them."""
 
 import fcntl
 import logging
@@ -28,7 +28,7 @@ _PARTIAL_PREFIX, _PARTIAL_SUFFIX = ".convenor-", ".partial"
 
 
 def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) -> None:
-    """Write one state of the database or of a group: whole or not at all, and private.
+    """Write a snapshot of the database or one group, atomically and owner-only.
 
     Raises:
         ConvenorError: the file cannot be written.
@@ -49,7 +49,7 @@ def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) 
         finally:
             Path(name).unlink(missing_ok=True)
     except OSError as error:
-        raise ConvenorError(f"{file} cannot be written: {error.strerror}.") from None
+        raise ConvenorError(f"Can't write {file}: {error.strerror}.") from None
 
 
 def _remove_leftovers(folder: Path) -> None:
@@ -101,7 +101,7 @@ def _delete_old(folder: Path, *, until: date) -> None:
 
 
 def _report_failure(db: Database, now: datetime, reason: str) -> None:
-    """Record it, and tell each group's chair once until a backup succeeds again."""
+    """Record the failure; notify each group's chair once until a backup succeeds."""
     with db.begin() as session:
         pulse.note_backup(session, now, error=reason)
         last_good = pulse.backup_status(session).last_good
@@ -113,20 +113,20 @@ def _report_failure(db: Database, now: datetime, reason: str) -> None:
 
 
 def status(db: Database) -> BackupStatus:
-    """Return how the nightly backups have gone."""
+    """Return the status of the nightly backups."""
     with db.read() as session:
         return pulse.backup_status(session)
 
 
 @tells
 def for_message(work: Work, _: Message) -> BackupStatus | None:
-    """Return the same for the chair, unless a backup has succeeded since."""
-    found = pulse.backup_status(work.session)
-    return found if found.error else None
+    """Load the status for the chair's notification; None if it has recovered."""
+    current = pulse.backup_status(work.session)
+    return current if current.error else None
 
 
 def before(step: str, url: str, clock: Clock, folder: Path | None) -> Path | None:
-    """Keep what a database holds before a step changes all of it; say where."""
+    """Back up the database before an upgrade or restore; return the file."""
     if (schema := migrate.present(url)) is None:
         return None
     name = f"convenor-{clock():%Y-%m-%d}-before-{step}-of-{schema}.zip"
@@ -135,8 +135,11 @@ def before(step: str, url: str, clock: Clock, folder: Path | None) -> Path | Non
         try:
             write(db, clock, file)
         except ConvenorError as error:
-            said = "A backup comes first; CONVENOR_BACKUPS names another folder for it."
-            raise ConvenorError(f"{error} {said}") from None
+            advice = (
+                "A backup is required first. Set CONVENOR_BACKUPS to use another "
+                "folder."
+            )
+            raise ConvenorError(f"{error} {advice}") from None
     return file
 
 
@@ -145,7 +148,7 @@ def _beside(db: Database) -> Path:
 
 
 def upgrade(url: str, clock: Clock, folder: Path | None) -> bool:
-    """Bring a database up to date, after a backup; say whether it was not."""
+    """Back up and migrate the database; False if it was already current."""
     if migrate.is_current(url):
         return False
     before("update", url, clock, folder)
@@ -154,9 +157,10 @@ def upgrade(url: str, clock: Clock, folder: Path | None) -> bool:
 
 
 def restore(url: str, clock: Clock, file: Path) -> None:
-    """Put a backup in the place of the database.
+    """Replace the database with a backup.
 
-    All that has become due since may stand in Slack already, and is looked up there.
+    Messages that have become due since may already be in Slack, so they are looked up
+    there before being posted.
     """
     made_at = archives.about(file).made_at
     archives.load(url, file)

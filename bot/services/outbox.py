@@ -1,4 +1,4 @@
-"""The state of what is to be told: claims, results, and how late it is."""
+"""Outbox use cases: failed deliveries, threads, lost channels and backlog."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -17,17 +17,17 @@ from storage import sigs as sig_rows
 from storage.database import Database
 
 _LEADERS = (Role.CHAIR, Role.SECRETARIAT)
-# A cause that lasts is no news for so long.
+# A persistent failure is reported at most this often.
 _NOT_AGAIN = timedelta(days=7)
 
 
 def fail(
     db: Database, message: Message, *, worker: str, reason: str, now: datetime
 ) -> None:
-    """Give a message up and tell those who lead the group, once for each cause.
+    """Mark a message as failed; notify the chair and secretariat once per cause.
 
-    What fails for the same reason within a week is told together afterwards. A notice
-    that fails itself comes again the next day, for a week.
+    Further failures with the same cause within a week are reported together later. A
+    notice that itself fails is retried daily for a week.
     """
     with db.begin() as session:
         is_mine = rows.finish(
@@ -51,32 +51,32 @@ def fail(
 def _tell(
     session: Session, message: Message, reader: str, *, reason: str, now: datetime
 ) -> None:
-    """Tell somebody of a failure, unless a notice that is not sent yet will."""
-    known = rows.notices_of(session, message.sig_id, reason=reason, reader=reader)
-    if known and known[0].state is MessageState.PENDING:
+    """Notify someone of a failure, unless a pending notice already covers it."""
+    notices = rows.notices_of(session, message.sig_id, reason=reason, reader=reader)
+    if notices and notices[0].state is MessageState.PENDING:
         return
-    read = [each for each in known if each.state is not MessageState.FAILED]
-    due_at = max(now, read[0].due_at + _NOT_AGAIN) if read else now
-    _notify(session, message, reader, reason=reason, number=len(known), due_at=due_at)
+    not_failed = [each for each in notices if each.state is not MessageState.FAILED]
+    due_at = max(now, not_failed[0].due_at + _NOT_AGAIN) if not_failed else now
+    _notify(session, message, reader, reason=reason, number=len(notices), due_at=due_at)
 
 
 def _tell_tomorrow(session: Session, notice: Message, *, now: datetime) -> None:
-    """Try again to tell somebody, unless that has failed for days."""
-    found = rows.with_reason(session, notice.object_id)
-    if found is None:
+    """Retry a failed notice tomorrow, unless it has been failing for a week."""
+    failure = rows.with_reason(session, notice.object_id)
+    if failure is None:
         return
-    first, reason = found
-    known = rows.notices_of(
+    first, reason = failure
+    notices = rows.notices_of(
         session, notice.sig_id, reason=reason, reader=notice.recipient
     )
-    failed = list(takewhile(lambda each: each.state is MessageState.FAILED, known))
+    failed = list(takewhile(lambda each: each.state is MessageState.FAILED, notices))
     if len(failed) < _NOT_AGAIN.days:
         _notify(
             session,
             first,
             notice.recipient,
             reason=reason,
-            number=len(known),
+            number=len(notices),
             due_at=now + timedelta(days=1),
         )
 
@@ -90,7 +90,7 @@ def _notify(
     number: int,
     due_at: datetime,
 ) -> None:
-    """Enqueue a notice; two workers whose messages fail at once have one number."""
+    """Enqueue a notice; concurrent workers compute the same key, so one is sent."""
     rows.enqueue(
         session,
         Message(
@@ -106,45 +106,46 @@ def _notify(
 
 
 def failures(db: Database, notice: Message) -> tuple[list[Message], str] | None:
-    """Return the messages that a notice speaks of, and why they failed."""
+    """Return the failed messages that a notice covers, and the reason."""
     with db.read() as session:
-        found = rows.with_reason(session, notice.object_id)
-        if found is None:
+        failure = rows.with_reason(session, notice.object_id)
+        if failure is None:
             return None
-        first, reason = found
-        known = rows.notices_of(
+        first, reason = failure
+        notices = rows.notices_of(
             session, notice.sig_id, reason=reason, reader=notice.recipient
         )
-        told = [each for each in known if each.id < notice.id and each.ts is not None]
-        since = told[0].first_tried_at if told else None
+        sent = [each for each in notices if each.id < notice.id and each.ts is not None]
+        since = sent[0].first_tried_at if sent else None
         alike = rows.failed_since(session, notice.sig_id, reason=reason, since=since)
     return [first, *(each for each in alike if each.id != first.id)], reason
 
 
 def thread_of(db: Database, message: Message) -> tuple[str, str] | None:
-    """Return channel and thread of what a reply answers; None if that never came.
+    """Return the channel and thread for a reply; None if its parent was never posted.
 
-    The answer to an answer is in the same thread: Slack has no threads in threads.
+    A reply to a reply goes into the same thread: Slack has no nested threads.
     """
     with db.read() as session:
-        found = rows.by_key(session, message.thread_key or "")
-        if found is None or found.ts is None or found.channel_id is None:
+        parent = rows.by_key(session, message.thread_key or "")
+        if parent is None or parent.ts is None or parent.channel_id is None:
             return None
-        while found.thread_key is not None and found.thread_ts is None:
-            above = rows.by_key(session, found.thread_key)
+        while parent.thread_key is not None and parent.thread_ts is None:
+            above = rows.by_key(session, parent.thread_key)
             if above is None or above.ts is None:
                 break
-            found = replace(above, channel_id=found.channel_id)
-    return str(found.channel_id), found.thread_ts or str(found.ts)
+            parent = replace(above, channel_id=parent.channel_id)
+    return str(parent.channel_id), parent.thread_ts or str(parent.ts)
 
 
 def channel_lost(
     db: Database, clock: Clock, message: Message, status: ChannelStatus
 ) -> bool:
-    """Take note of what became of the channel that a message was for.
+    """Record that a message's channel was archived or lost.
 
-    Said of a group's own channel: then its messages wait there, as they do when Slack
-    tells it in an event, and those who lead the group hear of it once.
+    Returns True for a group's own channel. Its messages are then held, as they are
+    after the corresponding Slack event, and the chair and secretariat are notified
+    once.
     """
     place = message.recipient.removeprefix(f"{FILE}:")
     with db.read() as session:
@@ -162,7 +163,7 @@ def channel_lost(
 
 
 def miss_what_waits_too_long(db: Database, now: datetime) -> None:
-    """End what became useless while its group had no channel to post it in."""
+    """Mark as missed the messages that expired while their group had no channel."""
     with db.read() as session:
         is_anything = rows.is_anything_missed(session, now)
     if is_anything:

@@ -1,4 +1,4 @@
-"""Whether the bot was able to work all the time; if not, the chairs hear of it once."""
+"""The heartbeat: detects downtime and notifies each chair of it once."""
 
 from datetime import UTC, datetime, timedelta
 
@@ -11,9 +11,9 @@ from storage.database import Database
 
 
 def beat(db: Database, now: datetime, *, is_ready: bool) -> None:
-    """Note how this process is. While any is ready, nobody has missed the bot.
+    """Record this process's heartbeat; there is no downtime while any one is ready.
 
-    It always writes: that is how a full disk shows before somebody's form does.
+    It always writes, so that a full disk is noticed before a user's form fails.
     """
     with db.begin() as session:
         since = rows.beat(session, now, is_ready=is_ready)
@@ -24,16 +24,16 @@ def beat(db: Database, now: datetime, *, is_ready: bool) -> None:
 
 def _tell(work: Work, since: datetime) -> None:
     if chair := members.first_with(work.session, work.sig.id, [Role.CHAIR], LEADERS):
-        away = int((work.now - since).total_seconds())
+        seconds_down = int((work.now - since).total_seconds())
         key = f"absence:{work.sig.id}:{int(since.timestamp())}"
-        # By then it is known what became of the messages that waited.
+        # By then the delayed messages have been sent or marked as missed.
         due = work.now + timedelta(minutes=2)
-        work.tell(chair, MessageKind.ABSENCE, away, key=key, due=due)
+        work.tell(chair, MessageKind.ABSENCE, seconds_down, key=key, due=due)
 
 
 @tells
 def for_message(work: Work, message: Message) -> Absence:
-    """Return when the bot was away, and what became of what was due then."""
+    """Return the downtime period and how many messages were late or missed."""
     since = datetime.fromtimestamp(int(message.key.rpartition(":")[2]), UTC)
     until = since + timedelta(seconds=message.object_id)
     late, missed = rows.late_and_missed(work.session, work.sig.id, since - LATE, until)

@@ -1,4 +1,4 @@
-"""What time alone brings about: meetings of a series, reminders, what came too late."""
+"""Periodic jobs: extend meeting series, plan reminders and expire old data."""
 
 import random
 from collections.abc import Callable, Iterator, Sequence
@@ -22,9 +22,9 @@ GROUPS_IN_A_ROUND = 20
 
 @dataclass(slots=True)
 class Upkeep:
-    """Does it now and then: at most once in ``every``, however often it is asked.
+    """Yields the periodic jobs at most once per ``every``, however often it is polled.
 
-    Many groups take turns, so that a round keeps no message waiting for long.
+    Groups are processed in batches, so that a round never delays messages for long.
     """
 
     db: Database
@@ -34,10 +34,7 @@ class Upkeep:
     waiting: list[int] = field(default_factory=list)
 
     def when_due(self) -> Iterator[Work]:
-        """Yield what there is to do; nothing when it was done a moment ago.
-
-        A clock that was set back is a reason to look again.
-        """
+        """Yield the jobs if the interval has passed or the clock was set back."""
         now = self.clock()
         if self.done_at and self.done_at <= now < self.done_at + self.every:
             return
@@ -45,29 +42,30 @@ class Upkeep:
         with self.db.read() as session:
             if not self.waiting:
                 self.waiting = [*sigs.ids(session)]
-                # Then several processes, and one that starts again, begin with others.
+                # So that several processes, or a restarted one, begin with different
+                # groups.
                 random.shuffle(self.waiting)
             groups = sigs.all_sigs(session, self.waiting[:GROUPS_IN_A_ROUND])
         del self.waiting[:GROUPS_IN_A_ROUND]
         yield from self.works(groups)
 
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
-        """Yield each thing to do alone, so that one that fails hinders no other."""
-        given = self.db, self.clock
+        """Yield each job separately, so that one failure does not block the others."""
+        context = self.db, self.clock
         for sig in groups:
-            yield partial(holding.close_past, *given, sig)
+            yield partial(holding.close_past, *context, sig)
             yield partial(self._top_up, sig.id)
             for plan in (reminding.plan_all, actions.plan_all, calls.plan_all):
-                yield partial(plan, *given, [sig])
-        yield partial(practices.ask_all, *given)
-        yield partial(letters.plan_all, *given)
-        yield partial(rounds.count_what_is_over, *given)
-        yield partial(importing.forget_old, *given)
-        yield partial(unsent.forget_old, *given)
+                yield partial(plan, *context, [sig])
+        yield partial(practices.ask_all, *context)
+        yield partial(letters.plan_all, *context)
+        yield partial(rounds.count_what_is_over, *context)
+        yield partial(importing.forget_old, *context)
+        yield partial(unsent.forget_old, *context)
         yield partial(outbox.miss_what_waits_too_long, self.db, self.clock())
 
     def run(self) -> None:
-        """Do all of it now, for all groups."""
+        """Run all jobs now, for all groups."""
         with self.db.read() as session:
             groups = sigs.all_sigs(session)
         for work in self.works(groups):

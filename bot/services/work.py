@@ -1,4 +1,4 @@
-"""What a use case works with, and what finds the words of a message when it is sent."""
+"""The unit of work, and the decorators for use cases and outbox message loaders."""
 
 from collections.abc import Callable, Collection, Iterable
 from contextlib import AbstractContextManager, suppress
@@ -33,14 +33,14 @@ from storage.directory import Directory, directory
 P = ParamSpec("P")
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
-# After three days an announcement or a thank-you is no news any more.
+# An announcement or thank-you is out of date after three days.
 NEWS = timedelta(days=3)
 
 
 class _How(TypedDict, total=False):
-    """A message is said once for its ``key``: now, or when it is ``due``.
+    """Delivery options: a message is sent once per ``key``, now or when ``due``.
 
-    It is of use ``until`` a moment, or for so long after it is due.
+    ``until`` is its expiry, as a time or as a duration after it is due.
     """
 
     key: Required[str]
@@ -55,9 +55,9 @@ class _Addressed(_How):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Work:
-    """An open transaction of one group; ``actor_id``: whose work it is, if anybody's.
+    """An open transaction for one group.
 
-    Where the program goes on by itself there is none.
+    ``actor_id`` is the person acting, or None for background work.
     """
 
     session: Session
@@ -67,15 +67,15 @@ class Work:
 
     @property
     def today(self) -> date:
-        """The present day in the group's home zone."""
+        """Today's date in the group's time zone."""
         return today(self.clock, self.sig)
 
     def clock(self) -> datetime:
-        """Return the moment of this work, for rules that ask a clock."""
+        """Return ``now``, for rules that take a clock."""
         return self.now
 
     def roster(self) -> tuple[Member, ...]:
-        """Return everybody who has a place in the group, first come first."""
+        """Return all members of the group, in the order they joined."""
         return members.roster(self.session, self.sig.id)
 
     def people_with(self, roles: Collection[Role]) -> tuple[Person, ...]:
@@ -83,24 +83,24 @@ class Work:
         return members.members_with(self.session, self.sig.id, roles)
 
     def clusters(self) -> tuple[Cluster, ...]:
-        """Return the group's clusters, also former ones."""
+        """Return the group's clusters, including former ones."""
         return clusters.clusters(self.session, self.sig.id)
 
     def active_clusters(self) -> tuple[Cluster, ...]:
-        """Return those that still exist under their name."""
+        """Return the clusters that still exist under their own name."""
         return clusters.active(self.session, self.sig.id)
 
     def directory(self) -> Directory:
-        """Return the keys and printed names of the group's people and clusters."""
+        """Return the keys and display names of the group's people and clusters."""
         return directory(self.session, self.sig.id)
 
     def is_first(self, kind: str, nonce: str) -> bool:
-        """Note a form of the group, and say that it was not sent before."""
+        """Claim an idempotency key; False if it has been claimed before."""
         key = f"{kind}:{self.sig.id}:{nonce}"
         return trail.first_time(self.session, key, self.now)
 
     def log(self, verb: str, kind: str, record_id: int) -> None:
-        """Note in the audit trail what was done to a record."""
+        """Write an entry to the audit log."""
         trail.record(
             self.session,
             self.sig.id,
@@ -114,7 +114,7 @@ class Work:
     def message(
         self, kind: MessageKind, about: int, **how: Unpack[_Addressed]
     ) -> Message:
-        """Return what a channel or a person hears of a record."""
+        """Build an outbox message about a record, without enqueuing it."""
         due, until = how.get("due") or self.now, how.get("until")
         return Message(
             key=how["key"],
@@ -128,57 +128,57 @@ class Work:
         )
 
     def post(self, messages: Iterable[Message]) -> None:
-        """Send messages in one statement, but for those that nobody gets."""
+        """Enqueue messages in one statement, skipping those without a recipient."""
         outbox.enqueue(self.session, *(each for each in messages if each.recipient))
 
     def send(self, kind: MessageKind, about: int, **how: Unpack[_Addressed]) -> Message:
-        """Send one message, and return it."""
+        """Enqueue one message and return it."""
         message = self.message(kind, about, **how)
         self.post([message])
         return message
 
     def announce(self, kind: MessageKind, about: int, **how: Unpack[_How]) -> Message:
-        """Send one to the group's channel."""
+        """Enqueue a message to the group's channel."""
         return self.send(kind, about, to=self.sig.channel_id, **how)
 
     def say(self, kind: MessageKind, about: int, **how: Unpack[_How]) -> None:
-        """Do the same with what is news, and of use for some days."""
+        """Enqueue a message to the group's channel that expires after three days."""
         how["until"] = NEWS
         self.announce(kind, about, **how)
 
     def tell(
         self, person: Person, kind: MessageKind, about: int, **how: Unpack[_How]
     ) -> None:
-        """Send one to a person; in their quiet hours it waits for the morning."""
+        """Enqueue a direct message, delayed until the person's quiet hours end."""
         how["due"] = self.sig.when_awake(how.get("due") or self.now, person.zone)
         self.send(kind, about, to=person.user_id, **how)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Asked(Work):
-    """Work that somebody of the group asked for."""
+    """A unit of work on behalf of a member of the group."""
 
     caller: Caller
 
     @classmethod
     def by(cls, caller: Caller, session: Session, now: datetime) -> Self:
-        """Return what somebody asks for in an open transaction."""
+        """Create one for a caller in an open transaction."""
         actor_id = caller.person.id
         return cls(
             session=session, sig=caller.sig, now=now, actor_id=actor_id, caller=caller
         )
 
     def may(self, permission: Permission) -> bool:
-        """Whether the caller may do it today."""
+        """Whether the caller has the permission today."""
         return may(self.caller.actor, permission, today=self.today)
 
     def require(self, permission: Permission) -> None:
-        """Let the caller pass, or raise ``NotAllowedError``."""
+        """Raise ``NotAllowedError`` unless the caller has the permission."""
         require(self.caller.actor, permission, today=self.today)
 
 
 class UseCase(Protocol[P, T_co]):
-    """Something that a person of the group asks for."""
+    """An operation that a member of the group requests."""
 
     def __call__(
         self,
@@ -188,7 +188,7 @@ class UseCase(Protocol[P, T_co]):
         *args: P.args,
         **kwargs: P.kwargs,
     ) -> T_co:
-        """Do it; whoever may not is refused (``NotAllowedError``)."""
+        """Run it, or raise ``NotAllowedError``."""
 
 
 Does = Callable[Concatenate[Asked, P], T]
@@ -197,10 +197,10 @@ Does = Callable[Concatenate[Asked, P], T]
 def reads(
     permission: Permission | None, *, after_access: bool = False
 ) -> Callable[[Does[P, T]], UseCase[P, T]]:
-    """Make a use case of a function that changes nothing, for those who may.
+    """Turn a function into a use case with a permission check and a read transaction.
 
-    Without a permission it is for all whose access to the group is not over. What
-    is about their own data is theirs ``after_access`` as well.
+    With no permission, any member whose access has not expired may call it.
+    ``after_access`` also allows those whose access has, for their own data.
     """
     return _use_case(permission, lambda db: db.read(), after_access=after_access)
 
@@ -208,7 +208,7 @@ def reads(
 def saves(
     permission: Permission | None, *, after_access: bool = False
 ) -> Callable[[Does[P, T]], UseCase[P, T]]:
-    """Make a use case of a function: all that it does is saved, or nothing of it."""
+    """Turn a function into a use case with a permission check that may write."""
     return _use_case(permission, lambda db: db.begin(), after_access=after_access)
 
 
@@ -239,25 +239,25 @@ def _use_case(
 
 
 def named(run: T, does: Callable[..., object]) -> T:
-    """Call a function as the one it is made of; what it is given is its own."""
+    """Give a wrapper the wrapped function's name, but keep its own signature."""
     update_wrapper(run, does)  # type: ignore[arg-type]  # a function, too
     vars(run).pop("__wrapped__")
     return run
 
 
 class Told(Protocol[T_co]):
-    """Finds what a message says; None when its reason, or its record, is gone."""
+    """Loads an outbox message's data; None if it is obsolete or its record is gone."""
 
     def __call__(
         self, db: Database, message: Message, *, now: datetime | None = None
     ) -> T_co | None:
-        """Return it as it is ``now``, else when the message was due."""
+        """Load it as of ``now``, which defaults to the message's due time."""
 
 
 def tells(
     find: Callable[[Work, Message], T | None], *, may_save: bool = False
 ) -> Told[T]:
-    """Give a function a transaction of the group of its message."""
+    """Turn a function into a message loader that runs in its group's transaction."""
 
     def run(db: Database, message: Message, *, now: datetime | None = None) -> T | None:
         with suppress(NotFoundError), db.begin() if may_save else db.read() as session:
@@ -271,10 +271,10 @@ def tells(
 
 
 def settles(find: Callable[[Work, Message], T | None]) -> Told[T]:
-    """Do the same for a message that is the alarm of a deadline, and ends something."""
+    """Make a message loader that may write, for a deadline that closes something."""
     return tells(find, may_save=True)
 
 
 def earlier(key_of: Callable[[Message], str]) -> Told[Message]:
-    """Return what finds the message that another one brings up to date."""
+    """Return a loader for the earlier message that another one updates."""
     return tells(lambda work, message: outbox.by_key(work.session, key_of(message)))
