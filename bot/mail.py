@@ -1,15 +1,15 @@
-"""E-mails, for those who take part without Slack; off unless a server is set.
+"""Sends email to people who take part without Slack; disabled unless configured.
 
-A mail server cannot be asked whether it has a message. So an e-mail is sent once: what
-fails before its text was handed over, and what the server wants to see again (4xx),
-comes again after ever longer pauses, for days; where the connection ended after that,
-before the answer, or the server says never (5xx), it is given up, and the chairs are
-told.
+A mail server cannot be asked whether it received a message, so each email is sent at
+most once. Failures before the body is transferred, and temporary errors (4xx), are
+retried with backoff for several days. If the connection drops after the body but before
+the reply, or the error is permanent (5xx), the email is abandoned and the chairs are
+notified.
 
-Servers may take minutes for each answer (RFC 5321, 4.5.3.2), so e-mails have a worker
-and a lease of their own, and nothing in Slack waits for them. Every e-mail of
-one change has the same Message-ID and UID, so that one that is forwarded or
-sent by hand after all makes no second entry in a calendar.
+A server may take minutes to reply (RFC 5321, section 4.5.3.2), so email has its own
+worker and lease and never delays Slack messages. All emails about one change share a
+Message-ID and UID, so a copy that is forwarded or resent by hand does not create a
+second calendar entry.
 """
 
 import logging
@@ -32,23 +32,23 @@ from storage.database import Database
 from templates.letters import Head, Links, asking, letter
 
 logger = logging.getLogger(__name__)
-# How long one worker may take over an e-mail, all answers together.
+# The total time a worker may spend on one email.
 LEASE = timedelta(hours=1)
 _SECONDS = 5 * 60
 _SECONDS_FOR_TEXT = 10 * 60
 _SECONDS_FOR_FAREWELL = 5
-# What a hand-over may have taken before its text; the text takes half an hour at most.
+# The time allowed before sending the body, which itself takes up to half an hour.
 _PATIENCE = LEASE / 2
-# After the first pauses it is tried every two hours or so. Many servers want to see an
-# unknown sender twice, and those that are down are back in days (RFC 5321, 4.5.4.1).
+# Retries back off to about every two hours. Many servers greylist unknown senders, and
+# an outage can last days (RFC 5321, section 4.5.4.1).
 _LATER = timedelta(minutes=5)
 _PAUSES = (_LATER, 3 * _LATER, 9 * _LATER, 27 * _LATER)
 _DAYS = timedelta(days=5)
 _NAMESPACE = uuid.UUID("c2f0a1de-93f1-4c0e-8d0f-0f5c6b8f6a7d")
 _GIVEN_UP = 500
-_DOUBTFUL = "I cannot find out whether the e-mail was sent"
-_NEVER_TAKEN = "the mail server did not take it, however often I tried"
-_NO_ADDRESS = "the mail server takes nothing for this address ({})"
+_DOUBTFUL = "I couldn't confirm whether the email was sent"
+_NEVER_TAKEN = "the mail server didn't accept it after several attempts"
+_NO_ADDRESS = "the mail server rejected this address ({})"
 # Exchange Online: "550 5.7.30 Basic authentication is not supported for Client
 # Submission", "535 5.7.139 … SmtpClientAuthentication is disabled for the Tenant".
 _PASSWORDS_OFF = re.compile(
@@ -60,15 +60,16 @@ _MICROSOFT = (
     "Microsoft 365 no longer accepts a password for sending mail. Use a Microsoft 365 "
     "connector, Azure Communication Services or another mail service (docs/e-mail.md)"
 )
-_REFUSED = "the mail server refuses this e-mail ({})"
+_REFUSED = "the mail server rejected this email ({})"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailCarrier:
-    """Hands e-mails over to a mail server; without one there are no e-mails.
+    """Delivers emails over SMTP; does nothing if no server is configured.
 
-    ``resting`` is until when a server that did not answer is left alone: not every
-    e-mail shall wait for it. ``url`` is where the links in them lead.
+    ``resting`` holds the time until which an unresponsive server is not retried, so
+    that each email does not wait for its own timeout. ``url`` is the base URL for
+    links.
     """
 
     db: Database
@@ -80,11 +81,11 @@ class MailCarrier:
     resting: list[datetime] = field(default_factory=list)
 
     def __call__(self, message: Message) -> str | None:
-        """Send it; return its Message-ID, or None when there is nothing to send.
+        """Send an email; return its Message-ID, or None if there is nothing to send.
 
         Raises:
-            NotSentError: the server did not take it yet, for certain.
-            RefusedError: it never will, or whether it did cannot be found out.
+            NotSentError: It was definitely not sent, and can be retried.
+            RefusedError: It was permanently rejected, or the outcome is unknown.
         """
         if self.server is None or self.mail_from is None:
             return None
@@ -94,11 +95,11 @@ class MailCarrier:
         domain = self.mail_from.rpartition("@")[2]
         message_id = f"<{uuid.uuid5(_NAMESPACE, message.key)}@{domain}>"
         head = Head(to="", mail_from=self.mail_from, message_id=message_id, date=now)
-        made = self._written(message, head)
-        if made is None:
+        email = self._written(message, head)
+        if email is None:
             return None
         try:
-            self._send(self.server, str(made["To"]), made.as_bytes(), now=now)
+            self._send(self.server, str(email["To"]), email.as_bytes(), now=now)
         except NotSentError as error:
             wait = _pause(message, now=self.clock())
             raise NotSentError(str(error), wait=max(wait, error.wait)) from None
@@ -108,13 +109,15 @@ class MailCarrier:
         box = letters.mailbox_of(self.db, message)
         links = Links(self.url, box) if self.url and box else None
         if message.kind is MessageKind.LETTER:
-            said = letters.for_message(self.db, message, now=head["date"])
-            if said is None or links is None:
+            content = letters.for_message(self.db, message, now=head["date"])
+            if content is None or links is None:
                 return None
-            return asking(said, links, **head | {"to": links.box.address})
-        found = calendars.mail_for_message(self.db, message, now=head["date"])
+            return asking(content, links, **head | {"to": links.box.address})
+        invitation = calendars.mail_for_message(self.db, message, now=head["date"])
         return (
-            letter(found[0], links=links, **head | {"to": found[1]}) if found else None
+            letter(invitation[0], links=links, **head | {"to": invitation[1]})
+            if invitation
+            else None
         )
 
     def _send(
@@ -123,14 +126,14 @@ class MailCarrier:
         with self._connected(server, now) as smtp:
             self._address(smtp, address)
             if self.clock() - now > _PATIENCE:
-                raise NotSentError("the mail server was slow", wait=_LATER)
+                raise NotSentError("the mail server was too slow", wait=_LATER)
             _hand_over(smtp, data)
 
     @contextmanager
     def _connected(self, server: MailServer, now: datetime) -> Iterator[smtplib.SMTP]:
         until = max(self.resting, default=now)
         if until > now:
-            raise NotSentError("the mail server did not answer", wait=until - now)
+            raise NotSentError("the mail server didn't respond", wait=until - now)
         self.resting.clear()
         with ExitStack() as stack:
             try:
@@ -155,12 +158,12 @@ def connected(
     *,
     seconds: float = _SECONDS,
 ) -> Iterator[smtplib.SMTP]:
-    """Give a connection to the server, encrypted and signed in.
+    """Open an encrypted, authenticated connection to the server.
 
-    ``seconds`` are how long to wait for each of its answers.
+    ``seconds`` is the timeout for each reply.
 
     Raises:
-        NotSentError: there is none.
+        NotSentError: The connection failed.
     """
     context = context or ssl.create_default_context()
     try:
@@ -170,7 +173,7 @@ def connected(
     try:
         yield smtp
     finally:
-        # What it was given it has by then, whatever it answers to a farewell.
+        # The email has been accepted by now, so the reply to QUIT does not matter.
         with suppress(OSError):
             _wait_at_most(smtp, _SECONDS_FOR_FAREWELL)
             smtp.quit()
@@ -189,7 +192,7 @@ def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtpli
         smtp.ehlo_or_helo_if_needed()
         if not server.is_implicit and not server.is_here:
             smtp.starttls(context=context)
-            # What was said in the clear counts no more (RFC 3207, 4.2).
+            # Anything negotiated before TLS must be discarded (RFC 3207, section 4.2).
             smtp.ehlo_or_helo_if_needed()
         if server.user:
             smtp.login(server.user, server.password)
@@ -205,11 +208,11 @@ def _wait_at_most(smtp: smtplib.SMTP, seconds: float) -> None:
 
 
 def _hand_over(smtp: smtplib.SMTP, data: bytes) -> None:
-    """Give the text; what fails from here on may have arrived.
+    """Send the message body; after a failure here, the email may still have arrived.
 
     Raises:
-        NotSentError: the server says that it did not take it.
-        RefusedError: it never will; or the connection ended before its answer.
+        NotSentError: The server reported a temporary error.
+        RefusedError: The error is permanent, or the connection dropped first.
     """
     try:
         _wait_at_most(smtp, _SECONDS_FOR_TEXT)
@@ -217,18 +220,18 @@ def _hand_over(smtp: smtplib.SMTP, data: bytes) -> None:
     except smtplib.SMTPDataError as error:
         code = error.smtp_code
     except OSError:
-        logger.warning("The mail server did not answer; it may have the e-mail.")
+        logger.warning("No reply from the mail server; the email may have been sent.")
         raise RefusedError(_DOUBTFUL) from None
     _require(code, refused=_REFUSED)
 
 
 def _pause(message: Message, *, now: datetime) -> timedelta:
-    """Return how long an e-mail waits for its next try.
+    """Return the delay before an email's next attempt.
 
-    The last one is shortly before it is of no use any more.
+    The last attempt is made shortly before the email expires.
 
     Raises:
-        RefusedError: that one was it.
+        RefusedError: There are no attempts left.
     """
     last = (message.first_tried_at or now) + _DAYS
     last = min(last, message.not_after or last) - _LATER
@@ -238,12 +241,12 @@ def _pause(message: Message, *, now: datetime) -> timedelta:
 
 
 def _require(code: int, *, refused: str) -> None:
-    """Let the answer of a server pass if it is a yes (RFC 5321, 4.2.1)."""
+    """Raise unless the SMTP reply code means success (RFC 5321, section 4.2.1)."""
     if code in {250, 251, 252}:
         return
     if code >= _GIVEN_UP:
         raise RefusedError(refused.format(code))
-    raise NotSentError(f"the mail server said {code}", wait=_LATER)
+    raise NotSentError(f"the mail server replied with code {code}", wait=_LATER)
 
 
 def _not_sent(error: Exception) -> NotSentError:

@@ -1,4 +1,4 @@
-"""Coming into the group: the welcome, clusters not listed, accounts that change."""
+"""Onboarding: the welcome modal, unlisted clusters and Slack account changes."""
 
 from dataclasses import replace
 from functools import partial
@@ -20,7 +20,6 @@ from templates.messages import paragraph
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.listeners.welcomes.append(
         lambda args, error: _welcome(on.ask(args), error, asked(args))
     )
@@ -42,26 +41,28 @@ def _choose(ask: Ask) -> None:
 
 
 def _welcome(ask: Ask, newcomer: NewcomerError, wanted: dict[str, Any] | None) -> None:
-    """Open the welcome; ``wanted`` is what is done afterwards."""
-    found = members.arrival(ask.deps.db, newcomer.origin)
-    if found.cluster is not None and not found.shows_notice:
-        ask.tell(messages.speaks_already(found.cluster.name))
+    """Open the welcome modal; ``wanted`` is the request to resume afterwards."""
+    arrival = members.arrival(ask.deps.db, newcomer.origin)
+    if arrival.cluster is not None and not arrival.shows_notice:
+        ask.tell(messages.speaks_already(arrival.cluster.name))
         return
     about = About(
-        sig_id=found.sig.id,
+        sig_id=arrival.sig.id,
         team=newcomer.origin.user_team_id,
         zone=newcomer.zone,
         asked=wanted,
     )
-    if not (found.clusters or found.shows_notice):  # there is nothing to choose from
+    if not (
+        arrival.clusters or arrival.shows_notice
+    ):  # there is nothing to choose from
         ask.open(forms.not_listed(about))
         return
     view = forms.view(
         about,
-        group=found.sig.name,
-        clusters=found.clusters if found.asks_cluster else None,
-        chairs=found.chairs if found.shows_notice else None,
-        is_new=found.is_new,
+        group=arrival.sig.name,
+        clusters=arrival.clusters if arrival.asks_cluster else None,
+        chairs=arrival.chairs if arrival.shows_notice else None,
+        is_new=arrival.is_new,
     )
     ask.open(view)
 
@@ -93,7 +94,7 @@ def _join(
 
 
 def _go_on(ask: Ask, joined: members.Joined) -> None:
-    """Greet whoever came in, and do what they had asked."""
+    """Greet the new member and resume their original request."""
     if joined.is_repeated:
         return
     ask.deps.wake()

@@ -1,4 +1,4 @@
-"""`/sig ask`: a question to all clusters, their answers, and what came in."""
+"""`/sig ask`: surveys of all clusters, their answers and results."""
 
 from dataclasses import replace
 
@@ -16,7 +16,6 @@ _LEADS = {cards.END: calls.end, cards.WITHDRAW: calls.withdraw}
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "ask", then=_typed)
     on.form(form.NEW, take=_take_new, above=True)
     on.form(form.SEND, take=_send, closes_all=True)
@@ -39,7 +38,7 @@ def _typed(ask: Ask, text: str) -> None:
 
 
 def _take_new(ask: Ask) -> View:
-    """Show what will be sent, above the form, which keeps what was typed."""
+    """Push the preview on top of the form, so that Back preserves the input."""
     draft = ask.read(calls.draft, values=ask.typed)
     return form.preview(replace(Form.read(ask.view), **ask.typed), draft)
 
@@ -51,8 +50,8 @@ def _send(ask: Ask) -> Post:
 
 def _open_answer(ask: Ask) -> None:
     call_id, sig_id = ask.numbers
-    found = ask.of(sig_id).read(calls.sheet, call_id=call_id)
-    ask.open(form.answer(Form(sig_id=sig_id, call_id=call_id), found))
+    survey = ask.of(sig_id).read(calls.sheet, call_id=call_id)
+    ask.open(form.answer(Form(sig_id=sig_id, call_id=call_id), survey))
 
 
 def _take_answer(ask: Ask) -> Post:
@@ -62,8 +61,8 @@ def _take_answer(ask: Ask) -> Post:
 
 def _say_nothing(ask: Ask) -> None:
     call_id, sig_id = ask.numbers
-    found = ask.of(sig_id).save(calls.answer, call_id=call_id, values={})
-    ask.tell(cards.answered(found), instead=ask.is_private)
+    survey = ask.of(sig_id).save(calls.answer, call_id=call_id, values={})
+    ask.tell(cards.answered(survey), instead=ask.is_private)
 
 
 def _show(ask: Ask) -> None:
@@ -73,14 +72,14 @@ def _show(ask: Ask) -> None:
 
 def _lead(ask: Ask) -> None:
     call_id, sig_id = ask.numbers
-    found = ask.of(sig_id).save(_LEADS[ask.pressed], call_id=call_id)
-    ask.tell(cards.card(found), instead=ask.is_private)
+    survey = ask.of(sig_id).save(_LEADS[ask.pressed], call_id=call_id)
+    ask.tell(cards.card(survey), instead=ask.is_private)
 
 
 def _open_day(ask: Ask) -> None:
     call_id, sig_id = ask.numbers
-    found = ask.of(sig_id).read(calls.shown, call_id=call_id)
-    ask.open(form.more_time(Form(sig_id=sig_id, call_id=call_id), found))
+    survey = ask.of(sig_id).read(calls.shown, call_id=call_id)
+    ask.open(form.more_time(Form(sig_id=sig_id, call_id=call_id), survey))
 
 
 def _take_day(ask: Ask) -> Post:

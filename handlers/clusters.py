@@ -14,7 +14,6 @@ from templates.forms import About
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     bound = Register(
         on=on,
         noun="cluster",
@@ -32,10 +31,10 @@ def register(on: Asking) -> None:
     on.action(views.BACK, then=_go_back)
 
 
-def _form(ask: Ask, about: About, found: ClusterCard | None) -> View:
-    if found is None or not found.may_manage:
+def _form(ask: Ask, about: About, card: ClusterCard | None) -> View:
+    if card is None or not card.may_manage:
         ask.require(Permission.MANAGE_CLUSTERS)
-    return views.basics(about, Edited(stored=found.record if found else BLANK))
+    return views.basics(about, Edited(stored=card.record if card else BLANK))
 
 
 def _take_basics(ask: Ask) -> View:
@@ -52,10 +51,8 @@ def _whole_profile(ask: Ask) -> View:
 def _go_back(ask: Ask) -> None:
     edited = save(ask, edit=clusters.edit_profile, add=clusters.edit_profile)
     about = ask.about.of(edited.stored)
-    shown = (
-        _profile(ask, about, edited) if edited.typed else views.basics(about, edited)
-    )
-    ask.change(shown)
+    view = _profile(ask, about, edited) if edited.typed else views.basics(about, edited)
+    ask.change(view)
 
 
 def _profile(ask: Ask, about: About, edited: Edited[Cluster]) -> View:

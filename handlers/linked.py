@@ -1,6 +1,6 @@
-"""The pages behind links in e-mails: the use cases of Slack, asked from a browser.
+"""Web pages opened from email links, backed by the same use cases as Slack.
 
-Opening a link changes nothing, because mail programs open them unasked.
+Opening a link never changes anything, because mail clients prefetch links.
 """
 
 from collections.abc import Callable, Mapping
@@ -26,17 +26,20 @@ from templates.privacy import words
 
 P = ParamSpec("P")
 T = TypeVar("T")
-_MOVED = "The time zone was corrected meanwhile. Please look again, and save."
-_WARNED = (
-    "This looks like contact details, or like the number of a person: {}. Take it out, "
-    "or press Send again and it stays."
+_MOVED = (
+    "The time zone has changed since you opened this page. Please check the times and "
+    "save again."
 )
-_EMPTY = "Please write a few words, or press the other button."
+_WARNED = (
+    "This looks like contact details or a personal ID number: {}. Remove it, or "
+    "select Send again to keep it."
+)
+_EMPTY = "Please enter an answer, or use the other button to skip this."
 
 
 @dataclass(frozen=True, slots=True)
 class Visit:
-    """Somebody has opened their link, and perhaps sent its form."""
+    """A request to a signed link, with the form data if it was submitted."""
 
     deps: Deps
     link: Link
@@ -47,24 +50,24 @@ class Visit:
         return self.typed.get(name, "")
 
     def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-        """Do something as this person; whoever is to hear of it hears of it now."""
-        done = use_case(self.deps.db, self.deps.clock, self.who, *args, **kwargs)
+        """Run a use case as the link's owner; wake the outbox after a submission."""
+        result = use_case(self.deps.db, self.deps.clock, self.who, *args, **kwargs)
         if self.typed:
             self.deps.wake()
-        return done
+        return result
 
 
 def page(deps: Deps, token: str, typed: Mapping[str, str]) -> Page:
-    """Return the page of a link; ``typed`` is its form, where that was sent."""
+    """Return the page for a link; ``typed`` holds the submitted form data, if any."""
     try:
         link, who = mailboxes.opened(*deps.given, token)
-        shown = _shown(Visit(deps, link, who, typed))
+        response = _shown(Visit(deps, link, who, typed))
     except NotSavedError as error:
         return views.refused(str(error), typed, HTTPStatus.SERVICE_UNAVAILABLE)
     except ConvenorError as error:
         return views.refused(str(error), typed, HTTPStatus.GONE)
-    whose = who.person.display_name or "whoever the e-mail was sent to"
-    return replace(shown, group=who.sig.name, whose=whose)
+    recipient = who.person.display_name or "the recipient of the email"
+    return replace(response, group=who.sig.name, whose=recipient)
 
 
 def _shown(visit: Visit) -> Page:
@@ -73,8 +76,10 @@ def _shown(visit: Visit) -> Page:
         return show(visit)
     except InvalidInputError as error:
         form = show(replace(visit, typed={}))
-        known = {each.name for each in form.inputs}
-        others = [said for name, said in error.fields.items() if name not in known]
+        input_names = {each.name for each in form.inputs}
+        others = [
+            message for name, message in error.fields.items() if name not in input_names
+        ]
         return replace(
             form,
             typed=visit.typed,
@@ -85,7 +90,7 @@ def _shown(visit: Visit) -> Page:
 
 
 def _meeting(visit: Visit) -> Page:
-    """Say whether one comes."""
+    """Show or save an RSVP."""
     about = visit.link.about
     if visit["do"] not in views.COMING:
         return views.meeting(visit.run(rsvps.answerable, meeting_id=about))
@@ -94,28 +99,28 @@ def _meeting(visit: Visit) -> Page:
 
 
 def _poll(visit: Visit) -> Page:
-    """Say which times suit."""
+    """Show or save the response to a date poll."""
     sheet = visit.run(polls.sheet, poll_id=visit.link.about)
     if not visit["do"]:
         return views.poll(sheet)
-    said = {e.id: word for e in sheet.poll.slots if (word := visit[f"slot_{e.id}"])}
-    came = visit.run(
-        polls.answer, poll_id=sheet.poll.id, zone=visit["zone"], answers=said
+    answers = {e.id: word for e in sheet.poll.slots if (word := visit[f"slot_{e.id}"])}
+    result = visit.run(
+        polls.answer, poll_id=sheet.poll.id, zone=visit["zone"], answers=answers
     )
-    if not came.is_saved:
+    if not result.is_saved:
         raise InvalidInputError({"zone": _MOVED})
     return views.thanks()
 
 
 def _call(visit: Visit) -> Page:
-    """Answer a question to all clusters, or share a practice for it."""
-    found = visit.run(calls.sheet, call_id=visit.link.about)
+    """Answer a survey, or share a practice in response to it."""
+    survey = visit.run(calls.sheet, call_id=visit.link.about)
     if not visit["do"]:
-        return views.call(found)
-    if visit["do"] != NOTHING and found.call.is_for_practices:
-        return _share(visit, views.call(found))
+        return views.call(survey)
+    if visit["do"] != NOTHING and survey.call.is_for_practices:
+        return _share(visit, views.call(survey))
     text = "" if visit["do"] == NOTHING else _text(visit)
-    visit.run(calls.answer, call_id=found.call.id, values={"text": text})
+    visit.run(calls.answer, call_id=survey.call.id, values={"text": text})
     return views.thanks()
 
 
@@ -126,49 +131,54 @@ def _share(visit: Visit, form: Page) -> Page:
         result=visit["result"],
         title=visit["title"],
     )
-    # The same answers sent twice are one practice.
+    # Submitting the same answers twice creates only one practice.
     nonce = digest(repr((visit.link.person_id, visit.link.about, idea)))
     warned = visit.run(practices.doubts_of_idea, idea=idea).warned
     if warned and visit["seen"] != nonce:
         seen = ", ".join(sorted({each for found in warned.values() for each in found}))
         problem = _WARNED.format(seen)
         return replace(form, typed=visit.typed, hidden={"seen": nonce}, problem=problem)
-    made = visit.run(practices.share, nonce=nonce, idea=idea, call_id=visit.link.about)
-    return views.thanks(f"The group sees it as {made.ref}. The rest can wait.")
+    practice = visit.run(
+        practices.share, nonce=nonce, idea=idea, call_id=visit.link.about
+    )
+    return views.thanks(
+        f"It has been shared with the group as {practice.ref}. You can add details "
+        "later."
+    )
 
 
 def _practice(visit: Visit) -> Page:
-    """Complete one's idea, a question at a time, and send it."""
+    """Complete a practice idea one question at a time, then submit it."""
     about = visit.link.about
     if visit["revision"].isdecimal():
         revision, needed = int(visit["revision"][:9]), visit.deps.reviews
         visit.run(
             questions.confirm, practice_id=about, revision=revision, needed=needed
         )
-        return views.thanks("It has been sent for approval.")
+        return views.thanks("Your practice has been submitted for approval.")
     themes = visit.run(practices.choices).themes
-    asked = {each.name: each for each in forms_outside.questions(themes)}
+    by_name = {each.name: each for each in forms_outside.questions(themes)}
     if visit["name"] in ASKED_LATER:
-        _answer(visit, asked[visit["name"]])
-    found = visit.run(questions.next_of, practice_id=about)
-    if found is None:
-        return views.thanks("I have no more questions about it.")
-    if found.name is None:
-        return views.complete(found)
-    return views.question(found, asked[found.name])
+        _answer(visit, by_name[visit["name"]])
+    pending = visit.run(questions.next_of, practice_id=about)
+    if pending is None:
+        return views.thanks("There are no more questions about this practice.")
+    if pending.name is None:
+        return views.complete(pending)
+    return views.question(pending, by_name[pending.name])
 
 
-def _answer(visit: Visit, asked: outside.Question) -> None:
-    about, name = visit.link.about, asked.name
+def _answer(visit: Visit, question: outside.Question) -> None:
+    about, name = visit.link.about, question.name
     if visit["do"] == NOTHING:
         visit.run(questions.leave_open, practice_id=about, field=name)
         return
-    read, problems = understand({name: Given(Place(), _text(visit))}, [asked])
+    read, problems = understand({name: Given(Place(), _text(visit))}, [question])
     if problems:
         raise InvalidInputError({"text": problems[0].said})
-    said = {name: getattr(read.content, name)}
+    changes = {name: getattr(read.content, name)}
     visit.run(
-        questions.answer, practice_id=about, change=lambda it: replace(it, **said)
+        questions.answer, practice_id=about, change=lambda it: replace(it, **changes)
     )
 
 
@@ -179,16 +189,22 @@ def _text(visit: Visit) -> str:
 
 
 def _settings(visit: Visit) -> Page:
-    """Agree to e-mails, stop them, or ask for other links."""
+    """Opt in to emails, unsubscribe or request new links."""
     if visit["do"] == SEND:
         visit.run(mailboxes.agree)
-        return views.thanks("You take part by e-mail. Each one says how to stop.")
+        return views.thanks(
+            "You're now subscribed. Every email includes a link to unsubscribe."
+        )
     if visit["do"] == NOTHING or visit["List-Unsubscribe"] == "One-Click":
         visit.run(mailboxes.stop, person_id=visit.link.person_id)
-        return views.thanks("Your address is deleted, and no more e-mails come.")
+        return views.thanks(
+            "Your address has been deleted. You won't receive any more emails."
+        )
     if visit["do"] in {"renew", "data"}:
         visit.run(mailboxes.renew if visit["do"] == "renew" else privacy.send_link)
-        return views.thanks("Please look for today's e-mail with the new link.")
+        return views.thanks(
+            "Please check your inbox for today's email with the new link."
+        )
     notice = words.notice(visit.who.sig.name, privacy.uses(), visit.deps.keeping)
     own = visit.run(mailboxes.shown).own
     has_agreed = bool(own and own.agreed_at)
@@ -198,22 +214,22 @@ def _settings(visit: Visit) -> Page:
 
 
 def _data(visit: Visit) -> Page:
-    """See one's data, take it, correct it, or have it deleted."""
+    """View, download, correct or delete one's personal data."""
     person_id, chosen = visit.link.person_id, visit.run(privacy.choices)
     match visit["do"]:
         case "file":
             copy = words.as_json(visit.who.sig.name, visit.run(privacy.copy))
             return Page("", file=copy)
         case "preview":
-            found = visit.run(privacy.preview, person_id=person_id)
-            said = words.lines(words.preview(found, visit.deps.keeping))
-            return Page("Delete your data?", said, {"erase": "Delete for good"})
+            erasure = visit.run(privacy.preview, person_id=person_id)
+            lines = words.lines(words.preview(erasure, visit.deps.keeping))
+            return Page("Delete your data?", lines, {"erase": "Delete permanently"})
         case "erase":
             visit.run(privacy.erase, person_id=person_id)
             return views.thanks(words.DELETED)
         case views.SEND:
-            given = {each: visit[f"may_{each}"] for each in chosen.said}
-            answers = {each: word == "yes" for each, word in given.items() if word}
+            submitted = {each: visit[f"may_{each}"] for each in chosen.said}
+            answers = {each: word == "yes" for each, word in submitted.items() if word}
             visit.run(privacy.choose, name=visit["name"], said=answers)
             return views.thanks(words.CHOSEN)
     return views.data(chosen, words.lines(words.stored(visit.run(privacy.copy))))

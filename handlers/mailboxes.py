@@ -1,4 +1,4 @@
-"""`/sig mail`: taking part by e-mail."""
+"""`/sig mail`: email subscriptions."""
 
 from bot.domain.errors import NotFoundError, UnavailableError
 from bot.services import mailboxes, members
@@ -8,7 +8,6 @@ from templates.messages import Post
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word("/sig", "mail", "email", "e-mail", then=_show)
     on.action(views.OWN, views.OTHER, then=_open)
     on.action(views.STOP, then=_stop)
@@ -16,10 +15,10 @@ def register(on: Asking) -> None:
 
 
 def _show(ask: Ask, _: str) -> None:
-    found = ask.read(mailboxes.shown)
-    if not (found.own or found.others):
+    subscriptions = ask.read(mailboxes.shown)
+    if not (subscriptions.own or subscriptions.others):
         _require_mail(ask)
-    ask.tell(views.shown(found))
+    ask.tell(views.shown(subscriptions))
 
 
 def _open(ask: Ask) -> None:
@@ -31,7 +30,7 @@ def _open(ask: Ask) -> None:
     elif clusters := ask.read(members.place_form, user_id="").clusters:
         ask.open(views.other_form(ask.new(), clusters))
     else:
-        raise NotFoundError("Please add their cluster first: /sig clusters add")
+        raise NotFoundError("Please add their cluster first with `/sig clusters add`.")
 
 
 def _take(ask: Ask) -> Post:

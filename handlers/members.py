@@ -1,4 +1,4 @@
-"""`/sig members`: who is in the group, roles, and externals."""
+"""`/sig members`: the member list, roles and guests."""
 
 from dataclasses import replace
 from datetime import date
@@ -18,12 +18,11 @@ from templates.messages import Post, paragraph
 
 COMMAND = "/sig"
 PRACTICE = "/practice"
-# What people are looked for by travels in the value of a button.
+# Maximum length of the search filter, which is carried in a button's value.
 _ONLY = 100
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "members", then=_members)
     on.action(messages.BEFORE, messages.AFTER, then=_turn)
     on.action(messages.REMOVE, then=_remove)
@@ -41,15 +40,15 @@ def register(on: Asking) -> None:
     on.form(forms.INVITE, take=_take_invitation, whole=_whole_invitation)
     on.action(messages.EXTEND, then=_extend)
     on.action(messages.LET_END, then=_let_end)
-    # What a command does, for people who have no commands: Slack gives these to people
-    # of the bot's own workspace only.
+    # Button equivalents of commands, for guests: Slack only offers slash commands to
+    # people in the bot's own workspace.
     on.action(messages.SHARE, then=lambda ask: _practice(ask, ""))
     on.action(messages.MINE, then=lambda ask: _practice(ask, "mine"))
 
 
 def _members(ask: Ask, rest: str) -> None:
     word = rest.split(maxsplit=1)[0].lower() if rest else ""
-    # The names of people are decoded in what follows the word.
+    # Use the raw text: mentions in ``rest`` have already been decoded to names.
     user = account_in(str(ask.args.body.get("text") or ""))
     match word:
         case "show" | "remove" if user is None:
@@ -72,7 +71,7 @@ def _members(ask: Ask, rest: str) -> None:
 
 
 def _about(ask: Ask, word: str, person_id: int) -> Post:
-    """Show the person that a command names, or ask before they are taken out."""
+    """Show a member's card, or ask for confirmation before removing them."""
     if word == "show":
         return messages.card(ask.read(members.shown, person_id=person_id))
     return messages.ask_to_remove(ask.read(members.to_remove, person_id=person_id))
@@ -89,13 +88,13 @@ def _turn(ask: Ask) -> None:
 
 
 def _remove(ask: Ask) -> None:
-    gone = ask.save(members.remove, person_id=int(ask.value))
-    ask.tell(messages.removed(gone), instead=True)
+    member = ask.save(members.remove, person_id=int(ask.value))
+    ask.tell(messages.removed(member), instead=True)
 
 
 def _put_back(ask: Ask) -> None:
-    back = ask.save(members.put_back, person_id=int(ask.value))
-    ask.tell(messages.changed(back), instead=True)
+    entry = ask.save(members.put_back, person_id=int(ask.value))
+    ask.tell(messages.changed(entry), instead=True)
 
 
 def _leave(ask: Ask) -> None:
@@ -111,17 +110,17 @@ def _change(ask: Ask, user: str | None) -> None:
 
 
 def _change_form(ask: Ask, user: str) -> View:
-    """Return the form for one account; Slack is asked only about a new one."""
-    found = ask.read(members.place_form, user_id=user)
-    known = found.entry.member.person if found.entry else account_of(ask.args, user)
+    """Return the role form for an account; only unknown ones are looked up in Slack."""
+    form = ask.read(members.place_form, user_id=user)
+    account = form.entry.member.person if form.entry else account_of(ask.args, user)
     about = About(
         sig_id=ask.who.sig.id,
         user=user,
-        team=known.team_id,
-        zone=known.zone,
-        version=found.entry.member.place.version if found.entry else 0,
+        team=account.team_id,
+        zone=account.zone,
+        version=form.entry.member.place.version if form.entry else 0,
     )
-    return forms.change(about, entry=found.entry, clusters=found.clusters)
+    return forms.change(about, entry=form.entry, clusters=form.clusters)
 
 
 def _take_change(ask: Ask) -> Post:
@@ -138,8 +137,8 @@ def _take_change(ask: Ask) -> Post:
 
 def _find_cluster(ask: Ask, typed: str) -> Options:
     ask.require(Permission.MANAGE_MEMBERS)
-    found = members.search_clusters(ask.deps.db, ask.origin, typed)
-    return forms.options(found, ask.view)
+    matches = members.search_clusters(ask.deps.db, ask.origin, typed)
+    return forms.options(matches, ask.view)
 
 
 def _invite(ask: Ask, *, user: str | None = None, person_id: int | None = None) -> None:
@@ -156,9 +155,9 @@ def _invite(ask: Ask, *, user: str | None = None, person_id: int | None = None) 
 def _whole_invitation(ask: Ask) -> View:
     about = forms.read_about(ask.view)
     user = about.user if about.version else None
-    known = ask.read(members.id_of, user_id=user) if user else None
-    found = ask.read(members.invitation_form, person_id=known)
-    return forms.invite(about, found)
+    person_id = ask.read(members.id_of, user_id=user) if user else None
+    form = ask.read(members.invitation_form, person_id=person_id)
+    return forms.invite(about, form)
 
 
 def _take_invitation(ask: Ask) -> Post:

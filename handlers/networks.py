@@ -14,7 +14,6 @@ from templates.forms import About
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     own, note = networks.REGISTER, networks.note_contact
     bound = bind(on, own, listing=views.listing, card=views.card, form=_form)
     bind_details(bound, own, _again)
@@ -23,19 +22,19 @@ def register(on: Asking) -> None:
 
 
 def _form(
-    _: Ask, about: About, edited: Edited[Network], found: NetworkCard | None
+    _: Ask, about: About, edited: Edited[Network], card: NetworkCard | None
 ) -> View:
-    return views.details(about, edited, found.liaison if found else None)
+    return views.details(about, edited, card.liaison if card else None)
 
 
 def _again(ask: Ask, about: About, edited: Edited[Network]) -> View:
     return views.details(about, edited, ask.typed.get("liaison") or None)
 
 
-def _contact(ask: Ask, found: NetworkCard) -> None:
+def _contact(ask: Ask, card: NetworkCard) -> None:
     ask.require(Permission.RECORD_CONTACT)
-    about = ask.new().of(found.record)
-    ask.open(views.contact(about, Edited(stored=found.record), found.today))
+    about = ask.new().of(card.record)
+    ask.open(views.contact(about, Edited(stored=card.record), card.today))
 
 
 def _contact_again(ask: Ask, about: About, edited: Edited[Network]) -> View:

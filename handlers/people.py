@@ -1,4 +1,4 @@
-"""Fetches the names of a group's people from Slack, to recognise them in a text."""
+"""Fetches members' names from Slack so that they can be recognised in text."""
 
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
@@ -13,11 +13,11 @@ _AT_ONCE = 8
 
 
 def slack_names(ask: Ask) -> SlackNames:
-    """Return full names by Slack id; somebody whom Slack does not name is left out."""
+    """Return full names by Slack user id, omitting users without a name."""
     ids = ask.read(owners.accounts)
     with ThreadPoolExecutor(_AT_ONCE) as pool:
-        found = pool.map(partial(slack_messages.names_of, ask.args.client), ids)
-        return {user: each[0] for user, each in zip(ids, found, strict=True) if each}
+        names = pool.map(partial(slack_messages.names_of, ask.args.client), ids)
+        return {user: each[0] for user, each in zip(ids, names, strict=True) if each}
 
 
 def plain_text(message: str, names: SlackNames) -> str:

@@ -1,4 +1,4 @@
-"""`/sig privacy`: for everybody, also before they come in and after they have left."""
+"""`/sig privacy`: available to everyone, including non-members and former members."""
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
@@ -18,7 +18,6 @@ from templates.privacy import words
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
 
     def pressed(then: Callable[[Ask], None], ask: Ask) -> None:
         is_erasing = ask.pressed == views.ERASE
@@ -49,14 +48,19 @@ def _subject(ask: Ask) -> Caller:
 
 def _notice(ask: Ask) -> None:
     origin = replace(ask.origin, sig_id=ask.sig_id)
-    found, who = members.arrival(ask.deps.db, origin), members.find(ask.deps.db, origin)
-    parts = words.notice(found.sig.name, privacy.uses(), ask.deps.keeping)
-    if ask.sig_id and ask.pressed == views.READ:  # above the first form
-        ask.open(as_view(views.notice(parts, found.chairs), ""))
+    arrival, who = (
+        members.arrival(ask.deps.db, origin),
+        members.find(ask.deps.db, origin),
+    )
+    parts = words.notice(arrival.sig.name, privacy.uses(), ask.deps.keeping)
+    if ask.sig_id and ask.pressed == views.READ:  # pushed on top of the welcome modal
+        ask.open(as_view(views.notice(parts, arrival.chairs), ""))
         return
-    leads = who is not None and who.may(ask.deps.clock, Permission.MANAGE_MEMBERS)
+    may_manage = who is not None and who.may(ask.deps.clock, Permission.MANAGE_MEMBERS)
     ask.tell(
-        views.notice(parts, found.chairs, *views.rights(found.sig.id, leads=leads))
+        views.notice(
+            parts, arrival.chairs, *views.rights(arrival.sig.id, leads=may_manage)
+        )
     )
 
 
@@ -86,28 +90,28 @@ def _open_other(ask: Ask) -> None:
 
 def _take_other(ask: Ask) -> None:
     account, listed = ask.typed.get("account"), ask.typed.get("person")
-    meant = [
+    matches = [
         each
         for each in ask.read(privacy.people)
         if (account and each.user_id == account) or str(each.id) == listed
     ]
-    if len(meant) != 1:
-        said = "Please choose one person of whom this group has stored something."
-        raise InvalidInputError({"account": said})
+    if len(matches) != 1:
+        message = "Please select one person whose data is stored by this group."
+        raise InvalidInputError({"account": message})
     names = ask.text("names").split(",")
-    ask.later(lambda: _preview(ask, meant[0], names))
+    ask.later(lambda: _preview(ask, matches[0], names))
 
 
 def _preview(ask: Ask, person: Person, names: Sequence[str] = ()) -> None:
     names = [*names, *names_of(ask.args.client, person.user_id)]
-    found = ask.read(privacy.preview, person_id=person.id, names=names)
-    parts = words.preview(found, ask.deps.keeping)
-    ask.tell(views.preview(parts, ask.who.sig.id, person, found.names))
+    erasure = ask.read(privacy.preview, person_id=person.id, names=names)
+    parts = words.preview(erasure, ask.deps.keeping)
+    ask.tell(views.preview(parts, ask.who.sig.id, person, erasure.names))
 
 
 def _erase(ask: Ask) -> None:
-    said = read_value(ask.value)
-    person_id, names = int(said["p"]), [*map(str, said["n"])]
+    payload = read_value(ask.value)
+    person_id, names = int(payload["p"]), [*map(str, payload["n"])]
 
     def run(_: Job) -> None:
         ask.save(privacy.erase, person_id=person_id, names=names)

@@ -1,4 +1,4 @@
-"""What registers do alike: words after `/sig`, buttons, pages, and the form."""
+"""Handlers shared by all registers: subcommands, buttons, paging and the edit form."""
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -20,18 +20,18 @@ COMMAND = "/sig"
 C = TypeVar("C", bound=Card[Any])
 Does = Callable[[Ask, C], None]
 Save = Callable[..., Any]
-# Makes the form of a record, or the empty one, for those who may fill it.
+# Builds a record's form, or a blank one, after checking permissions.
 Form = Callable[[Ask, About, C | None], View]
-# Makes it anew where somebody else saved meanwhile.
+# Rebuilds the form after an edit conflict.
 Again = Callable[[Ask, About, Edited[Any]], View]
 
 
 @dataclass(frozen=True, kw_only=True)
 class Register(Generic[C]):
-    """One register with its use cases and views; ``C`` is the card of a record.
+    """Binds one register's use cases to its views; ``C`` is the record's card type.
 
-    ``own`` finds what `edit` without a name means; ``words`` are what else can be done
-    with a record that is named.
+    ``own`` finds the record that `edit` without a name refers to. ``words`` maps
+    subcommands to handlers that take a named record.
     """
 
     on: Asking
@@ -54,7 +54,7 @@ class Register(Generic[C]):
         self.on.pages(many, self.listed, self.listing)
 
     def offer(self, word: str, action_id: str, does: Does[C]) -> None:
-        """Bind what is done with a record: to a word before its name, and a button."""
+        """Bind a record handler to both a subcommand and a button."""
         self.words[word] = does
         self.on.action(
             action_id,
@@ -62,7 +62,7 @@ class Register(Generic[C]):
         )
 
     def typed(self, ask: Ask, text: str) -> None:
-        """Do what the words after the register's name say."""
+        """Dispatch the text that follows the register's name in the command."""
         word, _, name = text.partition(" ")
         if word.lower() in {"", "list"}:
             ask.tell(self.listing(ask.read(self.listed), 0))
@@ -76,19 +76,18 @@ class Register(Generic[C]):
             self.show(ask, ask.read(self.find, name=text))
 
     def show(self, ask: Ask, found: C) -> None:
-        """Show a record."""
         ask.tell(self.card(found, ""))
 
     def edit(self, ask: Ask, found: C | None = None) -> None:
-        """Open the form of a record, or the empty one."""
+        """Open a record's form, or a blank one."""
         about = ask.new().of(found.record) if found else ask.new()
         ask.open(self.form(ask, about, found))
 
     def whole(self, ask: Ask) -> View:
-        """Return the form that was used with all that it asks."""
-        known = ask.about.record_id
-        found = ask.read(self.read, record_id=known) if known else None
-        return growing.remembering(self.form(ask, ask.about, found), ask.view)
+        """Return the current form with all its fields expanded."""
+        record_id = ask.about.record_id
+        card = ask.read(self.read, record_id=record_id) if record_id else None
+        return growing.remembering(self.form(ask, ask.about, card), ask.view)
 
     def submitted(
         self,
@@ -99,7 +98,7 @@ class Register(Generic[C]):
         add: Save,
         whole: Callable[[Ask], View] | None = None,
     ) -> None:
-        """Bind a form: it is saved and shown, or comes back with what others saved."""
+        """Bind a form: save and show the record, or reopen the form on a conflict."""
 
         def take(ask: Ask) -> Post | View:
             edited = save(ask, edit=edit, add=add)
@@ -111,7 +110,7 @@ class Register(Generic[C]):
 
 
 def save(ask: Ask, *, edit: Save, add: Save) -> Edited[Any]:
-    """Save a form: as a new record, once, or as a change of one."""
+    """Save a form as a new record (idempotently) or as an edit."""
     about, typed = ask.about, ask.typed
     if not about.record_id:
         return Edited(stored=ask.save(add, nonce=about.nonce, typed=typed))
@@ -130,9 +129,9 @@ def bind(
     card: Callable[[Any, str], Post],
     form: Callable[[Ask, About, Edited[Any], Any], View],
 ) -> Register[Any]:
-    """Bind a register whose use cases are those that registers share.
+    """Bind a register that uses the generic register use cases.
 
-    Its ``form`` is given the record, and the card where one was opened.
+    ``form`` receives the record, and its card if one was opened.
     """
 
     def opened(ask: Ask, about: About, found: Card[Any] | None) -> View:
@@ -155,7 +154,7 @@ def bind(
 def bind_details(
     bound: Register[Any], register: registers.Register[Any], again: Again
 ) -> None:
-    """Bind the form that adds and edits its records."""
+    """Bind the form that adds and edits the register's records."""
     edit = partial(registers.edit, register=register)
     add = partial(registers.add, register=register)
     bound.submitted(
@@ -164,15 +163,17 @@ def bind_details(
 
 
 def bind_plain(on: Asking, register: registers.Register[Any]) -> Register[Any]:
-    """Bind a register that has nothing particular: its records say how they look."""
+    """Bind a register whose views are derived entirely from its record fields."""
     noun = register.rows.noun
 
     def form(_: Ask, about: About, edited: Edited[Any], _card: object = None) -> View:
         return views.form(noun, about, edited)
 
     def remove(ask: Ask) -> None:
-        gone = ask.save(registers.remove, register=register, record_id=int(ask.value))
-        ask.tell(sentence(f"{gone.name} is removed."), instead=True)
+        removed = ask.save(
+            registers.remove, register=register, record_id=int(ask.value)
+        )
+        ask.tell(sentence(f"{removed.name} has been removed."), instead=True)
 
     listing, card = partial(views.shelf, noun), partial(views.one, noun)
     bound = bind(on, register, listing=listing, card=card, form=form)

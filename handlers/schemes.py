@@ -1,4 +1,4 @@
-"""`/sig funding`: schemes that finance companies or help them into a market."""
+"""`/sig funding`: funding and market access schemes for companies."""
 
 from bot.services.schemes import REGISTER
 from handlers.asking import Asking
@@ -6,5 +6,4 @@ from handlers.registers import COMMAND, bind_plain
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "funding", then=bind_plain(on, REGISTER).typed)

@@ -1,7 +1,8 @@
-"""`/sig setup`, and what happens to the group's channel: archived, left, shared.
+"""`/sig setup` and channel events (archived, left, shared).
 
-Events may come twice and in any order, so each only says where to look: what Slack
-says of the channel now is what counts (https://docs.slack.dev/apis/events-api).
+Events can be duplicated or arrive out of order, so each one only triggers a lookup: the
+channel's current state in Slack is authoritative
+(https://docs.slack.dev/apis/events-api).
 """
 
 import logging
@@ -34,7 +35,7 @@ from templates.sigs import form
 from templates.sigs.form import Form
 
 COMMAND = "/sig"
-# What each event says, for when Slack itself cannot be asked.
+# The state each event implies, as a fallback when the lookup fails.
 _SAYS: Mapping[str, Sighting] = {
     "channel_archive": Sighting(status=ChannelStatus.ARCHIVED),
     "channel_unarchive": Sighting(status=ChannelStatus.OPEN),
@@ -51,14 +52,13 @@ _THERE = Sighting(status=ChannelStatus.OPEN)
 _NOT_THERE = Sighting(status=ChannelStatus.LEFT)
 logger = logging.getLogger(__name__)
 _NO_ANSWER = (
-    "I could not look at the channel in Slack just now. Please try again in a minute."
+    "I couldn't check the channel in Slack just now. Please try again in a minute."
 )
-# One look at a channel at a time, or an older answer could be noted after a newer one.
+# One lookup per channel at a time, so that a stale result cannot overwrite a newer one.
 _LOOKING: defaultdict[str, threading.Lock] = defaultdict(threading.Lock)
 
 
 def register(on: Asking) -> None:
-    """Bind the command, the forms, their buttons, and the events."""
     on.word(COMMAND, "setup", then=lambda ask, _: _set_up(ask), anybody=True)
     on.form(*form.SETUP, take=_take_setup, anybody=True)
     on.action(form.BACK, then=_go_back, anybody=True)
@@ -72,13 +72,13 @@ def register(on: Asking) -> None:
     on.event(*_SAYS, then=_changed)
     on.event("channel_id_changed", then=_renumbered)
     on.event("member_joined_channel", then=_joined)
-    # One of several workspaces removes the app, or takes its tokens back.
+    # A workspace uninstalled the app or revoked its tokens.
     if isinstance(hosted := on.deps.workspaces, Hosted):
         on.event(*REMOVAL, then=lambda ask: hosted.doubt(str(ask.args.context.team_id)))
 
 
 def _set_up(ask: Ask, *, is_new: bool = False) -> None:
-    """Open the settings, or the setup form; groups that can move here come first."""
+    """Open the settings or the setup form, first offering groups that can move here."""
     if here := _here(ask):
         _open_settings(ask, here)
         return
@@ -96,9 +96,9 @@ def _set_up(ask: Ask, *, is_new: bool = False) -> None:
 
 
 def _open_settings(ask: Ask, here: Sig) -> None:
-    """Open the settings of the group that lives here."""
+    """Open the settings of this channel's group."""
     if here.state is SigState.ARCHIVED:
-        # Somebody types in it, so it is there: an event got lost.
+        # The channel is in use, so an unarchive event must have been missed.
         _look(ask, _channel(ask), _THERE)
     if sigs.is_leaderless(ask.deps.db, here.id):
         sigs.require_successor(_founder(ask), here)
@@ -133,16 +133,16 @@ def _find_zone(_: Ask, typed: str) -> Options:
 def _take_setup(ask: Ask) -> View | Then:
     about = form.read_form(ask.view)
     _check_chairs_channel(ask, about)
-    done = sigs.found(
+    result = sigs.found(
         *ask.deps.given,
         founder=_founder(ask),
         channel_id=about.channel,
         typed=about.typed,
         is_shared=about.is_shared,
     )
-    if done.is_theirs:
-        return partial(_confirm, ask, done.sig)
-    return views.taken(done.sig, about.typed, may_change=done.may_change)
+    if result.is_theirs:
+        return partial(_confirm, ask, result.sig)
+    return views.taken(result.sig, about.typed, may_change=result.may_change)
 
 
 def _confirm(ask: Ask, sig: Sig) -> None:
@@ -152,7 +152,7 @@ def _confirm(ask: Ask, sig: Sig) -> None:
 
 
 def _go_back(ask: Ask) -> None:
-    """Leave a step that an earlier release opened for the one form of today."""
+    """Replace a setup step opened by an earlier release with the current form."""
     ask.change(form.setup(form.read_form(ask.view)))
 
 
@@ -178,8 +178,10 @@ def _take_settings(ask: Ask) -> View:
     return _overview(saved, note=views.SAVED)
 
 
-def _overview(known: sigs.Settings, *, note: str = "") -> View:
-    return views.overview(known.sig, objectives_since=known.objectives_since, note=note)
+def _overview(settings: sigs.Settings, *, note: str = "") -> View:
+    return views.overview(
+        settings.sig, objectives_since=settings.objectives_since, note=note
+    )
 
 
 def _check_chairs_channel(ask: Ask, about: Form) -> None:
@@ -205,7 +207,7 @@ def _here(ask: Ask) -> Sig | None:
 
 def _channel(ask: Ask) -> str:
     channel, body = ask.channel or "", ask.args.body
-    # To look a group message up would take one more permission.
+    # Looking up a group direct message would need an extra scope.
     name = body.get("channel_name") or (body.get("channel") or {}).get("name")
     if not channel or channel.startswith("D") or str(name).startswith("mpdm-"):
         raise SetupNeededError(views.NOT_A_CHANNEL)
@@ -213,14 +215,14 @@ def _channel(ask: Ask) -> str:
 
 
 def look_around(workspace: Workspace, deps: Deps) -> None:
-    """Look at every group's channels: events of the time before now are lost."""
+    """Refresh the state of every group's channels, to catch up on missed events."""
     client, team_id = workspace.client, workspace.team_id
     if team_id is None:
         return
     for channel_id in sigs.homes(deps.db, team_id):
         with _LOOKING[channel_id]:
-            found = _sighting(client, channel_id, hidden=_NOT_THERE)
-            _note(deps, team_id, channel_id, found)
+            state = _sighting(client, channel_id, hidden=_NOT_THERE)
+            _note(deps, team_id, channel_id, state)
 
 
 def _changed(ask: Ask) -> None:
@@ -232,12 +234,12 @@ def _renumbered(ask: Ask) -> None:
     event = ask.args.body["event"]
     old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
     sigs.follow(*ask.deps.given, team_id=ask.origin.team_id, old=old, new=new)
-    # Sharing changes the id, and the event about it may have come first.
+    # Sharing a channel changes its id, and the sharing event may have arrived first.
     _look(ask, new, Sighting())
 
 
 def _joined(ask: Ask) -> None:
-    """Greet a channel, or whoever may come into its group: guests are invited."""
+    """Greet a channel the bot joined, or a new member (guests need an invitation)."""
     event, team_id = ask.args.body["event"], ask.origin.team_id
     channel_id, user = str(event["channel"]), str(event["user"])
     is_ours = user == ask.args.context.bot_user_id
@@ -255,69 +257,69 @@ def _joined(ask: Ask) -> None:
 
 
 def _look(ask: Ask, channel_id: str, says: Sighting) -> None:
-    """Look at a channel; what an event ``says`` counts where Slack does not answer."""
+    """Refresh a channel's state, falling back on ``says`` if Slack does not answer."""
     team_id = ask.origin.team_id
     if channel_id not in sigs.homes(ask.deps.db, team_id):
         return
     with _LOOKING[channel_id]:
-        found = _sighting(ask.args.client, channel_id, hidden=says)
-        is_shared = says.is_shared if found.is_shared is None else found.is_shared
-        found = Sighting(status=found.status or says.status, is_shared=is_shared)
-        _note(ask.deps, team_id, channel_id, found)
+        state = _sighting(ask.args.client, channel_id, hidden=says)
+        is_shared = says.is_shared if state.is_shared is None else state.is_shared
+        state = Sighting(status=state.status or says.status, is_shared=is_shared)
+        _note(ask.deps, team_id, channel_id, state)
 
 
-def _note(deps: Deps, team_id: str, channel_id: str, found: Sighting) -> None:
-    sigs.seen(*deps.given, team_id=team_id, channel_id=channel_id, sighting=found)
+def _note(deps: Deps, team_id: str, channel_id: str, state: Sighting) -> None:
+    sigs.seen(*deps.given, team_id=team_id, channel_id=channel_id, sighting=state)
     deps.wake()
 
 
 def _sighting(client: WebClient, channel: str, *, hidden: Sighting) -> Sighting:
-    """Look at a channel; ``hidden`` is what it means when Slack does not show it.
+    """Look up a channel; return ``hidden`` if the bot cannot see it.
 
-    Where Slack does not answer, nothing is known.
+    The result is empty if Slack does not answer.
     """
     try:
-        found = _info(client, channel)
+        info = _info(client, channel)
     except UnavailableError:
         return Sighting()
-    if found is None:
+    if info is None:
         return hidden
-    return _seen(found) if found else Sighting()
+    return _seen(info) if info else Sighting()
 
 
 def _require_home(client: WebClient, channel: str) -> Sighting:
-    """Let a channel pass that can be the home of a group.
+    """Check that a channel can be a group's main channel.
 
     Raises:
-        SetupNeededError: the bot is not in it, or it is no channel.
-        UnavailableError: Slack does not say.
+        SetupNeededError: The bot is not in it, or it is a direct message.
+        UnavailableError: Slack did not answer.
     """
-    found = _info(client, channel)
-    if found and (found.get("is_im") or found.get("is_mpim")):
+    info = _info(client, channel)
+    if info and (info.get("is_im") or info.get("is_mpim")):
         raise SetupNeededError(views.NOT_A_CHANNEL)
-    if found is None or not found.get("is_member", True):
+    if info is None or not info.get("is_member", True):
         raise SetupNeededError(views.INVITE_ME)
-    return _seen(found)
+    return _seen(info)
 
 
 def _require_chairs_channel(client: WebClient, channel: str) -> None:
-    """Let a channel pass in which those who lead a group are among themselves.
+    """Check that a channel is suitable as the chairs' private channel.
 
     Raises:
-        InvalidInputError: the bot is not in it, or others can read it.
-        UnavailableError: Slack does not say.
+        InvalidInputError: The bot is not in it, or it is public, shared or archived.
+        UnavailableError: Slack did not answer.
     """
-    found, field = _info(client, channel), "chairs_channel_id"
-    if found is None or not found.get("is_member", True):
+    info, field = _info(client, channel), "chairs_channel_id"
+    if info is None or not info.get("is_member", True):
         raise InvalidInputError({field: views.INVITE_ME_THERE})
-    if not found.get("is_private", True) or found.get("is_ext_shared"):
+    if not info.get("is_private", True) or info.get("is_ext_shared"):
         raise InvalidInputError({field: views.NOT_PRIVATE})
-    if found.get("is_archived"):
+    if info.get("is_archived"):
         raise InvalidInputError({field: views.ARCHIVED})
 
 
 def _info(client: WebClient, channel: str) -> dict[str, Any] | None:
-    """Return what Slack says of a channel; None where it does not show it."""
+    """Return a channel's details from Slack, or None if the bot cannot see it."""
     try:
         return dict(client.conversations_info(channel=channel)["channel"])
     except SlackApiError as error:
@@ -326,13 +328,13 @@ def _info(client: WebClient, channel: str) -> dict[str, Any] | None:
         code = type(error).__name__
     if code == "channel_not_found":
         return None
-    logger.warning("A channel could not be looked at: %s", code)
+    logger.warning("Channel lookup failed: %s", code)
     if code == "unknown_method":
-        return {}  # a Slack that cannot tell has no such channels
+        return {}  # a server without this method has no such channels
     raise UnavailableError(_NO_ANSWER)
 
 
-def _seen(found: dict[str, Any]) -> Sighting:
-    status = ChannelStatus.OPEN if found.get("is_member", True) else ChannelStatus.LEFT
-    status = ChannelStatus.ARCHIVED if found.get("is_archived") else status
-    return Sighting(status=status, is_shared=bool(found.get("is_ext_shared")))
+def _seen(info: dict[str, Any]) -> Sighting:
+    status = ChannelStatus.OPEN if info.get("is_member", True) else ChannelStatus.LEFT
+    status = ChannelStatus.ARCHIVED if info.get("is_archived") else status
+    return Sighting(status=status, is_shared=bool(info.get("is_ext_shared")))

@@ -1,4 +1,4 @@
-"""`/sig status`, `report`, `page`: how the group is doing, did, and what lies ahead."""
+"""`/sig status`, `/sig report` and `/sig page`: status, annual report, group canvas."""
 
 from dataclasses import replace
 
@@ -13,7 +13,6 @@ COMMAND = "/sig"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "status", then=_screen)
     on.action(views.BUTTON, then=_log)
     on.word(COMMAND, "report", then=_report)
@@ -29,7 +28,7 @@ def _log(ask: Ask) -> None:
 
 
 def _report(ask: Ask, year: str) -> None:
-    """Show the figures of a year, as text at once and as files in private."""
+    """Show a year's figures immediately, then send the files by direct message."""
     report = ask.read(reports.read, year=year)
     ask.tell(report_views.summary(report))
     if not report.is_empty:
@@ -37,11 +36,11 @@ def _report(ask: Ask, year: str) -> None:
 
 
 def _make_page(ask: Ask, _: str) -> None:
-    """Make the group's page in its channel."""
+    """Create the group's canvas in its channel."""
     db, client = ask.deps.db, ask.args.client
-    # Writing the one that there is finds out whether somebody has deleted it.
+    # Writing to the existing canvas reveals whether it has been deleted.
     if own := ask.read(outlook.own_page):
-        page, found = own
-        group_pages.write(db, client, replace(page, fingerprint=""), found)
+        page, upcoming = own
+        group_pages.write(db, client, replace(page, fingerprint=""), upcoming)
     new = ask.save(outlook.begin_page)
     ask.tell(page_views.made(group_pages.write(db, client, *new) if new else ""))

@@ -1,4 +1,4 @@
-"""`/sig merge`: mergers, splits, renamings, replacements of clusters."""
+"""`/sig merge`: merging, splitting, renaming and replacing clusters."""
 
 from slack_sdk.models.views import View
 
@@ -14,7 +14,6 @@ COMMAND = "/sig"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.word(COMMAND, "merge", then=_merge)
     on.form(form.STEP_1, take=_preview, whole=_whole)
     on.form(form.STEP_2, take=_commit)
@@ -50,10 +49,10 @@ def _preview(ask: Ask) -> View:
 def _commit(ask: Ask) -> Post | View:
     about = form.read(ask.view)
     plan, nonce, digest = about.plan, about.nonce, about.digest
-    made = ask.save(successions.commit, plan=plan, nonce=nonce, digest=digest)
-    if isinstance(made, Preview):
-        return form.step_2(about, made, is_changed=True)
-    return views.confirmation(made, sig_id=ask.who.sig.id)
+    result = ask.save(successions.commit, plan=plan, nonce=nonce, digest=digest)
+    if isinstance(result, Preview):
+        return form.step_2(about, result, is_changed=True)
+    return views.confirmation(result, sig_id=ask.who.sig.id)
 
 
 def _go_back(ask: Ask) -> None:

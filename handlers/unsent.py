@@ -1,4 +1,4 @@
-"""What people type into larger forms is kept while they type, and offered again."""
+"""Autosaves input in larger forms so that it can be restored later."""
 
 from contextlib import suppress
 
@@ -8,10 +8,9 @@ from templates import forms, growing
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
     on.action(forms.VALUE, growing.TAKEN_BACK, then=_keep)
 
 
 def _keep(ask: Ask) -> None:
-    with suppress(ConvenorError):  # nobody is disturbed while they type
+    with suppress(ConvenorError):  # never interrupt someone who is typing
         keep(ask, growing.typed_in(ask.view))

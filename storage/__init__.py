@@ -1,1 +1,1 @@
-"""Tables and the functions that read and write them; rows never leave this package."""
+"""Storage layer: tables and their queries. ORM rows never leave this package."""

@@ -1,4 +1,4 @@
-"""What the group asks its clusters, their answers, and what is planned about it."""
+"""Surveys, their answers and the practices shared in response."""
 
 from collections import defaultdict
 from collections.abc import Collection
@@ -26,10 +26,10 @@ from storage.tables import (
     PracticeRow,
 )
 
-# These are nobody's answer any more.
+# Practices in these statuses no longer count as answers.
 _GONE = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
-_STALE = "Somebody else changed this question just now. See /sig ask list."
-_NONE = "There is no such question in this group. /sig ask list"
+_STALE = "Someone else has just changed this survey. See /sig ask list."
+_NONE = "I can't find that survey in this group. See /sig ask list."
 _CALLS = Query(Call, CallRow, "-id")
 _ANSWERS = Query(
     Answer, CallAnswerRow, "said_at", cluster=(CallAnswerRow.cluster_id, *KEY)
@@ -37,29 +37,29 @@ _ANSWERS = Query(
 
 
 def add(session: Session, sig_id: int, call: Call) -> Call:
-    """Store a new call; nobody else may add one before the commit."""
+    """Store a new survey; the caller must hold the group's lock."""
     return get(session, sig_id, insert_record(session, CallRow, call, sig_id=sig_id))
 
 
 def calls(session: Session, sig_id: int, **where: Any) -> tuple[Call, ...]:
-    """Return the calls of a group, or some, the newest first."""
-    found = _CALLS.all(session, sig_id=sig_id, **where)
-    ids = [each.id for each in found]
+    """Return a group's surveys, optionally filtered, newest first."""
+    surveys = _CALLS.all(session, sig_id=sig_id, **where)
+    ids = [each.id for each in surveys]
     answers = _ANSWERS.by(session, "call_id", call_id=ids)
-    brought = _practices(session, ids) if ids else {}
+    shared = _practices(session, ids) if ids else {}
     return tuple(
-        replace(each, answers=answers[each.id], practices=tuple(brought[each.id]))
-        for each in found
+        replace(each, answers=answers[each.id], practices=tuple(shared[each.id]))
+        for each in surveys
     )
 
 
 def open_calls(session: Session, sig_id: int, now: datetime) -> tuple[Call, ...]:
-    """Return those that take answers, the newest first."""
+    """Return the open surveys, newest first."""
     return calls(session, sig_id, closes_at=After(now), is_withdrawn=False)
 
 
 def open_for_practices(session: Session, sig_id: int, now: datetime) -> list[int]:
-    """Return the ids of the open calls that ask for practices."""
+    """Return the ids of the open surveys that ask for practices."""
     is_open = {"closes_at": After(now), "is_withdrawn": False}
     return column(session, CallRow.id, sig_id=sig_id, is_for_practices=True, **is_open)
 
@@ -69,36 +69,36 @@ get, lock, first = _KEPT.get, _KEPT.lock, _KEPT.first
 
 
 def save(session: Session, call: Call) -> Call:
-    """Store what was changed about a call; return its new version.
+    """Update a survey and return it with its new version.
 
     Raises:
-        StaleVersionError: somebody saved it since it was read.
+        StaleVersionError: It has been modified since it was read.
     """
     advance(session, CallRow, call, stale=_STALE, **values_of(call, CallRow))
     return replace(call, version=call.version + 1)
 
 
 def say(session: Session, call_id: int, answer: Answer, *, cluster_id: int) -> None:
-    """Store what a cluster says, in place of its last word."""
+    """Store a cluster's answer, replacing any earlier one."""
     key = {"call_id": call_id, "cluster_id": cluster_id}
     put(session, CallAnswerRow, key, values_of(answer, CallAnswerRow))
 
 
 def bring(session: Session, sig_id: int, call_id: int | None, practice_id: int) -> None:
-    """Note that a practice is written for a call of the group, if it is for any."""
+    """Link a practice to a survey, if ``call_id`` is one of the group's."""
     if call_id and column(session, CallRow.id, sig_id=sig_id, id=call_id):
         insert_new(session, CallPracticeRow, call_id=call_id, practice_id=practice_id)
 
 
 def of_practice(session: Session, practice_id: int) -> list[int]:
-    """Return the ids of the calls for which a practice was written."""
+    """Return the ids of the surveys that a practice responds to."""
     return column(session, CallPracticeRow.call_id, practice_id=practice_id)
 
 
 def _practices(
     session: Session, call_ids: Collection[int]
 ) -> defaultdict[int, list[Brought]]:
-    """Return what was shared for each call; drafts are not yet."""
+    """Return the practices shared for each survey, excluding drafts."""
     is_newest = sa.and_(
         col(PracticeRevisionRow.practice_id) == PracticeRow.id,
         col(PracticeRevisionRow.revision) == PracticeRow.revision,
@@ -123,9 +123,9 @@ def _practices(
         )
         .order_by(col(PracticeRow.number))
     )
-    found: defaultdict[int, list[Brought]] = defaultdict(list)
+    by_survey: defaultdict[int, list[Brought]] = defaultdict(list)
     for call_id, row, title, key in session.exec(query):
-        found[call_id].append(
+        by_survey[call_id].append(
             Brought(
                 number=row.number or 0,
                 title=title,
@@ -133,4 +133,4 @@ def _practices(
                 said_at=row.submitted_at or row.created_at,
             )
         )
-    return found
+    return by_survey

@@ -1,4 +1,4 @@
-"""Clusters of a group with their profiles, its external stakeholders, its sources."""
+"""A group's clusters and their profiles, external stakeholders and sources."""
 
 from collections import Counter
 from collections.abc import Iterable
@@ -50,7 +50,7 @@ _EXTERNALS = Query(
 
 
 def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]:
-    """Return the group's clusters, or some, first come first."""
+    """Return a group's clusters, optionally filtered, oldest first."""
     rows = _CLUSTERS.rows(session, sig_id=sig_id, **where)
     slugs = _NETWORKS.by(session, "cluster_id", sig_id=sig_id) if rows else {}
     return tuple(
@@ -58,43 +58,47 @@ def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]
     )
 
 
-_KEPT = Records(ClusterRow, clusters, "There is no such cluster in this group.")
+_KEPT = Records(ClusterRow, clusters, "I can't find that cluster in this group.")
 cluster, lock = _KEPT.get, _KEPT.lock
 
 
 def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
-    """Return the clusters that still exist under their name, for forms to offer."""
-    found = clusters(session, sig_id)
-    return tuple(each for each in found if each.status is OrganisationStatus.ACTIVE)
+    """Return the active clusters."""
+    everything = clusters(session, sig_id)
+    return tuple(
+        each for each in everything if each.status is OrganisationStatus.ACTIVE
+    )
 
 
 def regions(session: Session, sig_id: int) -> tuple[str, ...]:
-    """Return the NUTS codes of the regions where the group's clusters are."""
-    found = (row.organisation for row in _CLUSTERS.rows(session, sig_id=sig_id))
-    codes = {each.nuts for each in found if each.status == OrganisationStatus.ACTIVE}
+    """Return the NUTS codes of the active clusters' regions."""
+    organisations = (row.organisation for row in _CLUSTERS.rows(session, sig_id=sig_id))
+    codes = {
+        each.nuts for each in organisations if each.status == OrganisationStatus.ACTIVE
+    }
     return tuple(sorted(filter(None, codes)))
 
 
 def taken_keys(session: Session, sig_id: int) -> set[str]:
-    """Return the keys of organisations and people: clusters share them."""
+    """Return all organisation and person keys, which share one namespace."""
     keys = column(session, OrganisationRow.key, sig_id=sig_id)
     return {*keys, *directory(session, sig_id).names}
 
 
 def people_counts(session: Session, sig_id: int) -> dict[int, int]:
-    """Return how many active people speak for each cluster, by its id."""
-    found = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
-    return Counter(row.cluster_id for row in found if row.cluster_id)
+    """Return the number of active members by cluster id."""
+    memberships = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
+    return Counter(row.cluster_id for row in memberships if row.cluster_id)
 
 
 def practice_counts(session: Session, sig_id: int) -> dict[int, int]:
-    """Return how many practices each cluster has shared that were not taken out."""
+    """Return practice counts by cluster id, excluding withdrawn and rejected ones."""
     shared = {"sig_id": sig_id, "number": Not(None), "status": Not(_OUT)}
     return Counter(filter(None, column(session, PracticeRow.cluster_id, **shared)))
 
 
 def externals(session: Session, sig_id: int) -> tuple[ExternalStakeholder, ...]:
-    """Return the external stakeholders by the title of their role, never by name."""
+    """Return the external stakeholders, identified by role title and never by name."""
     where = {"sig_id": sig_id, "role": Role.EXTERNAL, "state": PersonState.ACTIVE}
     return tuple(
         ExternalStakeholder(
@@ -110,11 +114,10 @@ def externals(session: Session, sig_id: int) -> tuple[ExternalStakeholder, ...]:
 
 
 def add_cluster(session: Session, sig_id: int, cluster: Cluster) -> Cluster:
-    """Store a new cluster and its organisation and return it with its id.
+    """Store a new cluster and its organisation, and return it with its id.
 
     Raises:
-        InvalidInputError: the group has a cluster with this key, or a network that
-            it names is not known.
+        InvalidInputError: The key is taken, or one of its networks is unknown.
     """
     require_new(cluster.key, column(session, OrganisationRow.key, sig_id=sig_id))
     of = insert_record(session, OrganisationRow, cluster, sig_id=sig_id)
@@ -124,10 +127,10 @@ def add_cluster(session: Session, sig_id: int, cluster: Cluster) -> Cluster:
 
 
 def update_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
-    """Store a cluster whose key is known.
+    """Update the cluster with this key.
 
     Raises:
-        InvalidInputError: a network that it names is not known.
+        InvalidInputError: One of its networks is unknown.
     """
     query = (
         select(ClusterRow, OrganisationRow)
@@ -155,12 +158,12 @@ def remove_cluster(session: Session, sig_id: int, cluster: Cluster) -> None:
 def _set_networks(
     session: Session, sig_id: int, cluster_id: int, slugs: Iterable[str]
 ) -> None:
-    """Let a cluster take part in exactly these networks."""
+    """Replace a cluster's networks."""
     ids, owner = network_ids(session, sig_id, slugs), {"cluster_id": cluster_id}
     delete_rows(session, ClusterNetworkRow, **owner)
     add_links(session, ClusterNetworkRow, owner, "network_id", ids)
 
 
 def sources(session: Session, sig_id: int) -> tuple[Source, ...]:
-    """Return where the group's facts come from, in their order."""
+    """Return the group's fact sources in order."""
     return _SOURCES.all(session, sig_id=sig_id)

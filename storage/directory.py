@@ -1,4 +1,4 @@
-"""The keys by which people and clusters of a group are known to each other."""
+"""Maps between database ids and the keys of a group's people and clusters."""
 
 from dataclasses import dataclass
 
@@ -14,10 +14,10 @@ from storage.tables import ClusterRow, MembershipRow, OrganisationRow, PersonRow
 
 @dataclass(frozen=True, slots=True)
 class Directory:
-    """Keys and printed names of a group's clusters and people, by id.
+    """The keys and printable names of a group's clusters and people.
 
-    A person is printed by the title of their role ("chair of the group"), never by
-    name: naming somebody needs that person's consent.
+    A person is printed by role title ("chair of the group"), because using their name
+    requires consent.
     """
 
     clusters: dict[int, str]
@@ -32,30 +32,30 @@ class Directory:
         return self.clusters.get(cluster_id) if cluster_id is not None else None
 
     def ids_of(self, key: str | None) -> tuple[int | None, int | None]:
-        """Return the ids of a person and of a cluster, at most one of them set.
+        """Resolve a key to (person id, cluster id), at most one of which is set.
 
-        A role stands for whoever has had it longest.
+        A role name resolves to its longest-standing holder.
 
         Raises:
-            InvalidInputError: nobody in the group has this key or role.
+            InvalidInputError: No one in the group has this key or role.
         """
-        found = self.find(key)
-        if key is not None and found == (None, None):
-            raise InvalidInputError({"owner": f"I do not know {key} in this group."})
-        return found
+        ids = self.find(key)
+        if key is not None and ids == (None, None):
+            raise InvalidInputError({"owner": f"I can't find {key} in this group."})
+        return ids
 
     def find(self, key: str | None) -> tuple[int | None, int | None]:
-        """Return the same, and two Nones for a key that nobody has."""
-        for person_id, known in self.people.items():
-            if known == key:
+        """Like ``ids_of``, but return (None, None) for an unknown key."""
+        for person_id, candidate in self.people.items():
+            if candidate == key:
                 return person_id, None
-        for cluster_id, known in self.clusters.items():
-            if known == key:
+        for cluster_id, candidate in self.clusters.items():
+            if candidate == key:
                 return None, cluster_id
         return self.roles.get(key or ""), None
 
 
-# The way from a cluster's id to what files and people call it.
+# Join paths from a cluster id to its key and name.
 KEY = ClusterRow.organisation_id, OrganisationRow.key
 NAME = ClusterRow.organisation_id, OrganisationRow.name
 CLUSTERS = Query(
@@ -68,23 +68,26 @@ CLUSTERS = Query(
 
 
 def directory(session: Session, sig_id: int) -> Directory:
-    """Return the directory of a group."""
-    known = Directory({}, {}, {}, {})
+    result = Directory({}, {}, {}, {})
     for cluster in CLUSTERS.rows(session, sig_id=sig_id):
-        known.clusters[cluster.id] = cluster.key
-        known.names[cluster.key] = cluster.name
-    for place in MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED)):
-        key = known.people[place.person_id] = person_key(place.person, place)
-        known.roles.setdefault(place.role.value, place.person_id)
-        known.names[key] = place.title or place.role.replace("_", " ")
-    return known
+        result.clusters[cluster.id] = cluster.key
+        result.names[cluster.key] = cluster.name
+    for membership in MEMBERS.rows(
+        session, sig_id=sig_id, state=Not(PersonState.ERASED)
+    ):
+        key = result.people[membership.person_id] = person_key(
+            membership.person, membership
+        )
+        result.roles.setdefault(membership.role.value, membership.person_id)
+        result.names[key] = membership.title or membership.role.replace("_", " ")
+    return result
 
 
 def person_key(person: PersonRow, place: MembershipRow) -> str:
-    """Return the key that stands for a person in the files of a group.
+    """Return a person's key in the group's exported files.
 
-    Each group has its own, so that a file of one says nothing about another. Without
-    one a Slack account gives a key that means the same in every database.
+    Keys are per group, so one group's files reveal nothing about another. Without a
+    stored key, the Slack account gives one that is the same in every database.
     """
     return place.key or _own_key(person)
 

@@ -1,4 +1,4 @@
-"""Externals: the organisation they come from, and the warnings planned for them."""
+"""Guests' organisations and their scheduled expiry warnings."""
 
 from typing import Any
 
@@ -21,22 +21,24 @@ _PLACES = Query(
 
 
 def represented(session: Session, sig_id: int) -> dict[int, tuple[str, str]]:
-    """Return name and sort of the organisations that externals come from, by person."""
-    found = _PLACES.rows(session, sig_id=sig_id, organisation_id=Not(None))
-    return {row.person_id: (row.name, row.kind) for row in found}
+    """Return the name and type of each guest's organisation, by person id."""
+    rows = _PLACES.rows(session, sig_id=sig_id, organisation_id=Not(None))
+    return {row.person_id: (row.name, row.kind) for row in rows}
 
 
 def organisations(session: Session, sig_id: int) -> dict[int, str]:
-    """Return the names of the organisations that externals come from, by person."""
+    """Return the name of each guest's organisation, by person id."""
     return {person: name for person, (name, _) in represented(session, sig_id).items()}
 
 
 def set_organisation(
     session: Session, sig_id: int, person_id: int, *, name: str
 ) -> None:
-    """Store the organisation that an external comes from."""
-    place = session.get_one(MembershipRow, (sig_id, person_id), populate_existing=True)
-    key = person_key(session.get_one(PersonRow, person_id), place)
+    """Store a guest's organisation."""
+    membership = session.get_one(
+        MembershipRow, (sig_id, person_id), populate_existing=True
+    )
+    key = person_key(session.get_one(PersonRow, person_id), membership)
     query = select(OrganisationRow).where(
         OrganisationRow.sig_id == sig_id, OrganisationRow.key == key
     )
@@ -48,12 +50,12 @@ def set_organisation(
         session.add(row)
     row.name = name
     session.flush()
-    place.organisation_id = row.id
+    membership.organisation_id = row.id
     session.flush()
 
 
 def warnings(session: Session, sig_id: int) -> dict[str, MessageState]:
-    """Return the keys of the warnings that a group planned so far, and their states."""
+    """Lock a group's expiry warnings and return their states by key."""
     where: dict[str, Any] = {"sig_id": sig_id, "kind": MessageKind.EXTERNAL_ENDING}
     lock_rows(session, OutboxRow, **where)
     return pairs(session, OutboxRow.key, OutboxRow.state, **where)

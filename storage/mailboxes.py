@@ -1,4 +1,4 @@
-"""Who gets e-mails of a group, and the secret that signs the links in them."""
+"""A group's email subscribers and the secrets that sign their links."""
 
 import secrets
 from collections.abc import Mapping, Sequence
@@ -16,46 +16,46 @@ from storage.tables import MailboxRow, MembershipRow
 
 
 def of_group(session: Session, sig_id: int) -> Mapping[int, Mailbox]:
-    """Return the mailboxes of those who are in the group, by the id of the person."""
+    """Return the active members' mailboxes by person id."""
     query = select(MailboxRow, MembershipRow.email).where(
         MailboxRow.sig_id == sig_id,
         MembershipRow.sig_id == sig_id,
         MembershipRow.person_id == MailboxRow.person_id,
         MembershipRow.email != "",
     )
-    found = session.exec(query.execution_options(populate_existing=True)).all()
-    roster = members.roster(session, sig_id) if found else ()
+    rows = session.exec(query.execution_options(populate_existing=True)).all()
+    roster = members.roster(session, sig_id) if rows else ()
     people = {each.person.id: each for each in roster if each.is_active}
     return {
         row.person_id: record_of(Mailbox, row, member=people[row.person_id], address=to)
-        for row, to in found
+        for row, to in rows
         if row.person_id in people
     }
 
 
 def groups(session: Session) -> Sequence[int]:
-    """Return the ids of the groups in which somebody takes part by e-mail."""
+    """Return the ids of the groups that have confirmed subscribers."""
     return sorted({*column(session, MailboxRow.sig_id, agreed_at=Not(None))})
 
 
 def ensure(session: Session, sig_id: int, person_id: int) -> None:
-    """Give somebody a mailbox, unless they have one."""
+    """Create a mailbox unless one exists."""
     secret = secrets.token_hex()
     insert_new(session, MailboxRow, sig_id=sig_id, person_id=person_id, secret=secret)
 
 
 def agree(session: Session, sig_id: int, person_id: int, now: datetime) -> None:
-    """Note when somebody agreed first."""
-    theirs = {"sig_id": sig_id, "person_id": person_id}
-    update_rows(session, MailboxRow, {"agreed_at": now}, agreed_at=None, **theirs)
+    """Record the time of opt-in, unless already set."""
+    key = {"sig_id": sig_id, "person_id": person_id}
+    update_rows(session, MailboxRow, {"agreed_at": now}, agreed_at=None, **key)
 
 
 def renew(session: Session, sig_id: int, person_id: int) -> None:
-    """End all links that somebody was sent."""
+    """Revoke all of a person's links by rotating their secret."""
     new = {"secret": secrets.token_hex()}
     update_rows(session, MailboxRow, new, sig_id=sig_id, person_id=person_id)
 
 
 def remove(session: Session, sig_id: int, person_id: int) -> None:
-    """Forget a mailbox, with its links and what was agreed."""
+    """Delete a mailbox, which revokes its links and the opt-in."""
     delete_rows(session, MailboxRow, sig_id=sig_id, person_id=person_id)

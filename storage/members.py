@@ -1,4 +1,4 @@
-"""People and their places in groups, also of those who left."""
+"""People and their current and former group memberships."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -24,7 +24,7 @@ from storage.statements import (
 )
 from storage.tables import ClusterRow, FormerMemberRow, MembershipRow, PersonRow
 
-_NO_PERSON = "There is no such person."
+_NO_PERSON = "I can't find that person."
 _PEOPLE = Query(Person, PersonRow)
 _STATE = MembershipRow.person_id, PersonRow.state
 _PLACES = Query(Membership, MembershipRow, state=_STATE)
@@ -49,8 +49,8 @@ def find_person(session: Session, team_id: str, user_id: str) -> Person | None:
 def add_person(session: Session, person: Person) -> Person:
     """Store a person and return them with their id.
 
-    A Slack account that is known already is returned as it is, so that two messages
-    of a newcomer at the same time make one person.
+    An existing Slack account is returned unchanged, so concurrent requests from a
+    newcomer create only one person.
     """
     if person.team_id is None or person.user_id is None:
         return replace(person, id=insert_record(session, PersonRow, person))
@@ -63,16 +63,16 @@ def person(session: Session, person_id: int) -> Person:
     """Return a person.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: The id is unknown.
     """
     return _PEOPLE.one(session, _NO_PERSON, id=person_id)
 
 
 def save_person(session: Session, changed: Person) -> Person:
-    """Store a person's name, zone, state and the notice they were shown.
+    """Update a person, except for their key and Slack account.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: The id is unknown.
     """
     values = values_of(changed, PersonRow, leave={"key", "team_id", "user_id"})
     revise_rows(session, PersonRow, values, id=changed.id)
@@ -80,10 +80,10 @@ def save_person(session: Session, changed: Person) -> Person:
 
 
 def rename_person(session: Session, person_id: int, name: str) -> Person:
-    """Store the name a person goes by.
+    """Update a person's display name.
 
     Raises:
-        NotFoundError: there is no such person.
+        NotFoundError: The id is unknown.
     """
     return save_person(session, replace(person(session, person_id), display_name=name))
 
@@ -91,15 +91,15 @@ def rename_person(session: Session, person_id: int, name: str) -> Person:
 def link_person(
     session: Session, person_id: int, *, team_id: str, user_id: str
 ) -> Person:
-    """Tell which Slack account a person known by role only has.
+    """Link a Slack account to a person known only by role.
 
     Raises:
-        NotFoundError: there is no such person.
-        InvalidInputError: the account belongs to another person.
+        NotFoundError: The id is unknown.
+        InvalidInputError: The account belongs to another person.
     """
-    known = find_person(session, team_id, user_id)
-    if known is not None and known.id != person_id:
-        message = "This Slack account belongs to another person already."
+    owner = find_person(session, team_id, user_id)
+    if owner is not None and owner.id != person_id:
+        message = "This Slack account already belongs to someone else."
         raise InvalidInputError({"person": message})
     account = {"team_id": team_id, "user_id": user_id}
     revise_rows(session, PersonRow, account, id=person_id)
@@ -107,50 +107,50 @@ def link_person(
 
 
 def actor(session: Session, sig_id: int, person_id: int) -> Actor | None:
-    """Return the person as the group sees them, or None for a stranger."""
+    """Return a person's role and limits in a group, or None for a non-member."""
     place = membership(session, sig_id, person_id)
     return record_of(Actor, place) if place else None
 
 
 def membership(session: Session, sig_id: int, person_id: int) -> Membership | None:
-    """Return a person's place in a group; somebody who left or was erased has none."""
+    """Return a person's membership, or None if they are deactivated or erased."""
     state = PersonState.ACTIVE
     return _PLACES.first(session, sig_id=sig_id, person_id=person_id, state=state)
 
 
 def place(session: Session, sig_id: int, person_id: int) -> Membership | None:
-    """Return a person's place in a group, also when their account is deactivated."""
+    """Return a person's membership, even if their account is deactivated."""
     return _PLACES.first(session, sig_id=sig_id, person_id=person_id)
 
 
 def roster(session: Session, sig_id: int) -> tuple[Member, ...]:
-    """Return everybody who has a place in the group, first come first.
+    """Return a group's members in order of joining.
 
-    Deactivated accounts are among them, erased people are not.
+    This includes deactivated accounts but not erased people.
     """
-    known = MEMBERS.all(session, sig_id=sig_id, state=Not(PersonState.ERASED))
-    return tuple(sorted(known, key=attrgetter("joined_at")))
+    members = MEMBERS.all(session, sig_id=sig_id, state=Not(PersonState.ERASED))
+    return tuple(sorted(members, key=attrgetter("joined_at")))
 
 
 def in_group(session: Session, sig_id: int, *, user_id: str) -> tuple[Person, ...]:
-    """Return the people with this Slack id, of any workspace, who have a place."""
+    """Return the group's members with this Slack user id, from any workspace."""
     return tuple(e.person for e in MEMBERS.all(session, sig_id=sig_id, user_id=user_id))
 
 
 def groups_of(session: Session, person_id: int) -> tuple[int, ...]:
-    """Return the ids of the groups in which a person has a place."""
+    """Return the ids of the groups that a person belongs to."""
     return tuple(column(session, MembershipRow.sig_id, person_id=person_id))
 
 
 def set_membership(session: Session, place: Membership) -> None:
-    """Give a person a place in a group, or change it."""
+    """Create or update a membership."""
     key = {"sig_id": place.sig_id, "person_id": place.person_id}
     values = values_of(place, MembershipRow, leave=key)
     put(session, MembershipRow, key, values, is_revised=True)
 
 
 def admit(session: Session, place: Membership) -> None:
-    """Do the same, and forget that they had left or were taken out."""
+    """Create or update a membership, clearing any record of an earlier departure."""
     set_membership(session, place)
     forget(session, place.sig_id, place.person_id)
 
@@ -158,7 +158,7 @@ def admit(session: Session, place: Membership) -> None:
 def first_with(
     session: Session, sig_id: int, *choices: Collection[Role]
 ) -> Person | None:
-    """Return somebody in Slack with one of the first roles, else of the next."""
+    """Return a Slack user from the first set of roles that has one."""
     people = (
         each for roles in choices for each in members_with(session, sig_id, roles)
     )
@@ -168,12 +168,12 @@ def first_with(
 def members_with(
     session: Session, sig_id: int, roles: Collection[Role]
 ) -> tuple[Person, ...]:
-    """Return the active people who have one of these roles, first come first."""
-    known = MEMBERS.all(session, sig_id=sig_id, role=roles, state=PersonState.ACTIVE)
-    return tuple(each.person for each in known)
+    """Return the active people with any of these roles, oldest first."""
+    members = MEMBERS.all(session, sig_id=sig_id, role=roles, state=PersonState.ACTIVE)
+    return tuple(each.person for each in members)
 
 
-# What a place is made of; the rest of the row is kept by the database itself.
+# The membership columns saved for a former member; the database maintains the rest.
 _KEPT = (
     "cluster_id",
     "sponsor_cluster_id",
@@ -193,7 +193,7 @@ _KEPT = (
 def end(
     session: Session, sig_id: int, person_id: int, *, by: int, now: datetime
 ) -> bool:
-    """Take a person's place away and remember it; say whether there was one."""
+    """End a membership, saving it for a restore; return whether there was one."""
     row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
     if row is None:
         return False
@@ -205,24 +205,24 @@ def end(
 
 
 def put_back(session: Session, sig_id: int, person_id: int) -> bool:
-    """Give a person the place back that they had; say whether there was one."""
+    """Restore a former membership; return whether there was one."""
     former = _kept_row(session, sig_id, person_id)
     if former is None:
         return False
-    place = _unpacked(former.place)
+    values = _unpacked(former.place)
     for name in ("cluster_id", "sponsor_cluster_id"):
-        if place[name] and session.get(ClusterRow, place[name]) is None:
-            place[name] = None  # a cluster that was only there for a while
-    if place["key"] in column(session, MembershipRow.key, sig_id=sig_id):
-        place["key"] = None
-    session.add(MembershipRow(sig_id=sig_id, person_id=person_id, **place))
+        if values[name] and session.get(ClusterRow, values[name]) is None:
+            values[name] = None  # the cluster has since been deleted
+    if values["key"] in column(session, MembershipRow.key, sig_id=sig_id):
+        values["key"] = None
+    session.add(MembershipRow(sig_id=sig_id, person_id=person_id, **values))
     session.delete(former)
     session.flush()
     return True
 
 
 def place_of(session: Session, sig_id: int, person_id: int) -> Membership | None:
-    """Return the place that a person had and can be given back."""
+    """Return a person's former membership, if it can be restored."""
     former = _kept_row(session, sig_id, person_id)
     if former is None:
         return None
@@ -231,13 +231,13 @@ def place_of(session: Session, sig_id: int, person_id: int) -> Membership | None
 
 
 def was_removed(session: Session, sig_id: int, person_id: int) -> bool:
-    """Say whether somebody else took this person out of the group."""
+    """Return whether the person was removed by someone else."""
     former = _kept_row(session, sig_id, person_id)
     return former is not None and former.ended_by != person_id
 
 
 def forget(session: Session, sig_id: int, person_id: int) -> None:
-    """Forget that a person was there before, for example because they are again."""
+    """Delete the record of a former membership, for example on rejoining."""
     delete_rows(session, FormerMemberRow, sig_id=sig_id, person_id=person_id)
 
 

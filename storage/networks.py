@@ -1,4 +1,4 @@
-"""Networks, projects and platforms a group keeps relations with."""
+"""A group's related networks, projects and platforms."""
 
 from collections.abc import Iterable
 
@@ -20,15 +20,15 @@ _LIAISONS = Query(
 
 
 def liaisons(session: Session, sig_id: int) -> dict[int, str]:
-    """Return the Slack accounts of those who keep contact, by their person's id."""
+    """Return the Slack user ids of the contact people, by person id."""
     return dict(_LIAISONS.all(session, sig_id=sig_id, user_id=Not(None)))
 
 
 def network_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int]:
-    """Return the ids of networks.
+    """Return the ids of the networks with these slugs.
 
     Raises:
-        InvalidInputError: one of them is not known.
+        InvalidInputError: A slug is unknown.
     """
     wanted = list(slugs)
     if not wanted:

@@ -1,4 +1,4 @@
-"""The canvases that are kept true."""
+"""The group canvases that the bot keeps up to date."""
 
 from datetime import datetime
 
@@ -12,15 +12,15 @@ from storage.tables import GroupPageRow
 
 
 def page(session: Session, sig_id: int) -> GroupPage | None:
-    """Return a group's page, once it is made."""
+    """Return a group's canvas, once it has been created."""
     row = session.get(GroupPageRow, sig_id)
     return record_of(GroupPage, row) if row and row.canvas_id else None
 
 
 def begin(session: Session, page: GroupPage, *, given_up: datetime) -> bool:
-    """Note that a page is being made; False where there is one, or one is on its way.
+    """Reserve the creation of a canvas; return False if one exists or is reserved.
 
-    One in another channel does not count, nor one begun before ``given_up``.
+    A canvas in another channel, or a reservation older than ``given_up``, is discarded.
     """
     row = GroupPageRow
     is_unmade = (col(row.canvas_id) == "") & (col(row.created_at) < given_up)
@@ -30,9 +30,9 @@ def begin(session: Session, page: GroupPage, *, given_up: datetime) -> bool:
 
 
 def save(session: Session, page: GroupPage) -> None:
-    """Store what a page says now; without a canvas the group has none."""
-    theirs = {"sig_id": page.sig_id, "channel_id": page.channel_id}
+    """Save a canvas's state, or delete the record if it has no canvas id."""
+    key = {"sig_id": page.sig_id, "channel_id": page.channel_id}
     if page.canvas_id:
-        update_rows(session, GroupPageRow, values_of(page, GroupPageRow), **theirs)
+        update_rows(session, GroupPageRow, values_of(page, GroupPageRow), **key)
     else:
-        delete_rows(session, GroupPageRow, **theirs)
+        delete_rows(session, GroupPageRow, **key)

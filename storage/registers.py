@@ -1,4 +1,4 @@
-"""Registers in their tables, all kept alike, and the short names of their records."""
+"""Generic storage for registers, and slug lookups."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
@@ -17,55 +17,55 @@ K = TypeVar("K", str, int)
 
 
 class Rows(Records[R]):
-    """The table of a register; ``noun`` is what people call one of its records."""
+    """A register's table; ``noun`` is the user-facing word for one record."""
 
     def __init__(
         self, kind: type[R], table: Any, noun: str, **also: Sequence[Any]
     ) -> None:
         self.noun, query = noun, Query(kind, table, "position", **also)
-        super().__init__(table, query.all, f"There is no such {noun} in this group.")
+        super().__init__(table, query.all, f"I can't find that {noun} in this group.")
 
     def add(self, session: Session, sig_id: int, record: R) -> R:
         """Store a new record and return it with its id.
 
         Raises:
-            InvalidInputError: the group has one with this slug.
+            InvalidInputError: The slug is taken.
         """
         require_new(record.slug, column(session, self.table.slug, sig_id=sig_id))
         new = insert_record(session, self.table, record, sig_id=sig_id)
         return replace(record, id=new)
 
     def save(self, session: Session, record: R) -> R:
-        """Store a record that was locked before, as a new version."""
+        """Update a locked record and return its new version."""
         revise_rows(session, self.table, values_of(record, self.table), id=record.id)
         return self._load(session, id=record.id)[0]
 
     def remove(self, session: Session, record: R) -> None:
-        """Forget a record that was locked before."""
+        """Delete a locked record."""
         delete_rows(session, self.table, id=record.id)
 
 
 def ids_of(kind: str, wanted: Iterable[K], *, known: Mapping[K, int]) -> list[int]:
-    """Return the ids of things by what people call them, each once.
+    """Resolve slugs or numbers to distinct ids.
 
     Raises:
-        InvalidInputError: one of them is not known.
+        InvalidInputError: One of them is unknown.
     """
     names = list(dict.fromkeys(wanted))
     unknown = [str(name) for name in names if name not in known]
     if unknown:
-        message = f"I do not know the {kind} {', '.join(unknown)}."
+        message = f"I can't find the {kind} {', '.join(unknown)}."
         raise InvalidInputError({f"{kind}s": message})
-    # Two words may stand for one thing: a theme and one that was merged into it.
+    # Two slugs can resolve to one id, as when a theme was merged into another.
     return list(dict.fromkeys(known[name] for name in names))
 
 
 def require_new(key: str, known: Iterable[str]) -> None:
-    """Let a new short name pass.
+    """Check that a key is unused.
 
     Raises:
-        InvalidInputError: something has it already.
+        InvalidInputError: It is taken.
     """
     if key in known:
-        message = f"There is already one with the short name {key}."
+        message = f"The ID {key} is already in use."
         raise InvalidInputError({"key": message})

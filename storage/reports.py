@@ -1,4 +1,4 @@
-"""What the figures of a year are counted from."""
+"""Loads the data for the annual report."""
 
 from typing import Any
 
@@ -29,8 +29,8 @@ _PRESENT = Query(
 
 
 def records(session: Session, sig: Sig) -> Records:
-    """Return everything a year of the group is counted from."""
-    came = {"state": "present", "cluster_id": Not(None)}
+    """Return all the data needed to compute any year's report."""
+    present = {"state": "present", "cluster_id": Not(None)}
     wanted = DecisionRow.number, DecisionRow.meeting_id, DecisionRow.decided_on
     decisions = columns(session, *wanted, sig_id=sig.id)
     return Records(
@@ -38,7 +38,7 @@ def records(session: Session, sig: Sig) -> Records:
         zone=sig.zone,
         clusters=clusters.clusters(session, sig.id),
         meetings=MEETINGS.all(session, sig_id=sig.id),
-        present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **came),
+        present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **present),
         practices=tuple(
             SharedPractice(
                 practice=each.practice,
@@ -55,7 +55,7 @@ def records(session: Session, sig: Sig) -> Records:
 
 
 def _closed(session: Session, sig_id: int) -> tuple[ClosedAction, ...]:
-    """Return the actions that are done; a person's count for the person's cluster."""
+    """Return the completed actions, crediting a person's to their cluster."""
     of_owner = (col(MembershipRow.person_id) == ActionItemRow.owner_person_id) & (
         col(MembershipRow.sig_id) == ActionItemRow.sig_id
     )

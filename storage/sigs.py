@@ -1,4 +1,4 @@
-"""Groups: who they are, where they live in Slack, and the numbers they give out."""
+"""Groups, their Slack channels and their record number counters."""
 
 from collections.abc import Collection, Sequence
 from datetime import date
@@ -33,7 +33,7 @@ from storage.tables import (
     SigRow,
 )
 
-_NO_GROUP = "There is no such group."
+_NO_GROUP = "I can't find that group."
 _GROUPS = Query(Sig, SigRow)
 _OF_PEOPLE = Query(
     lambda row: record_of(Sig, row.sig),
@@ -49,7 +49,7 @@ def add(session: Session, sig: Sig) -> Sig:
     """Store a new group and return it with its id.
 
     Raises:
-        InvalidInputError: its channel belongs to another group.
+        InvalidInputError: Its channel belongs to another group.
     """
     _require_free(session, sig.team_id, sig.channel_id)
     return get(session, insert_record(session, SigRow, sig))
@@ -59,7 +59,7 @@ def get(session: Session, sig_id: int) -> Sig:
     """Return a group.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: The id is unknown.
     """
     return _GROUPS.one(session, _NO_GROUP, id=sig_id)
 
@@ -75,18 +75,18 @@ def all_sigs(session: Session, these: Collection[int] | None = None) -> tuple[Si
 
 
 def chosen(session: Session, sig_id: int | None) -> Sig | None:
-    """Return the group that the operator names, else the only one, if there is any.
+    """Return the group with this id, or else the only group, if any.
 
     Raises:
-        NotFoundError: there is no such group, or several and none was named.
+        NotFoundError: The id is unknown, or none was given and there are several.
     """
     if sig_id is not None:
         return get(session, sig_id)
-    known = all_sigs(session)
-    if len(known) > 1:
-        names = ", ".join(f"{sig.id} ({sig.name})" for sig in known)
+    groups = all_sigs(session)
+    if len(groups) > 1:
+        names = ", ".join(f"{sig.id} ({sig.name})" for sig in groups)
         raise NotFoundError(f"There are several groups; choose one with --sig: {names}")
-    return known[0] if known else None
+    return groups[0] if groups else None
 
 
 def by_channel(session: Session, team_id: str, channel_id: str) -> Sig | None:
@@ -102,7 +102,7 @@ def of_person(session: Session, team_id: str, user_id: str) -> tuple[Sig, ...]:
 def acting(
     session: Session, team_id: str, user_id: str
 ) -> list[tuple[Sig, Person, Actor]]:
-    """Return the same, each with the person as it sees them while they are active."""
+    """Return an active Slack user's groups, each with their person and role."""
     return [
         (record_of(Sig, row.sig), record_of(Person, row.person), record_of(Actor, row))
         for row in _OF_PEOPLE.rows(session, team_id=team_id, user_id=user_id)
@@ -123,7 +123,7 @@ def by_chairs_channel(
 
 
 def is_used(session: Session, channel_id: str) -> bool:
-    """Say whether a channel is the home of a group or that of its chairs."""
+    """Return whether a channel is any group's main or chairs' channel."""
     home = _GROUPS.first(session, channel_id=channel_id)
     return bool(home or _GROUPS.first(session, chairs_channel_id=channel_id))
 
@@ -134,10 +134,10 @@ def without_channel(session: Session) -> Sig | None:
 
 
 def homeless(session: Session, team_id: str) -> tuple[Sig, ...]:
-    """Return the groups that a channel of the workspace may take in, oldest first.
+    """Return the groups that can move to a channel in this workspace, oldest first.
 
-    They have lost their channel, or never had one: then they are of no workspace,
-    nobody in them is of another one, and no other has added the app.
+    These have lost their channel or never had one. The latter qualify only if none of
+    their members is from another workspace and no other has installed the app.
     """
     elsewhere = (
         select(MembershipRow.sig_id)
@@ -163,11 +163,11 @@ def bind(
     channel_id: str,
     is_shared: bool = False,
 ) -> Sig:
-    """Make a Slack channel the home of a group.
+    """Make a Slack channel a group's main channel.
 
     Raises:
-        NotFoundError: there is no such group.
-        InvalidInputError: the channel belongs to another group.
+        NotFoundError: The id is unknown.
+        InvalidInputError: The channel belongs to another group.
     """
     sig = get(session, sig_id)
     if (sig.team_id, sig.channel_id) == (team_id, channel_id):
@@ -181,61 +181,61 @@ def bind(
 def by_configured_channel(
     session: Session, team_id: str, channel_id: str
 ) -> Sig | None:
-    """Return the group for which the operator's settings named this channel."""
+    """Return the group that the server configuration assigned to this channel."""
     return _GROUPS.first(session, team_id=team_id, configured_channel_id=channel_id)
 
 
 def configured(session: Session, team_id: str) -> tuple[Sig, ...]:
-    """Return the groups that the operator's settings ever gave a channel."""
+    """Return the groups whose channel once came from the server configuration."""
     return _GROUPS.all(session, team_id=team_id, configured_channel_id=Not(None))
 
 
 def note_configured(session: Session, sig_id: int, channel_id: str) -> None:
-    """Note which channel the operator's settings name for a group."""
+    """Record which channel the server configuration names for a group."""
     if _GROUPS.first(session, id=sig_id, configured_channel_id=channel_id) is None:
         update_rows(session, SigRow, {"configured_channel_id": channel_id}, id=sig_id)
 
 
 def lock(session: Session, sig_id: int) -> Sig:
-    """Return a group as it is now and let nobody else change it until the commit.
+    """Lock a group until the transaction commits, and return it.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: The id is unknown.
     """
     lock_rows(session, SigRow, id=sig_id)
     return get(session, sig_id)
 
 
 def lock_gently(session: Session, sig_id: int) -> None:
-    """Let nobody else reshape a group's clusters or its paper before the commit.
+    """Lock a group against concurrent changes to its clusters or paper.
 
-    The weaker of PostgreSQL's two locks: whoever only adds to the group meanwhile, if
-    only to its audit trail, would otherwise wait for us while we wait for them.
+    This uses PostgreSQL's weaker row lock. With the stronger one, a transaction that
+    merely inserts a row for the group, such as an audit event, could deadlock with us.
     """
     query = select(SigRow.id).where(SigRow.id == sig_id)
     session.exec(query.with_for_update(key_share=True)).one()
 
 
 def save(session: Session, changed: Sig) -> Sig:
-    """Store what was decided about a group; its channel is the matter of ``bind``.
+    """Update a group's settings; use ``bind`` to change its channel.
 
     Raises:
-        NotFoundError: there is no such group.
-        StaleVersionError: somebody else saved a newer version.
+        NotFoundError: The id is unknown.
+        StaleVersionError: It has been modified since it was read.
     """
-    known = lock(session, changed.id)
-    if known.version != changed.version:
+    stored = lock(session, changed.id)
+    if stored.version != changed.version:
         raise StaleVersionError(
-            "Somebody else changed these settings since you opened the form. What you "
-            "typed is still here: press Save again to see what they saved."
+            "Someone else changed these settings while you were editing. Your changes "
+            "are still here; select Save again to see theirs."
         )
-    decided = values_of(changed, SigRow, leave={"team_id", "channel_id"})
-    revise_rows(session, SigRow, decided, id=changed.id)
+    values = values_of(changed, SigRow, leave={"team_id", "channel_id"})
+    revise_rows(session, SigRow, values, id=changed.id)
     return get(session, changed.id)
 
 
 def follow(session: Session, team_id: str, *, old: str, new: str) -> bool:
-    """Give the groups that use a channel its new id; say whether there were any."""
+    """Replace a channel's id in all groups; return whether any used it."""
     moved = [
         revise_rows(session, SigRow, {name: new}, team_id=team_id, **{name: old})
         for name in ("channel_id", "chairs_channel_id")
@@ -244,17 +244,17 @@ def follow(session: Session, team_id: str, *, old: str, new: str) -> bool:
 
 
 def objectives(session: Session, sig_id: int) -> tuple[Objectives, ...]:
-    """Return the texts of what a group was for, the newest last."""
+    """Return the revisions of a group's objectives, oldest first."""
     return _OBJECTIVES.all(session, sig_id=sig_id)
 
 
 def add_objectives(
     session: Session, sig_id: int, text: str, *, set_on: date, author_id: int | None
 ) -> Objectives:
-    """Store what a group is for from a day on; earlier texts stay."""
-    known = objectives(session, sig_id)
+    """Add a revision of a group's objectives."""
+    revisions = objectives(session, sig_id)
     new = Objectives(
-        revision=known[-1].revision + 1 if known else 1,
+        revision=revisions[-1].revision + 1 if revisions else 1,
         text=text,
         set_on=set_on,
         author_id=author_id,
@@ -264,12 +264,12 @@ def add_objectives(
 
 
 def keep_objectives(session: Session, sig: Sig, since: date | None = None) -> None:
-    """Keep a text that came without an author, unless it is the newest one kept.
+    """Add the current objectives as an authorless revision, unless already stored.
 
-    Where no day is known, it holds since the group was saved last.
+    The date defaults to when the group was last saved.
     """
-    known = objectives(session, sig.id)
-    if known and known[-1].text == sig.objectives:
+    revisions = objectives(session, sig.id)
+    if revisions and revisions[-1].text == sig.objectives:
         return
     if since is None:
         (saved,) = column(session, SigRow.updated_at, id=sig.id)
@@ -278,10 +278,10 @@ def keep_objectives(session: Session, sig: Sig, since: date | None = None) -> No
 
 
 def next_number(session: Session, sig_id: int, kind: Kind) -> int:
-    """Take the group's next number of a kind, without gaps and without doubles.
+    """Allocate the group's next number of a kind, without gaps or duplicates.
 
     The counter is part of the caller's transaction: its row stays locked until that
-    ends, and a rollback gives the number back. A database sequence would leave gaps.
+    ends, and a rollback releases the number. A database sequence would leave gaps.
     """
     row = {"sig_id": sig_id, "kind": kind.value, "last": 1}
     statement = _counting(insert(session, SigCounterRow))
@@ -289,13 +289,13 @@ def next_number(session: Session, sig_id: int, kind: Kind) -> int:
 
 
 def give_back(session: Session, sig_id: int, *, kind: Kind, number: int) -> None:
-    """Return a number taken in this transaction that turned out not to be needed."""
+    """Release an unused number that was allocated in this transaction."""
     taken = {"sig_id": sig_id, "kind": kind.value, "last": number}
     update_rows(session, SigCounterRow, {"last": number - 1}, **taken)
 
 
 def raise_counter(session: Session, sig_id: int, *, kind: Kind, number: int) -> None:
-    """Let the numbers of a kind go on after ``number``."""
+    """Ensure that the next number allocated is higher than ``number``."""
     key = {"sig_id": sig_id, "kind": kind.value}
     insert_new(session, SigCounterRow, last=number, **key)
     update_rows(session, SigCounterRow, {"last": number}, last=Before(number), **key)
@@ -308,7 +308,7 @@ def _require_free(
         return
     other = by_channel(session, team_id, channel_id)
     if other is not None:
-        message = f"This channel is already the home of {other.name}."
+        message = f"This channel is already used by {other.name}."
         raise InvalidInputError({"channel": message})
 
 

@@ -1,4 +1,4 @@
-"""What the status of a group is read from: as many queries for many as for few."""
+"""Queries for a group's status; their number does not grow with the data."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -50,7 +50,7 @@ from storage.tables import (
     PracticeRow,
 )
 
-# How many messages that did not arrive are named.
+# The number of problem deliveries listed.
 _TROUBLES = 3
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _LOST = (MessageState.MISSED, MessageState.FAILED)
@@ -67,36 +67,40 @@ _TABLES: Mapping[Kind, type[MeetingRow | PracticeRow]] = {
 def actions(session: Session, sig_id: int, today: date) -> Actions:
     """Count the action items that are not finished."""
     row, count = ActionItemRow, sa.func.count()
-    is_nobodys = col(row.owner_person_id).is_(None) & col(row.owner_cluster_id).is_(
+    is_unowned = col(row.owner_person_id).is_(None) & col(row.owner_cluster_id).is_(
         None
     )
     query = sa.select(
         count.label("open"),
         count.filter(col(row.due_on) < today).label("overdue"),
         count.filter(col(row.status) == ActionStatus.BLOCKED).label("blocked"),
-        count.filter(is_nobodys).label("without_owner"),
+        count.filter(is_unowned).label("without_owner"),
     ).where(col(row.sig_id) == sig_id, col(row.status).not_in(FINISHED))
     return Actions(**session.connection().execute(query).one()._asdict())
 
 
 def last_edition(session: Session, sig_id: int) -> LastEdition | None:
-    """Return number and day of the newest draft."""
-    found = columns(session, EditionRow.label, EditionRow.as_of, sig_id=sig_id)
-    return LastEdition(version=found[-1][0], as_of=found[-1][1]) if found else None
+    """Return the version and date of the latest edition."""
+    editions = columns(session, EditionRow.label, EditionRow.as_of, sig_id=sig_id)
+    return (
+        LastEdition(version=editions[-1][0], as_of=editions[-1][1])
+        if editions
+        else None
+    )
 
 
 def heirs(session: Session, sig_id: int) -> Mapping[int, set[int]]:
-    """Return the ids of the clusters that each cluster went up in."""
-    found: defaultdict[int, set[int]] = defaultdict(set)
+    """Return each cluster's successor ids, by cluster id."""
+    successors: defaultdict[int, set[int]] = defaultdict(set)
     for part in PARTS.rows(session, sig_id=sig_id, undone_at=None):
-        found[part.predecessor_id].add(part.successor_id)
-    return found
+        successors[part.predecessor_id].add(part.successor_id)
+    return successors
 
 
 def paper_material(session: Session, sig: Sig, known: Iterable[Outline]) -> Snapshot:
-    """Return what decides what the paper lacks, and nothing of its long texts.
+    """Return a light snapshot, without long texts, for finding the paper's gaps.
 
-    The whole snapshot says the same and takes several times as long.
+    The full snapshot gives the same result but takes several times as long to load.
     """
     return Snapshot(
         group_name=sig.name,
@@ -112,12 +116,12 @@ def paper_material(session: Session, sig: Sig, known: Iterable[Outline]) -> Snap
 
 
 def delivery(session: Session, sig_id: int, now: datetime) -> Delivery:
-    """Count the messages of thirty days: sent, late, never, or still waiting."""
-    waits = _STATE.in_(_UNSENT) & (now >= _DUE)
+    """Count the last 30 days' messages: sent, late, missed, failed and pending."""
+    is_pending = _STATE.in_(_UNSENT) & (now >= _DUE)
     ended = _STATE.in_((MessageState.SENT, *_LOST)) & (now - DELIVERY_WINDOW <= _DUE)
-    alike = _STATE, col(OutboxRow.reason), _IS_LATE
-    query = sa.select(*alike, sa.func.count(), sa.func.min(_DUE)).group_by(*alike)
-    query = query.where(col(OutboxRow.sig_id) == sig_id, waits | ended)
+    grouping = _STATE, col(OutboxRow.reason), _IS_LATE
+    query = sa.select(*grouping, sa.func.count(), sa.func.min(_DUE)).group_by(*grouping)
+    query = query.where(col(OutboxRow.sig_id) == sig_id, is_pending | ended)
     numbers, reasons, late, waiting = Counter[MessageState](), Counter[str](), 0, []
     for state, reason, is_late, count, oldest in session.connection().execute(query):
         numbers[state] += count
@@ -126,7 +130,7 @@ def delivery(session: Session, sig_id: int, now: datetime) -> Delivery:
             reasons[reason or ""] += count
         if state in _UNSENT:
             waiting.append(oldest)
-    found = Delivery(
+    stats = Delivery(
         sent=numbers[MessageState.SENT],
         late=late,
         missed=numbers[MessageState.MISSED],
@@ -135,32 +139,33 @@ def delivery(session: Session, sig_id: int, now: datetime) -> Delivery:
         waiting_since=min(waiting, default=None),
         reasons=tuple(sorted(reasons.items(), key=lambda each: (-each[1], each[0]))),
     )
-    if found.is_well:
-        return found
+    if stats.is_well:
+        return stats
     is_trouble = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
     troubles = latest(session, sig_id, now, is_trouble, limit=_TROUBLES)
-    return replace(found, troubles=troubles)
+    return replace(stats, troubles=troubles)
 
 
 def people(
     session: Session, sig_id: int, today: date
 ) -> tuple[tuple[Someone, ...], tuple[Someone, ...]]:
-    """Return who speaks for no cluster, and which externals' access ends soon.
+    """Return the members without a cluster, and the guests who expire soon.
 
-    An imported person without a Slack account cannot choose a cluster.
+    Imported people without a Slack account are skipped, as they cannot select a
+    cluster.
     """
     where = {"sig_id": sig_id, "state": PersonState.ACTIVE}
-    voices = MEMBERS.rows(session, role=CLUSTER_VOICES, cluster_id=None, **where)
+    unassigned = MEMBERS.rows(session, role=CLUSTER_VOICES, cluster_id=None, **where)
     guests = MEMBERS.rows(session, role=Role.EXTERNAL, expires_on=Not(None), **where)
     guests.sort(key=lambda row: row.expires_on)
     return (
-        tuple(_someone(e) for e in voices if e.user_id),
+        tuple(_someone(e) for e in unassigned if e.user_id),
         tuple(_someone(e) for e in guests if is_leaving(e.expires_on, today)),
     )
 
 
 def open_proposals(session: Session, sig_id: int) -> tuple[str, ...]:
-    """Return the names of proposed clusters that nobody has decided on."""
+    """Return the names of the proposed clusters awaiting a decision."""
     where = {"sig_id": sig_id, "state": ProposalState.OPEN}
     return tuple(column(session, ClusterProposalRow.name, **where))
 
@@ -172,7 +177,7 @@ def latest(
     *only: sa.ColumnElement[bool],
     limit: int,
 ) -> tuple[LogLine, ...]:
-    """Return what was due in thirty days; what was called off is no line."""
+    """Return the messages due in the last 30 days, excluding cancelled ones."""
     query = select(OutboxRow).where(
         OutboxRow.sig_id == sig_id,
         OutboxRow.state != MessageState.CANCELLED,
@@ -199,13 +204,15 @@ def latest(
 def _names(
     session: Session, sig_id: int, subjects: Sequence[Subject | None]
 ) -> Mapping[Subject | None, str]:
-    """Return the names of what messages are about, as far as the group has it."""
-    found: dict[Subject | None, str] = {}
+    """Return the references (such as M-4) of the records that messages are about."""
+    references: dict[Subject | None, str] = {}
     for kind, table in _TABLES.items():
         ids = [each.id for each in subjects if each and each.kind is kind]
         numbered = pairs(session, table.number, table.id, sig_id=sig_id, id=ids)
-        found |= {Subject(kind=kind, id=e): label(kind, n) for n, e in numbered.items()}
-    return found
+        references |= {
+            Subject(kind=kind, id=e): label(kind, n) for n, e in numbered.items()
+        }
+    return references
 
 
 def _someone(row: Row) -> Someone:

@@ -1,4 +1,4 @@
-"""What has happened, without any text: the audit trail, and what Slack sent before."""
+"""The audit log, which holds no text, and the idempotency keys of Slack requests."""
 
 from datetime import datetime
 
@@ -19,20 +19,20 @@ def record(
     object_id: int,
     now: datetime,
 ) -> None:
-    """Note an event; ``actor_id`` is a person's id, or None for the program."""
+    """Add an audit event; ``actor_id`` is a person's id, or None for the system."""
     what = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
     insert_row(session, AuditEventRow, sig_id=sig_id, at=now, actor_id=actor_id, **what)
 
 
 def first_time(session: Session, key: str, now: datetime) -> bool:
-    """Note a key and say whether it is new.
+    """Claim an idempotency key; return whether it is new.
 
-    Call it in the transaction of the effect: if that is rolled back, the key is new
-    again and Slack's repetition gets its chance.
+    Call this in the same transaction as the effect, so that a rollback releases the key
+    for Slack's retry.
     """
     return insert_new(session, InboundRow, key=key, received_at=now)
 
 
 def forget_before(session: Session, moment: datetime) -> int:
-    """Delete old keys and return how many; Slack repeats for about an hour."""
+    """Delete old keys and return how many; Slack retries for about an hour."""
     return delete_rows(session, InboundRow, received_at=Before(moment))

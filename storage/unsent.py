@@ -1,4 +1,4 @@
-"""What people typed into forms that they have not sent."""
+"""Autosaved input from forms that have not been submitted."""
 
 from collections.abc import Mapping
 from datetime import datetime
@@ -14,7 +14,7 @@ Typed = Mapping[str, Any]
 
 
 def find(session: Session, person_id: int, sig_id: int, form: str) -> tuple[str, Typed]:
-    """Return the modal in which somebody typed last, and what; nothing: it was sent."""
+    """Return the view id and input of a draft; the input is empty once submitted."""
     row = session.get(UnsentFormRow, (person_id, sig_id, form), populate_existing=True)
     return (row.view, row.typed) if row else ("", {})
 
@@ -22,16 +22,16 @@ def find(session: Session, person_id: int, sig_id: int, form: str) -> tuple[str,
 def keep(
     session: Session, person_id: int, sig_id: int, form: str, **values: Any
 ) -> None:
-    """Keep what stands in a form now, in the place of what stood there before."""
+    """Create or replace a form's draft."""
     key = {"person_id": person_id, "sig_id": sig_id, "form": form}
     put(session, UnsentFormRow, key, values)
 
 
 def forget(session: Session, person_id: int, view: str) -> None:
-    """Forget what was typed into a modal, which was sent."""
+    """Clear the draft of a modal that has been submitted."""
     update_rows(session, UnsentFormRow, {"typed": {}}, person_id=person_id, view=view)
 
 
 def forget_before(session: Session, moment: datetime) -> None:
-    """Delete what was typed last before that moment."""
+    """Delete the drafts last updated before ``moment``."""
     delete_rows(session, UnsentFormRow, updated_at=Before(moment))

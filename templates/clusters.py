@@ -32,11 +32,14 @@ BASICS = "cluster_basics"
 PROFILE = "cluster_profile"
 BACK = "cluster_back"
 _ADD_NOTE = (
-    "*1 of 2.* Only name, country and kind are needed; the rest can follow later."
+    "*Step 1 of 2.* Only the name, country and type are required. You can add the "
+    "rest later."
 )
-_EDIT_NOTE = "*1 of 2.* Each step is saved when you leave it."
-_PROFILE_NOTE = "*2 of 2.* {name} is saved. What follows helps others to know it."
-# Where an input takes more or less than what is kept.
+_EDIT_NOTE = "*Step 1 of 2.* Each step is saved when you move on."
+_PROFILE_NOTE = (
+    "*Step 2 of 2.* {name} has been saved. These details help others get to know it."
+)
+# Input lengths that differ from the stored field's limit.
 _ROOM = {"nuts": 106, "zone": 60, "established": 4, "strategy_period": 20}
 _EDITIONS = {edition: f"NUTS {edition}" for edition in nuts.EDITIONS}
 _NAME = 160
@@ -50,7 +53,7 @@ _KIND_COUNTS = (
 
 
 def basics(about: About, edited: Edited[Cluster]) -> View:
-    """Return the first step."""
+    """Return step 1 of the cluster form."""
     is_new = not about.record_id
     blocks = _inputs(edited, rules.BASICS, _ADD_NOTE if is_new else _EDIT_NOTE)
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
@@ -59,7 +62,7 @@ def basics(about: About, edited: Edited[Cluster]) -> View:
 
 
 def profile(about: About, edited: Edited[Cluster], networks: Sequence[Network]) -> View:
-    """Return the second step."""
+    """Return step 2 of the cluster form."""
     named = {network.slug: network.name for network in networks}
     note = _PROFILE_NOTE.format(name=mrkdwn(edited.shown.name))
     back = row(button("Back", BACK), block_id="profile_actions")
@@ -87,12 +90,12 @@ def _inputs(
 
 
 def listing(found: ClusterList, offset: int = 0) -> Post:
-    """List the clusters of the group, a page at a time, those of the past last."""
+    """Return one page of the cluster list, with former clusters last."""
     clusters = found.clusters
     active = sum(not is_former(each) for each in clusters)
     head = f"*{count(active, 'cluster')}*{pages.Page(clusters, offset).shown}"
     if active < len(clusters):
-        head += f", and {count(len(clusters) - active, 'former one')} at the end"
+        head += f", followed by {count(len(clusters) - active, 'former cluster')}"
     if found.note:
         head += f"\n:information_source: {found.note}"
     rows = [(each.id, _line(each)) for each in clusters]
@@ -102,13 +105,13 @@ def listing(found: ClusterList, offset: int = 0) -> Post:
 
 
 def card(shown: ClusterCard, said: str = "") -> Post:
-    """Show one cluster: its profile, and in numbers what it does in the group."""
+    """Return a cluster's profile card, with its activity figures."""
     cluster = shown.record
     head = f"{said}*{titled(cluster)}*"
     if cluster.name_original:
         original = LANGUAGES.get(cluster.language or "", "")
-        called = mrkdwn(cluster.name_original)
-        head += f"\n{called} ({original})" if original else f"\n{called}"
+        original_name = mrkdwn(cluster.name_original)
+        head += f"\n{original_name} ({original})" if original else f"\n{original_name}"
     return registers.card(
         head,
         cut(_meta(cluster), _PART),
@@ -140,24 +143,24 @@ def _meta(cluster: Cluster) -> str:
         cluster.city,
         cluster.zone,
         ClusterScope.said(cluster.scope),
-        f"key {cluster.key}",
+        f"ID: {cluster.key}",
     )
     return mrkdwn(" · ".join(fact for fact in facts if fact))
 
 
 def _parts(shown: ClusterCard) -> Iterable[tuple[str, str]]:
-    """Yield the parts of the profile, escaped; empty ones are left out later."""
+    """Yield the escaped profile fields; the caller omits empty ones."""
     cluster = shown.record
     people = count(shown.people, "person", "people")
     yield "In this group", f"{people}, {count(shown.practices, 'practice')}"
     yield "Members", _members(cluster)
     if cluster.staff_fte is not None:
-        yield "Team", f"{cluster.staff_fte:g} full posts"
+        yield "Staff", f"{cluster.staff_fte:g} full-time equivalents"
     yield "Founded", str(cluster.established or "")
-    yield "Web page", address(cluster.website)
+    yield "Website", address(cluster.website)
     yield "Networks", mrkdwn(", ".join(each.name for each in shown.networks))
     yield "Smart specialisation", mrkdwn("; ".join(cluster.s3_priorities))
-    yield "Who can become a member", mrkdwn(cluster.membership_criteria or "")
+    yield "Membership criteria", mrkdwn(cluster.membership_criteria or "")
     strategy = (mrkdwn(cluster.strategy_period or ""), address(cluster.strategy_url))
     yield "Strategy", " ".join(filter(None, strategy))
     yield "Excellence label", ExcellenceLabel.said(cluster.excellence_label)
@@ -171,7 +174,7 @@ def _members(cluster: Cluster) -> str:
         if (number := getattr(cluster, name)) is not None
     ]
     total = cluster.members_total
-    said = [] if total is None else [count(total, "member")]
-    said += [", ".join(kinds)] if kinds else []
+    parts = [] if total is None else [count(total, "member")]
+    parts += [", ".join(kinds)] if kinds else []
     as_of = f" (as of {cluster.members_as_of})" if cluster.members_as_of else ""
-    return f"{': '.join(said)}{as_of}" if said else ""
+    return f"{': '.join(parts)}{as_of}" if parts else ""

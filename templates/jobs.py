@@ -1,4 +1,4 @@
-"""What people are told when long work could not be finished."""
+"""The message shown when a long-running job is interrupted."""
 
 INTERRUPTED = (
     "Sorry, I was interrupted and couldn't finish what you asked for. Please try again."

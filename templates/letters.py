@@ -1,7 +1,7 @@
-"""E-mails: plain words for people, in an invitation a part for calendars (RFC 6047).
+"""Plain-text emails; invitations also carry a calendar part (RFC 6047).
 
-Headers are made by the standard library from one-line values; it refuses line breaks,
-so nothing that somebody typed can become a header of its own.
+The standard library builds headers from single-line values and rejects line breaks, so
+user input cannot inject a header.
 """
 
 from datetime import datetime
@@ -25,19 +25,19 @@ from templates.text import cut, link
 _SUBJECT = 150
 _NAME = 60
 _ASKS = {
-    Purpose.AGREE: "Do you want to take part by e-mail?",
-    Purpose.MEETING: "Do you come?",
-    Purpose.POLL: "Which date suits you?",
-    Purpose.CALL: "A question to your cluster:",
-    Purpose.PRACTICE: "A little more for the white paper:",
-    Purpose.WEEK: "Your week",
+    Purpose.AGREE: "Would you like to take part by email?",
+    Purpose.MEETING: "Will you attend?",
+    Purpose.POLL: "Which dates suit you?",
+    Purpose.CALL: "A question for your cluster:",
+    Purpose.PRACTICE: "More details needed for the white paper:",
+    Purpose.WEEK: "Your weekly digest",
     Purpose.SETTINGS: "Your new links",
-    Purpose.DATA: "Your data: see it, take it, have it deleted",
+    Purpose.DATA: "View, download or delete your data",
 }
 
 
 class Head(TypedDict):
-    """What the head of an e-mail says beside its subject."""
+    """Email headers other than the subject."""
 
     to: str
     mail_from: str
@@ -46,23 +46,23 @@ class Head(TypedDict):
 
 
 class Links(NamedTuple):
-    """Where the bot is reached, and whose links are signed."""
+    """The bot's public URL and the mailbox that links are signed for."""
 
     url: str
     box: Mailbox
 
     def to(self, token: str) -> str:
-        """Return the address of a page."""
+        """Return the URL for a signed token."""
         return f"{self.url}/answer/{token}"
 
 
 def letter(
     invitation: Invitation, *, links: Links | None = None, **head: Unpack[Head]
 ) -> EmailMessage:
-    """Return an invitation; the same ``message_id`` for the same change of it."""
-    words = _words(invitation, links)
-    found = _mail(invitation.sig, _subject(invitation), words, links, **head)
-    found.add_alternative(
+    """Return an invitation email; use one ``message_id`` per meeting revision."""
+    body = _words(invitation, links)
+    message = _mail(invitation.sig, _subject(invitation), body, links, **head)
+    message.add_alternative(
         file_of(invitation, mail_from=head["mail_from"]),
         maintype="text",
         subtype="calendar",
@@ -72,52 +72,60 @@ def letter(
             "component": "VEVENT",
         },
     )
-    return found
+    return message
 
 
 def asking(found: Letter, links: Links, **head: Unpack[Head]) -> EmailMessage:
-    """Return a question or a summary, with a link for each answer."""
+    """Return a request or digest email, with a link for each item."""
     lines, zone = [normalise_line(found.sig.name)], found.sig.clock_of(None)
     for each in found.matters:
         until = outlook.when(each.until.astimezone(zone), zone.key)
         asks = normalise_line(f"{_ASKS[each.purpose]} {each.title}")
-        lines += ["", asks, f"Before {until}:", links.to(found.to.link(each))]
+        lines += [
+            "",
+            asks,
+            f"Please respond by {until}:",
+            links.to(found.to.link(each)),
+        ]
     for heading, listed in outlook.parts(found.outlook or Outlook()).items():
         lines += ["", heading, *(f"- {each}" for each in listed)] if listed else []
     if found.purpose is Purpose.AGREE:
-        lines += ["", "If you do nothing, nothing more comes."]
+        lines += ["", "If you ignore this email, you won't receive any more."]
     about = "" if found.outlook else found.matters[0].title
     subject = normalise_line(f"{_ASKS[found.purpose]} {about}")
     return _mail(found.sig, subject, "\n".join(lines) + "\n", links, **head)
 
 
 def _mail(
-    sig: Sig, subject: str, words: str, links: Links | None, **head: Unpack[Head]
+    sig: Sig, subject: str, body: str, links: Links | None, **head: Unpack[Head]
 ) -> EmailMessage:
-    found = EmailMessage(policy=SMTP.clone(refold_source="none"))
-    found["Subject"] = _as_text(cut(subject, _SUBJECT))
+    message = EmailMessage(policy=SMTP.clone(refold_source="none"))
+    message["Subject"] = _as_text(cut(subject, _SUBJECT))
     local, _, domain = head["mail_from"].rpartition("@")
     name = _as_text(cut(normalise_line(sig.name), _NAME))
-    found["From"] = Address(display_name=name, username=local, domain=domain)
+    message["From"] = Address(display_name=name, username=local, domain=domain)
     local, _, domain = head["to"].rpartition("@")
-    found["To"] = Address(username=local, domain=domain)
-    found["Date"] = format_datetime(head["date"])
-    found["Message-ID"] = head["message_id"]
-    # Answering machines leave it alone (RFC 3834, 5).
-    found["Auto-Submitted"] = "auto-generated"
+    message["To"] = Address(username=local, domain=domain)
+    message["Date"] = format_datetime(head["date"])
+    message["Message-ID"] = head["message_id"]
+    # Suppresses automatic replies (RFC 3834, section 5).
+    message["Auto-Submitted"] = "auto-generated"
     if links:
-        words += "\nThe links answer in your name, so please do not pass this on.\n"
-        way_out = links.to(links.box.way_out(head["date"]))
-        words += f"Stop these e-mails, or see your data:\n{way_out}\n"
-        # One-click unsubscribe (RFC 8058). Set raw, or the long address is encoded.
-        found.set_raw("List-Unsubscribe", f"<{way_out}>")
-        found["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
-    found.set_content(words, cte="quoted-printable")
-    return found
+        body += (
+            "\nThese links let anyone reply in your name, so please don't forward "
+            "this email.\n"
+        )
+        unsubscribe_url = links.to(links.box.way_out(head["date"]))
+        body += f"Unsubscribe or view your data:\n{unsubscribe_url}\n"
+        # One-click unsubscribe (RFC 8058). Set raw so that the long URL is not encoded.
+        message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")
+        message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"
+    message.set_content(body, cte="quoted-printable")
+    return message
 
 
 def _as_text(words: str) -> str:
-    """Keep what looks like an encoded word (RFC 2047) from being read as one."""
+    """Prevent text from being decoded as an RFC 2047 encoded word."""
     return words.replace("=?", "= ?")
 
 
@@ -127,15 +135,15 @@ def _subject(invitation: Invitation) -> str:
     if invitation.method is Method.CANCEL:
         what = "Cancelled"
     elif meeting.sequence:
-        what = "Changed"
+        what = "Updated"
     return normalise_line(f"{what}: {meeting.title}, {_moment(meeting)}")
 
 
 def _words(invitation: Invitation, links: Links | None) -> str:
     meeting, group = invitation.meeting, normalise_line(invitation.sig.name)
-    lines = [f"{normalise_line(meeting.title)} ({meeting.ref} of {group})", ""]
+    lines = [f"{normalise_line(meeting.title)} ({meeting.ref}, {group})", ""]
     if meeting.status is MeetingStatus.CANCELLED:
-        lines.append(f"This meeting, {_when(meeting)}, is cancelled.")
+        lines.append(f"The meeting on {_when(meeting)} has been cancelled.")
         lines.append(normalise(meeting.cancelled_reason))
     else:
         lines.append(f"When: {_when(meeting)}, {meeting.duration_minutes} minutes")
@@ -147,9 +155,8 @@ def _words(invitation: Invitation, links: Links | None) -> str:
             asked = Matter(Purpose.MEETING, meeting.starts_at, meeting.id)
             lines += ["", _ASKS[asked.purpose], links.to(links.box.link(asked))]
     why = (
-        f"You get this because {group} invited you as a guest. If you do not want "
-        "these e-mails any more, please tell whoever invited you: they can end the "
-        "invitation."
+        f"You're receiving this because {group} invited you as a guest. To stop these "
+        "emails, ask the person who invited you to end your invitation."
     )
     lines += [] if links else ["", why]
     return "\n".join(lines) + "\n"

@@ -1,4 +1,4 @@
-"""The short pages that links in e-mails lead to; all their words are plain text."""
+"""The short web pages that email links open; all content is plain text."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -18,12 +18,12 @@ from templates.privacy.words import ELSEWHERE
 
 SEND, NOTHING = "send", "nothing"
 COMING = {"yes": "Yes", "maybe": "Maybe", "no": "No"}
-_SUITS = {"yes": "Yes", "if_need_be": "If need be", "no": "No"}
-_CHANGE = "Your answer is saved. Open the link again to change it."
+_SUITS = {"yes": "Yes", "if_need_be": "If needed", "no": "No"}
+_CHANGE = "Your answer has been saved. To change it, open the link again."
 
 
 class Input(NamedTuple):
-    """A text of so many rows, or one of some choices."""
+    """A text field with ``rows`` lines, or a single choice from ``choices``."""
 
     name: str
     label: str
@@ -33,9 +33,9 @@ class Input(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Page:
-    """A few lines and a form; the button that is pressed comes back as ``do``.
+    """A few lines and a form; the button pressed is submitted as ``do``.
 
-    With a ``file`` it is JSON to be saved instead.
+    If ``file`` is set, the response is a JSON download instead.
     """
 
     title: str
@@ -55,71 +55,85 @@ class Page:
 
     @property
     def html(self) -> str:
-        """The whole page: no script, nothing from elsewhere."""
+        """The rendered page, with no scripts or external resources."""
         return site.render("linked.html", page=self)
 
 
 def thanks(said: str = _CHANGE) -> Page:
-    """Say that it is saved."""
+    """Return a confirmation page."""
     return Page("Thank you!", [said])
 
 
 def refused(why: str, typed: Mapping[str, str], status: int) -> Page:
-    """Say why nothing was saved, and give back what was written."""
+    """Return an error page that repeats the user's text so that it is not lost."""
     written = [typed.get(name, "") for name in ("what", "where", "result", "text")]
     lines = [why, "You wrote:", *written] if any(written) else [why]
-    return Page("That does not work", lines, status=status)
+    return Page("Sorry, that didn't work", lines, status=status)
 
 
 def agreeing(notice: Sequence[str]) -> Page:
-    """Ask whether somebody wants to take part by e-mail."""
-    what = "You get invitations, polls, questions to your cluster and a weekly summary."
-    buttons = {SEND: "Yes, by e-mail", NOTHING: "No, forget my address"}
-    return Page("Take part by e-mail?", [what], buttons, below=notice)
+    """Return the email opt-in page."""
+    what = (
+        "You'll receive invitations, polls, surveys for your cluster and a weekly "
+        "digest."
+    )
+    buttons = {SEND: "Yes, subscribe", NOTHING: "No, delete my address"}
+    return Page("Take part by email?", [what], buttons, below=notice)
 
 
 def settings(notice: Sequence[str], *, has_agreed: bool) -> Page:
-    """Offer the way out, new links, and the way to one's data."""
+    """Return the page for unsubscribing, renewing links and requesting one's data."""
     buttons = {
-        NOTHING: "Stop all e-mails",
-        "renew": "End my links, send new ones",
+        NOTHING: "Unsubscribe from all emails",
+        "renew": "Replace my links with new ones",
         "data": "Send me a link to my data",
     }
-    more = {} if has_agreed else {SEND: "Send me the weekly summary too"}
-    return Page("Your e-mails and your data", (), buttons | more, below=notice)
+    more = {} if has_agreed else {SEND: "Send me the weekly digest too"}
+    return Page("Your emails and data", (), buttons | more, below=notice)
 
 
 def data(chosen: Choices, stored: Sequence[str]) -> Page:
-    """Show what is stored, with what can be done about it."""
+    """Return the page that shows a person's stored data and privacy choices."""
     yes_or_no = {"yes": "Yes", "no": "No"}
-    asked = [Input(f"may_{each}", each.word, yes_or_no) for each in chosen.said]
-    said = {f"may_{e}": "yes" if given else "no" for e, given in chosen.said.items()}
+    inputs = [Input(f"may_{each}", each.word, yes_or_no) for each in chosen.said]
+    consents = {
+        f"may_{e}": "yes" if given else "no" for e, given in chosen.said.items()
+    }
     return Page(
         "Your data",
-        [f"All that is stored about you stands below. {ELSEWHERE}"],
-        {SEND: "Save", "file": "Take it as a file", "preview": "Delete me"},
-        [Input("name", "Your name", rows=1), *asked],
-        typed={"name": chosen.name, **said},
+        [f"Everything stored about you is listed below. {ELSEWHERE}"],
+        {SEND: "Save", "file": "Download my data", "preview": "Delete my data"},
+        [Input("name", "Your name", rows=1), *inputs],
+        typed={"name": chosen.name, **consents},
         below=stored,
     )
 
 
 def meeting(found: Replies) -> Page:
-    """Ask whether somebody comes."""
+    """Return the RSVP page."""
     held = found.meeting
     before = COMING.get(found.own or "")
-    asks = f"You answered: {before}. Has that changed?" if before else "Do you come?"
+    asks = (
+        f"You replied: {before}. Would you like to change that?"
+        if before
+        else "Will you attend?"
+    )
     return Page(
         held.title, [when(held.starts_local, held.zone), held.place, asks], COMING
     )
 
 
 def poll(sheet: Sheet) -> Page:
-    """Ask which times suit."""
+    """Return the date poll page."""
     asked = sheet.poll
     return Page(
         asked.title,
-        [f"When can you come, for {asked.duration_minutes} minutes?"],
+        [
+            (
+                "When are you available? The meeting will last "
+                f"{asked.duration_minutes} minutes."
+            )
+        ],
         {SEND: "Save"},
         [
             Input(f"slot_{each.id}", when(each.starts_local, asked.zone), _SUITS)
@@ -131,28 +145,33 @@ def poll(sheet: Sheet) -> Page:
 
 
 def call(found: Standing) -> Page:
-    """Ask the question of the group, or the short form of a practice."""
-    until = f"Please answer until {long_date(found.last_day)}. The group reads it."
-    buttons = {SEND: "Send", NOTHING: "We have nothing this time"}
+    """Return the survey page: a question, or the short practice form."""
+    until = (
+        f"Please answer by {long_date(found.last_day)}. The group will see your answer."
+    )
+    buttons = {SEND: "Send", NOTHING: "Nothing this time"}
     if not found.call.is_for_practices:
         before = {"text": found.own.text} if found.own else {}
-        asked = [Input("text", "Your cluster's answer")]
-        return Page(found.call.text, [until], buttons, asked, typed=before)
-    asked = [
+        inputs = [Input("text", "Your cluster's answer")]
+        return Page(found.call.text, [until], buttons, inputs, typed=before)
+    inputs = [
         Input("title", "Title", rows=1),
         Input("what", "What do you do?"),
         Input("where", "Where?", rows=1),
         Input("result", "What was the result?"),
     ]
-    lines = [until, "Please write nothing about patients who could be recognised."]
-    return Page(f"Practices about {found.call.text}", lines, buttons, asked)
+    lines = [until, "Please don't include anything that could identify a patient."]
+    return Page(f"Practices about {found.call.text}", lines, buttons, inputs)
 
 
 def question(found: Question, asked: outside.Question) -> Page:
-    """Ask for one thing that an idea lacks."""
+    """Return the page that asks for one missing detail of an idea."""
     return Page(
         found.practice.content.title,
-        ["One question, so that the white paper can print it.", asked.help],
+        [
+            "One more detail is needed before this can go in the white paper.",
+            asked.help,
+        ],
         {SEND: "Save", NOTHING: "I don't know"},
         [Input("text", asked.label, asked.words if asked.is_listed else None)],
         hidden={"name": asked.name},
@@ -160,29 +179,34 @@ def question(found: Question, asked: outside.Question) -> Page:
 
 
 def complete(found: Question) -> Page:
-    """Show an idea that has everything, and ask whether it may be printed."""
+    """Return the page for checking and submitting a completed idea."""
     content = found.practice.content
-    says = (
-        "With “Send it” you say: I may share this text, it may be printed under "
-        f"{labels.LICENCES.get(found.licence, found.licence)}, and no patient can be "
-        "recognised in it."
+    declaration = (
+        "By submitting, you confirm that you may share this text, that it may be "
+        f"published under {labels.LICENCES.get(found.licence, found.licence)}, and "
+        "that it doesn't identify any patient."
     )
     parts = (f"{name}: {text}" for name, text, _ in parts_of(content))
     return Page(
         content.title,
-        [*filter(None, [content.summary]), *parts, says],
-        {SEND: "Send it"},
+        [*filter(None, [content.summary]), *parts, declaration],
+        {SEND: "Submit"},
         hidden={"revision": found.practice.revision},
     )
 
 
 def added(workspace: str, *, days: int) -> Page:
-    """Say that the app is in a workspace, and what to do next."""
-    first = "In your group's channel type /invite @Convenor, and then /sig setup."
-    last = f"If you remove the app, all that your groups wrote goes after {days} days."
-    return Page(f"Convenor is in {workspace}", [first], below=[last])
+    """Return the page shown after installation."""
+    first = "In your group's channel, type /invite @Convenor and then /sig setup."
+    last = (
+        f"If you remove the app, all your groups' data will be deleted after {days} "
+        "days."
+    )
+    return Page(f"Convenor has been added to {workspace}", [first], below=[last])
 
 
 def not_added(why: str, *, again: str) -> Page:
-    """Say why the app is not in the workspace."""
-    return Page("Nothing was changed", [why], links={again: "Begin again"}, status=400)
+    """Return the page shown when installation fails."""
+    return Page(
+        "Convenor wasn't installed", [why], links={again: "Try again"}, status=400
+    )

@@ -1,4 +1,4 @@
-"""`/sig mail`: who takes part by e-mail, and the forms for an address."""
+"""`/sig mail`: the subscriber list and email address modals."""
 
 from collections.abc import Sequence
 
@@ -15,49 +15,58 @@ from templates.text import mrkdwn
 
 OWN, OTHER, STOP = "mail_own", "mail_other", "mail_stop"
 SWITCHED_OFF = (
-    "E-mail is not set up here. Whoever runs Convenor can add a mail server and a "
-    "public address."
+    "Email hasn't been set up. Ask your Convenor administrator to add a mail server "
+    "and a public URL."
 )
-_WHAT = "Invitations, polls, questions and a weekly summary can come by e-mail."
-ASKED = paragraph("An e-mail asks for a yes. Nothing else is sent before that.")
+_WHAT = "You can receive invitations, polls, surveys and the weekly digest by email."
+ASKED = paragraph(
+    "I'll send a confirmation email. Nothing else will be sent until the address is "
+    "confirmed."
+)
 _MOST = 40
-_SURE = Sure("Take them out?", "They leave the group.", "Take out", "Keep")
+_SURE = Sure(
+    "Remove this person?", "They'll be removed from the group.", "Remove", "Cancel"
+)
 
 
 def shown(found: Mailing) -> Post:
-    """Say who gets e-mails, with what can be done about it."""
+    """List the email subscribers, with buttons to manage them."""
     group, rows = found.sig_id, []
     for each in filter(None, (found.own, *(found.others or ())[:_MOST])):
         is_own, person = each is found.own, each.member.person
-        stop = button("Stop", STOP, group, person.id, sure=None if is_own else _SURE)
+        stop = button(
+            "Stop emails", STOP, group, person.id, sure=None if is_own else _SURE
+        )
         rows.append(
             section(_line(each, "You" if is_own else person.display_name), stop)
         )
-    own = button("Another address" if found.own else "Send them to me", OWN, group)
-    other = button("Add somebody without Slack", OTHER, group)
+    own = button("Change address" if found.own else "Subscribe", OWN, group)
+    other = button("Add someone without Slack", OTHER, group)
     return Post.of(_WHAT, rows, own, None if found.others is None else other)
 
 
 def own_form(about: About) -> View:
-    """Ask for one's own address."""
-    return forms.modal(OWN, about, _address(), title="By e-mail", submit="Send")
+    """Return the modal for one's own address."""
+    return forms.modal(
+        OWN, about, _address(), title="Take part by email", submit="Send"
+    )
 
 
 def other_form(about: About, clusters: Sequence[Cluster]) -> View:
-    """Ask who speaks for a cluster by e-mail."""
+    """Return the modal for adding a cluster representative who uses email."""
     names = {each.key: each.name for each in clusters}
     blocks = (
         forms.text("name", "Name or role", None, limit=NAME_LIMIT, required=True),
-        forms.menu("cluster", "Speaks for", names, None, required=True),
+        forms.menu("cluster", "Cluster", names, None, required=True),
         _address(),
     )
-    return forms.modal(OTHER, about, blocks, title="By e-mail", submit="Send")
+    return forms.modal(OTHER, about, blocks, title="Take part by email", submit="Send")
 
 
 def _address() -> Block:
-    return forms.text("email", "E-mail address", None, limit=EMAIL_LIMIT, required=True)
+    return forms.text("email", "Email address", None, limit=EMAIL_LIMIT, required=True)
 
 
 def _line(box: Mailbox, name: str) -> str:
-    waits = "" if box.agreed_at else ", no yes so far"
-    return f"*{mrkdwn(name)}*: {mrkdwn(box.address)}{waits}"
+    pending = "" if box.agreed_at else " (not confirmed yet)"
+    return f"*{mrkdwn(name)}*: {mrkdwn(box.address)}{pending}"

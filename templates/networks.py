@@ -1,4 +1,4 @@
-"""Networks in Slack: list, card, form, and the note of a contact."""
+"""Networks in Slack: list, card, edit form and contact log form."""
 
 from datetime import date
 
@@ -16,16 +16,16 @@ from templates.text import cut, mrkdwn
 
 CONTACT = "network_contact"
 RECORD = "networks_record"
-_OTHER = "*Who keeps contact:* somebody else than in your form"
+_OTHER = "*Contact person:* different from the one you selected"
 _NAME = 160
 _STEP = 200
 
 
 def listing(found: Shelf[NetworkCard], offset: int = 0) -> Post:
-    """List the networks, a page at a time: first those that wait for a word of us."""
+    """Return one page of the network list, those due a contact first."""
     head = registers.counted("network", found.cards, offset)
     if silent := sum(each.is_silent for each in found.cards):
-        head += f"\n:hourglass: No contact for 90 days or more: {silent}."
+        head += f"\n:hourglass: {silent} not contacted for 90 days or more."
     rows = [(each.record.id, _line(each)) for each in found.cards]
     return registers.listing(
         "network", head, rows, offset=offset, may_add=found.may_manage
@@ -33,24 +33,24 @@ def listing(found: Shelf[NetworkCard], offset: int = 0) -> Post:
 
 
 def card(shown: NetworkCard, said: str = "") -> Post:
-    """Show one network with what can be done about it; ``said`` comes first."""
+    """Return a network's card with its actions; ``said`` is a prefix."""
     network, value = shown.record, shown.record.id
     facts = (
         NetworkKind.said(network.kind),
         Relation.said(network.relation),
         NetworkScope.said(network.scope),
-        f"short name {network.slug}",
+        f"ID: {network.slug}",
     )
     parts = (
         ("Contact", f"{_liaison(shown)}, {_last(shown)}"),
         ("Next step", mrkdwn(network.next_step or "")),
-        ("Our clusters in it", cut(mrkdwn(", ".join(shown.clusters)), 1200)),
-        ("Web page", registers.address(network.website)),
+        ("Our member clusters", cut(mrkdwn(", ".join(shown.clusters)), 1200)),
+        ("Website", registers.address(network.website)),
         ("Source", mrkdwn(network.source or "")),
     )
     buttons = []
     if shown.may_record:
-        buttons.append(button("Note a contact", RECORD, value, style="primary"))
+        buttons.append(button("Log a contact", RECORD, value, style="primary"))
     if shown.may_manage:
         buttons.append(button("Edit", "networks_edit", value))
     meta = mrkdwn(" · ".join(filter(None, facts)))
@@ -58,44 +58,47 @@ def card(shown: NetworkCard, said: str = "") -> Post:
 
 
 def details(about: About, edited: Edited[Network], liaison: str | None) -> View:
-    """Return the form."""
+    """Return the form for adding or editing a network."""
     *first, step, ended = registers.inputs(edited.shown)
-    keeps = forms.person(
-        "liaison", "Who keeps contact?", liaison, hint="Somebody of this group."
+    liaison_input = forms.person(
+        "liaison",
+        "Contact person",
+        liaison,
+        hint="The member of this group who stays in touch with the network.",
     )
-    asks = [*_meanwhile(edited), *first, keeps, step, ended]
-    return registers.form("network", about, edited, asks)
+    blocks = [*_meanwhile(edited), *first, liaison_input, step, ended]
+    return registers.form("network", about, edited, blocks)
 
 
 def contact(about: About, edited: Edited[Network], day: date | str) -> View:
-    """Return the form that notes a contact, for today at first."""
+    """Return the form for logging a contact."""
     return forms.modal(
         CONTACT,
         about,
         _meanwhile(edited),
-        f"When did somebody of the group speak with *{titled(edited.shown)}*?",
-        forms.day("day", "Day", day, required=True),
+        f"When was the group last in touch with *{titled(edited.shown)}*?",
+        forms.day("day", "Date", day, required=True),
         registers.inputs(edited.shown, "next_step"),
-        title="Note a contact",
+        title="Log a contact",
     )
 
 
 def _line(card: NetworkCard) -> str:
-    network, sign = card.record, ":hourglass: " if card.is_silent else ""
+    network, icon = card.record, ":hourglass: " if card.is_silent else ""
     facts = (
         f"{mrkdwn(Relation.said(network.relation))}, {_liaison(card)}, {_last(card)}"
     )
     step = cut(mrkdwn(network.next_step or ""), _STEP)
-    next_step = f"\nNext: {step}" if step and not card.is_ended else ""
-    return f"{sign}*{cut(titled(network), _NAME)}* — {facts}{next_step}"
+    next_step = f"\nNext step: {step}" if step and not card.is_ended else ""
+    return f"{icon}*{cut(titled(network), _NAME)}* — {facts}{next_step}"
 
 
 def _liaison(card: NetworkCard) -> str:
     if card.liaison:
-        return f"<@{card.liaison}> keeps contact"
+        return f"<@{card.liaison}> is the contact person"
     if card.record.liaison_person_id:
-        return "somebody without a Slack account keeps contact"
-    return "nobody looks after it yet"
+        return "the contact person isn't on Slack"
+    return "no contact person yet"
 
 
 def _last(card: NetworkCard) -> str:
@@ -103,7 +106,7 @@ def _last(card: NetworkCard) -> str:
     if card.is_ended:
         return f"ended on {network.ended_on}"
     if network.last_contact_on is None:
-        return "no contact noted yet"
+        return "no contact logged yet"
     days = (card.today - network.last_contact_on).days
     ago = "today" if days == 0 else "yesterday" if days == 1 else f"{days} days ago"
     return f"last contact {ago} ({network.last_contact_on})"

@@ -1,4 +1,4 @@
-"""Notices about the bot's own work."""
+"""Operational notices: delivery failures, outages and backups."""
 
 from collections import Counter
 from datetime import datetime
@@ -9,69 +9,74 @@ from templates.messages import Post, blocks_of, paragraph, sentence
 from templates.text import mrkdwn
 from templates.times import reader_time
 
-_INVITE = "Type /invite @Convenor there."
-_OPERATOR = "Please ask whoever runs Convenor to type: convenor doctor."
-_ADMIN = "An admin of this workspace can let Convenor write there too."
-_SHORTER = "Please tell whoever runs Convenor: the log says which message it is."
-_TAKE_OVER = "Type /sig members to see who that was; somebody else may take over."
-_BY_HAND = "Please tell them yourself where it matters."
-_GUESTS = (
-    "Type /meeting guests to see whether the address is right, or write to them "
-    "yourself."
+_INVITE = "Type /invite @Convenor in that channel."
+_OPERATOR = "Please ask your Convenor administrator to run: convenor doctor."
+_ADMIN = "A workspace admin can allow Convenor to post there."
+_SHORTER = (
+    "Please tell your Convenor administrator, who can find the message in the log."
 )
-_BY_MAIL = "a guest by e-mail"
+_TAKE_OVER = "Check /sig members to see who it was; someone else may need to take over."
+_BY_HAND = "If it's important, please pass it on yourself."
+_GUESTS = "Check the address with /meeting guests, or contact them yourself."
+_BY_MAIL = "a guest by email"
 _NO_FILES = (
-    "the workspace takes no such files",
-    "An admin of this workspace can allow them. The dates are in /meeting, too.",
+    "the workspace doesn't allow this type of file",
+    "A workspace admin can allow it. You can also find the dates with /meeting.",
 )
 _ARCHIVED = (
     "the channel is archived",
-    "Unarchive it, or choose another one: /sig setup.",
+    "Unarchive it, or choose another channel with /sig setup.",
 )
 _UNCHANGEABLE = (
-    "Slack does not let me change the old message",
-    "What it says may be out of date; the commands show what is true now.",
+    "Slack won't let me update the original message",
+    "It may be out of date, so use the commands to see the latest information.",
 )
-_TROUBLE = ("Slack had trouble for almost a day", _BY_HAND)
-# What Slack answers, what that means, and what helps
-# (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
+_TROUBLE = ("Slack had problems for almost a day", _BY_HAND)
+# Slack error code -> (explanation, remedy). See
+# https://docs.slack.dev/reference/methods/chat.postMessage#errors
 _REASONS = {
-    "channel_not_found": ("I do not see the channel any more", _INVITE),
-    "not_in_channel": ("I am not in the channel", _INVITE),
+    "channel_not_found": ("I can no longer see the channel", _INVITE),
+    "not_in_channel": ("I'm not in the channel", _INVITE),
     "is_archived": _ARCHIVED,
     "is_inactive": _ARCHIVED,
-    "restricted_action": ("only some people may write in the channel", _ADMIN),
-    "restricted_action_read_only_channel": ("nobody may write in the channel", _ADMIN),
+    "restricted_action": ("posting in the channel is restricted", _ADMIN),
+    "restricted_action_read_only_channel": ("the channel is read-only", _ADMIN),
     "restricted_action_thread_only_channel": (
-        "the channel takes nothing but answers in threads",
+        "the channel only allows replies in threads",
         _ADMIN,
     ),
-    "restricted_action_non_threadable_channel": ("the channel has no threads", _ADMIN),
+    "restricted_action_non_threadable_channel": (
+        "the channel doesn't allow threads",
+        _ADMIN,
+    ),
     "restricted_action_thread_locked": ("an admin has locked the thread", _BY_HAND),
-    "posting_to_channel_denied": ("I may not write in the channel", _ADMIN),
+    "posting_to_channel_denied": ("I'm not allowed to post in the channel", _ADMIN),
     "ekm_access_denied": (
-        "the admins of this workspace have stopped all messages there",
-        "They can say when it goes on.",
+        "the workspace admins have suspended messages there",
+        "They can tell you when messages will resume.",
     ),
     "message_limit_exceeded": (
-        "this workspace has sent more messages than its plan allows",
-        "An admin of this workspace can see the limit.",
+        "this workspace has reached its plan's message limit",
+        "A workspace admin can check the limit.",
     ),
-    "thread_not_found": ("the message that it answers is gone", _BY_HAND),
-    "cannot_reply_to_message": ("Slack takes no answers to that message", _BY_HAND),
-    "user_disabled": ("the account is deactivated", _TAKE_OVER),
-    "user_not_found": ("Slack does not know the account any more", _TAKE_OVER),
-    "user_not_visible": ("I may not see the account", _TAKE_OVER),
+    "thread_not_found": ("the message it replies to has been deleted", _BY_HAND),
+    "cannot_reply_to_message": (
+        "Slack doesn't allow replies to that message",
+        _BY_HAND,
+    ),
+    "user_disabled": ("the account has been deactivated", _TAKE_OVER),
+    "user_not_found": ("the Slack account no longer exists", _TAKE_OVER),
+    "user_not_visible": ("I can't see the account", _TAKE_OVER),
     "messages_tab_disabled": (
-        "direct messages with me are switched off",
-        "An admin of this workspace can switch on the Messages tab of Convenor.",
+        "direct messages with me are turned off",
+        "A workspace admin can turn on Convenor's Messages tab.",
     ),
-    "cannot_dm_bot": ("it is a bot, which reads no messages", "Nothing is to be done."),
+    "cannot_dm_bot": ("the recipient is a bot", "You don't need to do anything."),
     "missing_scope": ("a permission is missing", _OPERATOR),
-    "msg_too_long": ("it is too long for Slack", _SHORTER),
-    "msg_blocks_too_long": ("it is too long for Slack", _SHORTER),
-    "invalid_blocks": ("Slack does not take it as it is", _SHORTER),
-    "invalid_blocks_format": ("Slack does not take it as it is", _SHORTER),
+    "msg_too_long": ("it's too long for Slack", _SHORTER),
+    "msg_blocks_too_long": ("it's too long for Slack", _SHORTER),
+    "invalid_blocks": ("Slack rejected its format", _SHORTER),
+    "invalid_blocks_format": ("Slack rejected its format", _SHORTER),
     "block_mismatch": _UNCHANGEABLE,
     "cant_update_message": _UNCHANGEABLE,
     "edit_window_closed": _UNCHANGEABLE,
@@ -79,8 +84,8 @@ _REASONS = {
     "file_uploads_disabled": _NO_FILES,
     "file_uploads_except_images_disabled": _NO_FILES,
     "storage_limit_reached": (
-        "the workspace has no room for more files",
-        "Delete some that nobody needs, or ask an admin of this workspace.",
+        "the workspace has run out of file storage",
+        "Delete some old files, or ask a workspace admin.",
     ),
     "internal_error": _TROUBLE,
     "fatal_error": _TROUBLE,
@@ -94,53 +99,60 @@ _TOPICS = {
     "review": "about a review",
     "cluster": "about a cluster",
     "clusters": "about clusters",
-    "external": "about a guest of the group",
-    "introduction": "that introduces two people",
+    "external": "about a guest",
+    "introduction": "introducing two people",
     "meeting": "about a meeting",
-    "series": "about the meetings of the group",
+    "series": "about a meeting series",
     "agenda": "about an agenda",
     "minutes": "about minutes",
     "decision": "about a decision",
-    "action": "about an action",
-    "poll": "about a poll for a date",
+    "action": "about an action item",
+    "poll": "about a date poll",
 }
 _MOST_LINES = 5
 
 
 def delivery_failed(message: Message, *more: Message, reason: str) -> Post:
-    """Tell who leads that messages never arrived, why, and what to do."""
-    why, helps = _why(reason, to=_to(message.recipient))
+    """Notify the chair of undelivered messages, with the reason and a remedy."""
+    why, remedy = _why(reason, to=_to(message.recipient))
     if not more:
-        return sentence(f"A {_one(message)} could not be delivered: {why}. {helps}")
+        return sentence(f"A {_one(message)} couldn't be delivered: {why}. {remedy}")
     counted = Counter(_one(each) for each in (message, *more))
     lines = [
         f"{count} {what.removeprefix('message ')}"
         for what, count in counted.most_common(_MOST_LINES)
     ]
     if len(counted) > _MOST_LINES:
-        lines.append("and others; /sig status has a list of the last ones")
-    said = f"{len(more) + 1} messages could not be delivered: {why}. {helps}"
-    return sentence("\n• ".join([said, *lines]))
+        lines.append("and others; /sig status lists the most recent")
+    summary = f"{len(more) + 1} messages couldn't be delivered: {why}. {remedy}"
+    return sentence("\n• ".join([summary, *lines]))
 
 
 def absence(away: Absence) -> Post:
-    """Tell a chair that the bot was deaf or late, and what that did."""
+    """Notify a chair of an outage and its effect on messages."""
     since, until = reader_time(away.since), reader_time(away.until)
     lines = [
-        f"Sorry, I was out of order for {mrkdwn(away.group)}",
-        f"from {since} until {until}. Whoever got an error then can try again now.",
+        f"Sorry, I was unavailable to {mrkdwn(away.group)}",
+        (
+            f"from {since} until {until}. Anyone who got an error during that time "
+            "can try again now."
+        ),
     ]
     if away.late:
-        lines.append(f"{count(away.late, 'message')} came late.")
+        lines.append(f"I sent {count(away.late, 'message')} late.")
     if away.missed:
-        lines.append(f"I left out {count(away.missed, 'message')}: it was too late.")
-    lines.append("If this happens often, please tell whoever runs Convenor.")
+        lines.append(f"I skipped {count(away.missed, 'out-of-date message')}.")
+    lines.append("If this happens often, please tell your Convenor administrator.")
     return paragraph(" ".join(lines))
 
 
 def backup_failed(last_good: datetime | None) -> Post:
     """Tell a chair that backups have stopped, and who can fix it."""
-    last = f"The last good one is from {reader_time(last_good)}. " if last_good else ""
+    last = (
+        f"The last successful backup was {reader_time(last_good)}. "
+        if last_good
+        else ""
+    )
     return paragraph(
         f"Convenor's nightly backup has failed. {last}Nothing is lost and you can keep "
         "working. Please ask your Convenor administrator to run `convenor doctor`."
@@ -148,9 +160,9 @@ def backup_failed(last_good: datetime | None) -> Post:
 
 
 def no_paper(reason: str) -> str:
-    """Say why the paper cannot be put into the group's channel, and what helps."""
-    why, helps = _why(reason)
-    return f"I cannot put the paper into the group's channel: {why}. {helps}"
+    """Explain why the paper could not be uploaded, and how to fix it."""
+    why, remedy = _why(reason)
+    return f"I can't post the white paper in the group's channel: {why}. {remedy}"
 
 
 def _one(message: Message) -> str:
@@ -160,17 +172,17 @@ def _one(message: Message) -> str:
 
 
 def _why(reason: str, *, to: str = "") -> tuple[str, str]:
-    """Say what a reason means; what is no word of Slack's is a sentence of ours."""
+    """Return (explanation, remedy); a reason with spaces is our own, not a code."""
     if reason in _REASONS:
         return _REASONS[reason]
     if " " in reason:
         return reason, _GUESTS if to == _BY_MAIL else _SHORTER
-    said = reason.replace("_", " ")
-    return f"Slack did not take it and only says “{said}”", _SHORTER
+    error = reason.replace("_", " ")
+    return f"Slack rejected it with the error “{error}”", _SHORTER
 
 
 def _to(recipient: str) -> str:
-    """Say to whom it was; a file and an e-mail name that after a scheme."""
+    """Describe a recipient; file and email recipients have a scheme prefix."""
     scheme, _, place = recipient.rpartition(":")
     if scheme == "mail":
         return _BY_MAIL
@@ -178,7 +190,7 @@ def _to(recipient: str) -> str:
 
 
 def marked_late(post: Post, *, late: bool) -> Post:
-    """Say that a message comes late, where it does."""
+    """Append a "posted late" note if ``late`` is set."""
     if not late:
         return post
     blocks = blocks_of(post.blocks, "_(posted late)_")

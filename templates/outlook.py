@@ -1,4 +1,4 @@
-"""What lies ahead, in words: the group's page in Slack, and the summary by e-mail."""
+"""Upcoming meetings and open work, for the group canvas and the email digest."""
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
@@ -12,59 +12,70 @@ from templates.messages import Post, paragraph, some
 from templates.text import markdown_inline
 
 _MOST = 20
-_TAKING_PART = """## How to take part
-
-- Type `/sig` to see what waits for you.
-- Type `/practice` to share what works in your place, in three answers.
-- Type `/whitepaper export pdf` to read the paper.
-
-*Convenor keeps this page true and replaces what is typed here.*
-"""
+_TAKING_PART = (
+    "## How to take part\n\n- Type `/sig` to see what needs your attention.\n- Type "
+    "`/practice` to share what works in your region. It takes three short answers.\n- "
+    "Type `/whitepaper export pdf` to read the white paper.\n\n*Convenor keeps this "
+    "page up to date and will overwrite any edits.*\n"
+)
 _WHY_NOT = {
-    "free_team_canvas_tab_already_exists": "A free workspace has one canvas for each "
-    "channel, and this channel has one. I leave it as it is.",
-    "missing_scope": "Whoever runs Convenor can add the permission `canvases:write`.",
+    "free_team_canvas_tab_already_exists": (
+        "Free workspaces allow one canvas per channel. This channel already has one, "
+        "so I've left it unchanged."
+    ),
+    "missing_scope": (
+        "Ask your Convenor administrator to add the `canvases:write` permission."
+    ),
 }
 
 
 def parts(found: Outlook) -> Mapping[str, Sequence[str]]:
-    """Return plain lines by their heading; they name no person, and nobody as late."""
+    """Return plain-text lines by heading, without naming people or flagging delays."""
     actions = some([*map(_action, found.actions)], _MOST)
     paper = []
     if edition := found.edition:
-        state = "published" if edition.is_published else "a draft"
-        paper = [f"Edition {edition.version} of {long_date(edition.as_of)}, {state}"]
+        state = "published" if edition.is_published else "draft"
+        paper = [f"Edition {edition.version}, {long_date(edition.as_of)} ({state})"]
     dates = [f"{when(m.starts_local, m.zone)}: {m.title}" for m in found.meetings]
-    return {"Next dates": dates, "Open actions": actions, "The white paper": paper}
+    return {
+        "Upcoming meetings": dates,
+        "Open action items": actions,
+        "White paper": paper,
+    }
 
 
 def when(wall: datetime, zone: str) -> str:
-    """Return a time for readers whose own clock is not known."""
+    """Format a time with its zone, for readers whose own time zone is unknown."""
     return f"{wall:%A} {long_date(wall.date())}, {wall:%H:%M} {zones.in_words(zone)}"
 
 
 def page(found: Outlook) -> str:
-    """Return the text of the canvas."""
-    written = []
+    """Return the canvas as Markdown."""
+    sections = []
     for heading, lines in parts(found).items():
         listed = "\n".join(f"- {markdown_inline(each)}" for each in lines)
-        written += [f"## {heading}", listed or "Nothing at the moment."]
-    return canvas_text("\n\n".join([*written, _TAKING_PART]))
+        sections += [f"## {heading}", listed or "Nothing at the moment."]
+    return canvas_text("\n\n".join([*sections, _TAKING_PART]))
 
 
 def made(refusal: str = "") -> Post:
-    """Say where the page is, or why there is none."""
+    """Say where to find the canvas, or why it could not be created."""
     if refusal:
-        other = "Please try again later; canvases may also be switched off here."
-        return paragraph(f"Slack did not make the page. {_WHY_NOT.get(refusal, other)}")
+        other = (
+            "Please try again later, and check that canvases are enabled in this "
+            "workspace."
+        )
+        return paragraph(
+            f"Slack couldn't create the page. {_WHY_NOT.get(refusal, other)}"
+        )
     return paragraph(
-        "The group's page is a tab at the top of its channel. I keep it true until "
-        "somebody deletes it."
+        "You'll find the group's page in a tab at the top of its channel. I'll keep "
+        "it up to date unless it's deleted."
     )
 
 
 def _action(shown: Shown) -> str:
     action = shown.action
     cluster = f" ({shown.owner})" if shown.owner and not shown.people else ""
-    until = f", until {long_date(action.due_on)}" if action.due_on else ""
+    until = f", due {long_date(action.due_on)}" if action.due_on else ""
     return f"{action.ref} {action.title}{cluster}{until}"

@@ -1,4 +1,4 @@
-"""Registers in Slack: inputs and notes as fields declare them, lists and cards."""
+"""Generic register views: forms built from field declarations, lists and cards."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
@@ -18,15 +18,15 @@ from templates.messages import Post, Sure, button, row, spoken
 from templates.text import cut, link, mrkdwn
 
 _MEANWHILE = (
-    ":warning: Somebody else saved this {} while you were typing. Yours is below, "
-    "not saved yet; press *Save* again to keep it. Where the two differ, it now says:"
+    ":warning: Someone else saved this {} while you were editing. Your changes below "
+    "haven't been saved; select *Save* again to overwrite theirs. Their version says:"
 )
 _SHOWN = 250
 _ALL_SHOWN = 2500
 
 
 def inputs(record: Any, *names: str) -> list[InputBlock]:
-    """Return the inputs of a record's form, or only those of some fields."""
+    """Return the inputs for all of a record's fields, or only the named ones."""
     return [
         fields.ask(each, getattr(record, each.attribute))
         for each in asked(type(record), names)
@@ -36,67 +36,67 @@ def inputs(record: Any, *names: str) -> list[InputBlock]:
 def meanwhile(
     noun: str, edited: Edited[Any], *more: str, names: Collection[str] = ()
 ) -> list[Block]:
-    """Return what somebody else saved, where it is not what is typed here."""
+    """Return an edit conflict notice listing the saved values that differ."""
     if edited.typed is None:
         return []
     record, lines = type(edited.stored), [_MEANWHILE.format(noun)]
     for each in asked(record, names) if names else declared(record):
         both = (getattr(one, each.attribute) for one in (edited.stored, edited.typed))
-        now, typed = (fields.said(each, value) for value in both)
-        if each.label.text and now != typed:
-            said = cut(mrkdwn(now), _SHOWN) if now else "_empty_"
-            lines.append(f"*{each.label.text}:* {said}")
+        saved, typed = (fields.said(each, value) for value in both)
+        if each.label.text and saved != typed:
+            text = cut(mrkdwn(saved), _SHOWN) if saved else "_empty_"
+            lines.append(f"*{each.label.text}:* {text}")
     return [forms.note(cut("\n".join((*lines, *more)), _ALL_SHOWN))]
 
 
 def titled(record: Cluster | Network) -> str:
-    """Return a name with its short form, escaped."""
+    """Return the escaped name with its acronym."""
     name, short = record.name, record.acronym
     is_longer = short and short not in name
     return f"{mrkdwn(name)} ({mrkdwn(short or '')})" if is_longer else mrkdwn(name)
 
 
 def address(url: str | None) -> str:
-    """Return a link, or nothing where it is not safe."""
+    """Return a Slack link, or an empty string if the URL is unsafe."""
     safe = link(url or "")
     return f"<{safe}>" if safe else ""
 
 
 def shelf(noun: str, found: Shelf[Card[Any]], offset: int) -> Post:
-    """List the records of a register that has nothing particular."""
+    """Return one page of a generic register's list."""
     rows = [(each.record.id, _line(each.record)) for each in found.cards]
     head = counted(noun, rows, offset)
     return listing(noun, head, rows, offset=offset, may_add=found.may_manage)
 
 
 def counted(noun: str, records: Sequence[object], offset: int) -> str:
-    """Say how many records there are, and which of them are on the page."""
+    """Return a list heading with the record count and the range shown."""
     many = f"*{count(len(records), noun)}*{pages.Page(records, offset).shown}"
     return many if records else f"No {noun}s yet."
 
 
 def one(noun: str, found: Card[Any], said: str) -> Post:
-    """Show one of them, with what can be done about it; ``said`` comes first."""
+    """Return a generic record's card with its actions; ``said`` is a prefix."""
     record = found.record
-    question = f"{record.name} is taken out of the list."
+    question = f"{record.name} will be removed from the list."
     buttons = [
         button("Edit", f"{noun}s_edit", record.id),
         remove(noun, record.id, question),
     ]
-    head, slug = f"{said}*{mrkdwn(record.name)}*", f"short name {mrkdwn(record.slug)}"
+    head, slug = f"{said}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
     return card(head, slug, _facts(record), buttons if found.may_manage else [])
 
 
 def remove(noun: str, record_id: int, said: str) -> ButtonElement:
-    """Return the button that removes a record; it asks first."""
-    sure = Sure(f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Keep")
+    """Return a Remove button with a confirmation dialog."""
+    sure = Sure(f"Remove this {noun}?", PlainTextObject(text=said), "Remove", "Cancel")
     return button("Remove", f"{noun}s_remove", record_id, sure=sure, style="danger")
 
 
 def form(
     noun: str, about: About, edited: Edited[Any], asks: Sequence[Block] = ()
 ) -> View:
-    """Return their form, or one that ``asks`` in another way."""
+    """Return a record's form; ``asks`` replaces the default inputs."""
     title = noun.capitalize() if about.record_id else f"Add a {noun}"
     blocks = asks or [*meanwhile(noun, edited), *inputs(edited.shown)]
     view = forms.modal(f"{noun}_details", about, blocks, title=title)
@@ -104,13 +104,13 @@ def form(
 
 
 def _line(record: Any) -> str:
-    said = [value for _, value in _facts(record, Country)]
-    said += [f"{name.lower()} {value}" for name, value in _facts(record, Day)]
-    return " — ".join(filter(None, (f"*{mrkdwn(record.name)}*", ", ".join(said))))
+    facts = [value for _, value in _facts(record, Country)]
+    facts += [f"{name.lower()} {value}" for name, value in _facts(record, Day)]
+    return " — ".join(filter(None, (f"*{mrkdwn(record.name)}*", ", ".join(facts))))
 
 
 def _facts(record: Any, *kinds: type[Any]) -> Iterator[tuple[str, str]]:
-    """Yield what a record says beside its name: label and value, escaped."""
+    """Yield the escaped label and value of each field other than the name."""
     for each in declared(type(record)):
         value = getattr(record, each.attribute)
         is_meant = isinstance(each.kind, kinds) if kinds else each.attribute != "name"
@@ -127,11 +127,14 @@ def _fact(kind: Any, value: str) -> str:
 def listing(
     noun: str, head: str, rows: Sequence[tuple[int, str]], *, offset: int, may_add: bool
 ) -> Post:
-    """Return a page of a list; ``rows`` are the ids and lines of all records."""
+    """Return one page of a list; ``rows`` holds the id and line of every record."""
     page = pages.Page(rows, offset)
     return Post.of(
         head,
-        [pages.row(line, f"{noun}s_show", which) for which, line in page.entries],
+        [
+            pages.row(line, f"{noun}s_show", record_id)
+            for record_id, line in page.entries
+        ],
         row(*page.buttons(f"{noun}s")),
         button(f"Add a {noun}", f"{noun}s_add") if may_add else None,
         text=spoken(head, *(line for _, line in page.entries)),
@@ -145,7 +148,7 @@ def card(
     buttons: Sequence[ButtonElement],
     remarks: Iterable[str] = (),
 ) -> Post:
-    """Return a record: what it is called, a small line, what else it says, advice."""
+    """Return a record card: heading, context line, fields, buttons and tips."""
     lines = [f"*{name}:* {value}" for name, value in parts if value]
-    said = forms.note(meta), "\n".join(lines), map(forms.note, remarks)
-    return Post.of(head, said, buttons, text=spoken(head, *lines))
+    body = forms.note(meta), "\n".join(lines), map(forms.note, remarks)
+    return Post.of(head, body, buttons, text=spoken(head, *lines))

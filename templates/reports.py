@@ -1,4 +1,4 @@
-"""The figures of a year: as text in Slack, as a table, as a picture."""
+"""The annual report as Slack text, a spreadsheet and a chart."""
 
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
@@ -14,7 +14,9 @@ from templates.messages import SECTION_LIMIT, Post, spoken
 from templates.text import cut, mrkdwn
 
 _OTHERS = "Others"
-_NOT_DRAWN = "What belongs to no cluster by name is in the table only, under Others."
+_NOT_DRAWN = (
+    "Contributions not attributed to a cluster appear only in the table, under Others."
+)
 _ALL = "All together"
 _ROWS = 40
 _TEXT = 4000
@@ -33,11 +35,11 @@ _COLUMNS = (
     "Actions closed late",
     "Recommendations supported",
 )
-_NO_CLUSTERS = "There is no chart, because the group has no cluster yet."
+_NO_CLUSTERS = "There's no chart because the group has no clusters yet."
 
 
 class _Style(NamedTuple):
-    """How names are spelt and what stands out, in Slack or in a terminal."""
+    """Escaping and emphasis for Slack or a terminal."""
 
     spell: Callable[[str], str]
     strong: str
@@ -49,28 +51,30 @@ _TERMINAL = _Style(str, "{}", "{}")
 
 
 def summary(report: YearReport) -> Post:
-    """Show the figures as lines that read well on a phone too."""
+    """Return the report as short lines that also fit a phone screen."""
     texts = [cut(text, SECTION_LIMIT) for text in _texts(report, _SLACK, most=_ROWS)]
     return Post.of(*texts, text=spoken(*texts, limit=_TEXT))
 
 
 def plain_text(report: YearReport) -> str:
-    """Return the same for a terminal, without a limit."""
-    found = _texts(report, _TERMINAL, most=len(report.clusters))
-    return "\n\n".join(found) + "\n"
+    """Return the untruncated report for a terminal."""
+    texts = _texts(report, _TERMINAL, most=len(report.clusters))
+    return "\n\n".join(texts) + "\n"
 
 
 def _texts(report: YearReport, style: _Style, *, most: int) -> Iterator[str]:
     if report.is_empty:
-        yield f"I know nothing of {report.year}: no meeting, practice or action."
+        yield f"No meetings, practices or action items were recorded in {report.year}."
         return
     yield _head(report, style)
     for row in report.clusters[:most]:
-        came = f"Meetings {row.figures.attended} of {report.held} · "
+        attendance = f"Meetings {row.figures.attended} of {report.held} · "
         title = style.strong.format(_title(row, style))
-        yield f"{title}\n{came}{_parts(row.figures)}"
+        yield f"{title}\n{attendance}{_parts(row.figures)}"
     if len(report.clusters) > most:
-        more = f"{len(report.clusters) - most} more clusters are in the table."
+        more = (
+            f"See the table for {count(len(report.clusters) - most, 'more cluster')}."
+        )
         yield style.aside.format(more)
     if not report.others.is_empty:
         yield f"{style.strong.format(_OTHERS)}\n{_parts(report.others)}"
@@ -79,7 +83,7 @@ def _texts(report: YearReport, style: _Style, *, most: int) -> Iterator[str]:
 
 def _head(report: YearReport, style: _Style) -> str:
     title = f"{style.spell(cut(report.group, _NAME))} in {report.year}"
-    until = f", until {long_date(report.until)}" if report.until else ""
+    until = f", up to {long_date(report.until)}" if report.until else ""
     return f"{style.strong.format(title)}{until}\n{_in_words(report)}."
 
 
@@ -87,10 +91,10 @@ def _in_words(report: YearReport) -> str:
     total = report.total
     closed = total.closed_in_time + total.closed_late
     mean = f"{report.mean_attendance:.1f}"
-    came = f", {mean} clusters in each on average" if report.held else ""
+    attendance = f", attended by {mean} clusters on average" if report.held else ""
     late = f", {total.closed_late} of them late" if total.closed_late else ""
     return (
-        f"{count(report.held, 'meeting')}{came}; "
+        f"{count(report.held, 'meeting')}{attendance}; "
         f"{count(total.submitted, 'practice')} submitted, {total.accepted} accepted; "
         f"{count(closed, 'action')} closed{late}; "
         f"{count(total.recommendations, 'recommendation')} adopted"
@@ -100,8 +104,10 @@ def _in_words(report: YearReport) -> str:
 def _title(row: ClusterYear, style: _Style) -> str:
     name = style.spell(cut(row.name, _NAME))
     if row.now_part_of:
-        heirs = ", ".join(style.spell(cut(each, _NAME)) for each in row.now_part_of)
-        return f"{name} (now part of {heirs})"
+        successors = ", ".join(
+            style.spell(cut(each, _NAME)) for each in row.now_part_of
+        )
+        return f"{name} (now part of {successors})"
     return f"{name} (no longer active)" if row.is_former else name
 
 
@@ -116,22 +122,29 @@ def _parts(figures: Figures) -> str:
 
 
 def _notes(report: YearReport) -> str:
-    said = [
-        "A cluster supports a recommendation that rests on one of its practices.",
-        f"{_OTHERS}: practices given anonymously or by externals, and actions of "
-        "people without a cluster."
+    notes = [
+        (
+            "A cluster counts as supporting a recommendation that is based on one of "
+            "its practices."
+        ),
+        (
+            f"{_OTHERS}: practices shared anonymously or by guests, and actions owned "
+            "by people without a cluster."
+        )
         if not report.others.is_empty
         else "",
-        f"{count(report.undated, 'adopted recommendation')} without a recorded "
-        "decision: not counted, because nobody knows the year."
+        (
+            "Not counted, because no decision date was recorded: "
+            f"{count(report.undated, 'adopted recommendation')}."
+        )
         if report.undated
         else "",
     ]
-    return " ".join(filter(None, said))
+    return " ".join(filter(None, notes))
 
 
 def table(report: YearReport) -> bytes:
-    """Return the figures for a spreadsheet."""
+    """Return the report as CSV."""
     rows = []
     for name, where, figures in _rows(report):
         numbers = (
@@ -150,15 +163,15 @@ def _rows(report: YearReport) -> Iterator[tuple[str, str, Figures]]:
 
 
 def chart(report: YearReport) -> bytes:
-    """Return the figures of the clusters as a picture (PNG).
+    """Return a PNG chart of the figures per cluster.
 
     Raises:
-        UnavailableError: the typesetter is not installed.
+        UnavailableError: The typesetter is not installed.
     """
     rows = report.clusters[:_ROWS]
-    until = f", until {long_date(report.until)}" if report.until else ""
+    until = f", up to {long_date(report.until)}" if report.until else ""
     return charts.bars(
-        f"{cut(report.group, _HEADING)}: the year {report.year}{until}",
+        f"{cut(report.group, _HEADING)}: {report.year}{until}",
         "" if report.others.is_empty else _NOT_DRAWN,
         names=[row.name for row in rows],
         panels=_panels(report, [row.figures for row in rows]),
@@ -173,7 +186,7 @@ def _panels(report: YearReport, figures: list[Figures]) -> list[Panel]:
     adopted = report.total.recommendations
     return [
         Panel(
-            title=f"Meetings attended, of {report.held}",
+            title=f"Meetings attended (out of {report.held})",
             series=[series("attended", "attended")],
             of=report.held,
         ),
@@ -187,12 +200,12 @@ def _panels(report: YearReport, figures: list[Figures]) -> list[Panel]:
         Panel(
             title="Actions closed",
             series=[
-                series("in time", "closed_in_time"),
+                series("on time", "closed_in_time"),
                 series("late", "closed_late", charts.ORANGE),
             ],
         ),
         Panel(
-            title=f"Recommendations supported, of {adopted}",
+            title=f"Recommendations supported (out of {adopted})",
             series=[series("supported", "recommendations")],
             of=adopted,
         ),
@@ -200,50 +213,55 @@ def _panels(report: YearReport, figures: list[Figures]) -> list[Panel]:
 
 
 def alternative_text(report: YearReport) -> str:
-    """Say in words what the picture shows; Slack takes 1,000 characters."""
+    """Return the chart's alt text, within Slack's limit of 1,000 characters."""
     text = (
-        f"Bar charts for {count(len(report.clusters), 'cluster')} of {report.group} in "
-        f"{report.year}: meetings attended, practices submitted and accepted, actions "
-        "closed in time and late, recommendations supported by their practices. All "
-        f"together: {_in_words(report)}. The table has every figure."
+        f"Bar charts for {count(len(report.clusters), 'cluster')} of {report.group} "
+        f"in {report.year}: meetings attended, practices submitted and accepted, "
+        "actions closed on time and late, and recommendations supported by their "
+        f"practices. In total: {_in_words(report)}. All figures are in the table."
     )
     return cut(text, _ALTERNATIVE)
 
 
 def files(report: YearReport) -> Files:
-    """Make the table, and the chart where that can be drawn."""
+    """Return the table, and the chart if it can be rendered."""
     name, title = f"report-{report.year}", f"{report.group}, {report.year}"
-    made = File(
+    table_file = File(
         name=f"{name}.csv",
         title=f"{title}: table",
         content=table(report),
-        description=f"The figures of {report.year} as a table.",
+        description=f"The figures for {report.year} as a table.",
     )
     if not report.clusters:
-        return Files(made=(made,), trouble=_NO_CLUSTERS)
+        return Files(made=(table_file,), trouble=_NO_CLUSTERS)
     try:
-        picture = chart(report)
+        image = chart(report)
     except UnavailableError as error:
-        return Files(made=(made,), trouble=str(error))
-    drawn = File(
+        return Files(made=(table_file,), trouble=str(error))
+    chart_file = File(
         name=f"{name}.png",
         title=f"{title}: chart",
-        content=picture,
+        content=image,
         description=alternative_text(report),
     )
-    return Files(made=(made, drawn))
+    return Files(made=(table_file, chart_file))
 
 
 def sending(report: YearReport) -> Sending:
-    """Say how far the files are."""
+    """Return the progress messages for sending the report files."""
     year = report.year
-    way = f"Whoever runs Convenor gets the files with `convenor report --year {year}`."
+    fallback = (
+        "Your Convenor administrator can export them with `convenor report --year "
+        f"{year}`."
+    )
     return Sending(
-        making=f"Making the table and the chart of {year}…",
-        done=f"The figures of {year} as files, for you alone.",
-        refused=f"I may not upload files here. {way}",
-        uncertain="Slack did not confirm the upload. If the files are not here, type "
-        f"`/sig report {year}` again.",
+        making=f"Preparing the table and chart for {year}…",
+        done=f"Here are the report files for {year}. Only you can see them.",
+        refused=f"I'm not allowed to upload files here. {fallback}",
+        uncertain=(
+            "Slack didn't confirm the upload. If the files don't appear, run `/sig "
+            f"report {year}` again."
+        ),
         not_made=NOT_MADE,
-        nowhere=f"I cannot write to you directly, so I cannot send the files. {way}",
+        nowhere=f"I can't send you the files by direct message. {fallback}",
     )

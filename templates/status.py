@@ -1,4 +1,4 @@
-"""The status of a group: what is planned, what waits, what to do, and what was sent."""
+"""The group status screen and the delivery log."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -20,7 +20,7 @@ from templates.times import WEEKDAYS, reader_time
 _SHOWN = 8
 _LINE = 250
 _TEXT = 4000
-# How a line begins that says what to do about the one above it.
+# Prefix of a line that suggests what to do about the line above.
 _DO = "→"
 _REMEDIES = (
     (
@@ -30,15 +30,18 @@ _REMEDIES = (
             GapKind.FEW_PRACTICES,
             GapKind.FEW_COUNTRIES,
         },
-        "A practice on it, or from another country, fills it: `/practice`",
+        "Add a practice on this theme, or from another country: `/practice`",
     ),
     (
         {GapKind.WITHHELD, GapKind.EVIDENCE_WITHHELD},
-        "See what is not printed: `/practice list`",
+        "See which practices are left out: `/practice list`",
     ),
     (
         {GapKind.OLD_FACTS, GapKind.NEVER_CITED},
-        "Authors bring theirs up to date, recommendations rest on more: `/practice`",
+        (
+            "Ask authors to update their practices, and cite more of them in "
+            "recommendations: `/practice`"
+        ),
     ),
     (
         {
@@ -51,7 +54,10 @@ _REMEDIES = (
             GapKind.PICTURE_LINKED,
             GapKind.NO_ADDRESSEE,
         },
-        "The editors put the words right; what it looks like now: `/whitepaper draft`",
+        (
+            "The editors need to revise the text. See the current version: "
+            "`/whitepaper draft`"
+        ),
     ),
 )
 
@@ -60,19 +66,19 @@ _LOG_LINE = 280
 _WHAT: Mapping[MessageKind, str] = {
     MessageKind.MEETING_ANNOUNCED: "announcement",
     MessageKind.MEETING_REMINDER: "reminder",
-    MessageKind.MINUTES_MISSING: "question for the minutes",
-    MessageKind.ACTION_REMINDER: "reminder of an action item",
-    MessageKind.ACTION_DIGEST: "weekly summary",
-    MessageKind.DELIVERY_FAILED: "notice that a message failed",
+    MessageKind.MINUTES_MISSING: "request for minutes",
+    MessageKind.ACTION_REMINDER: "action item reminder",
+    MessageKind.ACTION_DIGEST: "weekly digest",
+    MessageKind.DELIVERY_FAILED: "delivery failure notice",
 }
 _WHY: Mapping[str, str] = {
-    "too late to be useful": "it would have come too late to be of use",
+    "too late to be useful": "it would have arrived too late to be useful",
     "the group had no channel": "the group had no channel I could use",
 }
 
 
 def screen(status: Status) -> Post:
-    """Show how the group is doing, on one screen."""
+    """Return the group's status on one screen."""
     parts = [
         _head(status),
         _meeting(status.meeting),
@@ -92,7 +98,7 @@ def screen(status: Status) -> Post:
 
 
 def clock_words(moment: datetime, zone: str) -> str:
-    """Return day and time in a zone, in words: Tuesday 14 December, 14:00 Brussels."""
+    """Format a moment in a zone: Tuesday 14 December 2027, 14:00 Brussels time."""
     there = moment.astimezone(ZoneInfo(zone))
     city = zone.rpartition("/")[2].replace("_", " ")
     year = long_date(there.date())
@@ -100,52 +106,52 @@ def clock_words(moment: datetime, zone: str) -> str:
 
 
 def log(delivery: Delivery, lines: Sequence[LogLine]) -> Post:
-    """List the last messages, with the figures of thirty days on top."""
+    """Return the most recent deliveries, headed by the totals for 30 days."""
     late = f", {delivery.late} of them late" if delivery.late else ""
     head = (
         f"*Delivery log.* In the last 30 days: {delivery.sent} sent{late}, "
-        f"{delivery.missed} missed, {delivery.failed} failed, "
-        f"{delivery.waiting} waiting."
+        f"{delivery.missed} missed, {delivery.failed} failed, {delivery.waiting} "
+        "pending."
     )
-    shown = [f"*The last {len(lines)}, newest first*", *map(_line, lines)]
-    rest = "\n".join(shown) if lines else "Nothing was due in the last 30 days."
+    rows = [f"*Latest {len(lines)}, newest first*", *map(_line, lines)]
+    rest = "\n".join(rows) if lines else "No messages were due in the last 30 days."
     rest = cut(rest, SECTION_LIMIT)
     return Post.of(head, rest, text=f"{head}\n{rest}")
 
 
 def tally(numbers: Mapping[str, int]) -> str:
-    """Return each number before its words; what there is none of is left out."""
+    """Join counts with their labels, omitting zeros."""
     return ", ".join(f"{number} {words}" for words, number in numbers.items() if number)
 
 
 def drafted(edition: LastEdition | None) -> str:
-    """Say how far the paper is."""
+    """Describe the latest edition of the white paper."""
     if edition is None:
-        return "not drafted yet"
-    return f"edition {mrkdwn(edition.version)} of {long_date(edition.as_of)}"
+        return "no draft yet"
+    return f"edition {mrkdwn(edition.version)} ({long_date(edition.as_of)})"
 
 
 def _head(status: Status) -> Iterator[str]:
-    yield f"*{mrkdwn(status.sig.name)}* on {long_date(status.today)}"
+    yield f"*{mrkdwn(status.sig.name)}*: status on {long_date(status.today)}"
     if status.is_archived:
         yield (
-            ":warning: I cannot post in the group's channel: it is archived or gone, "
-            "or I am no longer in it."
+            ":warning: I can't post in the group's channel: it has been archived or "
+            "deleted, or I'm no longer in it."
         )
         yield (
-            f"{_DO} Bring it back and invite me, or type `/sig setup` in the channel "
-            "where the group goes on."
+            f"{_DO} Unarchive it and invite me, or type `/sig setup` in another "
+            "channel to move the group there."
         )
 
 
 def _meeting(meeting: Meeting | None) -> Iterator[str]:
     if meeting is None:
-        yield "*Next meeting:* none is planned."
-        yield f"{_DO} Agree on the next date in the channel."
+        yield "*Next meeting:* none scheduled."
+        yield f"{_DO} Schedule one: `/meeting schedule`"
         return
     yield f"*Next meeting:* {meeting.ref} {cut(mrkdwn(meeting.title), _LINE)}"
     there = clock_words(meeting.starts_at, meeting.zone)
-    yield f"For you {reader_time(meeting.starts_at)} ({there})"
+    yield f"{reader_time(meeting.starts_at)} your time ({there})"
 
 
 def _practices(status: Status) -> Iterator[str]:
@@ -156,9 +162,9 @@ def _practices(status: Status) -> Iterator[str]:
     states = ", ".join(f"{n} {labels.STATUSES[each]}" for each, n in status.by_status)
     yield f"*Practices:* {len(status.practices)}; {states}."
     if status.waiting:
-        waits = "waits" if len(status.waiting) == 1 else "wait"
+        verb = "is" if len(status.waiting) == 1 else "are"
         yield (
-            f"{_DO} {len(status.waiting)} {waits} for a decision, first: "
+            f"{_DO} {len(status.waiting)} {verb} waiting for a decision. Start with "
             f"`/practice show {status.waiting[0]}`"
         )
 
@@ -166,15 +172,15 @@ def _practices(status: Status) -> Iterator[str]:
 def _actions(status: Status) -> Iterator[str]:
     actions = status.actions
     if not actions.open:
-        yield "*Actions:* none is open."
+        yield "*Action items:* none open."
         return
     stuck = {"overdue": actions.overdue, "blocked": actions.blocked}
-    lacks = tally(stuck | {"without an owner": actions.without_owner})
-    yield f"*Actions:* {actions.open} open; {lacks or 'all on their way'}."
+    problems = tally(stuck | {"without an owner": actions.without_owner})
+    yield f"*Action items:* {actions.open} open; {problems or 'all on track'}."
     if any(stuck.values()):
-        yield f"{_DO} Go through them at the next meeting: done, later, or dropped?"
+        yield f"{_DO} Review them at the next meeting: done, postponed or dropped?"
     if actions.without_owner:
-        yield f"{_DO} Ask in the channel who takes what nobody owns yet."
+        yield f"{_DO} Ask in the channel for volunteers to take the unassigned ones."
 
 
 def _paper(status: Status) -> Iterator[str]:
@@ -182,7 +188,7 @@ def _paper(status: Status) -> Iterator[str]:
     if not missing:
         yield f"*White paper:* {edition}; nothing is missing."
         return
-    yield f"*White paper:* {edition}; {count(len(missing), 'hole')} now:"
+    yield f"*White paper:* {edition}; {count(len(missing), 'gap')} to fill:"
     yield from some([f"• {cut(mrkdwn(line), _LINE)}" for line in missing], _SHOWN)
     kinds = {gap.kind for gap in status.missing}
     for answered, advice in _REMEDIES:
@@ -195,51 +201,57 @@ def _clusters(status: Status) -> Iterator[str]:
     expected = f"{sig.min_clusters} to {sig.max_clusters} expected"
     yield f"*Clusters:* {number} ({expected})."
     if number < sig.min_clusters:
-        yield f"{_DO} Invite more to the channel; who comes is asked for their cluster."
+        yield (
+            f"{_DO} Invite more people to the channel. I'll ask them for their "
+            "cluster when they join."
+        )
     elif number > sig.max_clusters:
-        yield f"{_DO} More than planned. Is that right? `/sig setup` changes it."
+        yield (
+            f"{_DO} That's more than expected. You can change the range with `/sig "
+            "setup`."
+        )
     if status.silent:
         names = _names(each.name for each in status.silent)
-        yield f"No practice yet from {names}."
-        yield f"{_DO} Ask them for one, three answers do: `/practice`"
+        yield f"No practices yet from {names}."
+        yield f"{_DO} Ask them to share one. It only takes three answers: `/practice`"
     elif number:
-        yield "Each of them has shared a practice."
+        yield "Every cluster has shared a practice."
 
 
 def _networks(status: Status) -> Iterator[str]:
     if not status.networks:
-        yield "*Networks:* none is listed."
-        yield f"{_DO} Add those you relate to: `/sig networks`"
+        yield "*Networks:* none listed."
+        yield f"{_DO} Add the ones you work with: `/sig networks`"
         return
     if not status.quiet:
-        yield f"*Networks:* {status.networks}, all with a contact in the last 90 days."
+        yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
         return
     names = _names(each.name for each in status.quiet)
     yield (
-        f"*Networks:* {status.networks}, of which {len(status.quiet)} without a "
-        f"contact in the last 90 days: {names}."
+        f"*Networks:* {status.networks}; {len(status.quiet)} not contacted in the "
+        f"last 90 days: {names}."
     )
-    yield f"{_DO} Write to one of them and note it: `/sig networks`"
+    yield f"{_DO} Get in touch with one of them and log the contact: `/sig networks`"
 
 
 def _leaders(leaders: ForLeaders) -> Iterator[str]:
-    yield "*Only you who lead the group see this:*"
+    yield "*Visible only to the chair and secretariat:*"
     yield from _delivery(leaders.delivery)
     if leaders.without_cluster:
         yield f"Without a cluster: {_people(leaders.without_cluster)}."
-        yield f"{_DO} Say whom they speak for: `/sig members`"
+        yield f"{_DO} Assign them to a cluster: `/sig members`"
     if leaders.leaving:
-        yield f"Access ends within a month: {_people(leaders.leaving)}."
-        yield f"{_DO} Let it end, or give them longer: `/sig members`"
+        yield f"Guest access ending within a month: {_people(leaders.leaving)}."
+        yield f"{_DO} Extend it or let it expire: `/sig members`"
     if leaders.proposals:
         number = count(len(leaders.proposals), "proposed cluster")
-        yield f"Waiting for your word: {number}, {_names(leaders.proposals)}."
-        yield f"{_DO} Add it or decline it: the buttons are in my message to you."
+        yield f"Waiting for your decision: {number} ({_names(leaders.proposals)})."
+        yield f"{_DO} Confirm or decline using the buttons in my message to you."
 
 
 def _delivery(delivery: Delivery) -> Iterator[str]:
     if delivery.is_well:
-        yield "All messages of the last 30 days arrived in time."
+        yield "All messages in the last 30 days were delivered on time."
         return
     why = "; ".join(
         f"{mrkdwn(reason.replace('_', ' ')) or 'no reason given'}: {number}"
@@ -247,16 +259,16 @@ def _delivery(delivery: Delivery) -> Iterator[str]:
     )
     troubles = {
         "sent late": delivery.late,
-        "missed, because it was too late for them": delivery.missed,
+        "skipped as out of date": delivery.missed,
         f"failed ({why})" if why else "failed": delivery.failed,
     }
-    if said := tally(troubles):
-        yield f"Messages of the last 30 days: {said}."
+    if summary := tally(troubles):
+        yield f"Messages in the last 30 days: {summary}."
     if delivery.waiting and delivery.waiting_since:
         since = reader_time(delivery.waiting_since)
-        yield f"{count(delivery.waiting, 'message')} waiting since {since}."
+        yield f"{count(delivery.waiting, 'message')} pending since {since}."
     yield from map(_line, delivery.troubles)
-    yield f"{_DO} Whoever runs Convenor finds the reason with `convenor doctor`"
+    yield f"{_DO} Your Convenor administrator can find the cause with `convenor doctor`"
 
 
 def _people(people: Sequence[Someone]) -> str:
@@ -274,28 +286,28 @@ def _names(names: Iterable[str]) -> str:
     return ", ".join(some([cut(mrkdwn(name), 80) for name in names], _SHOWN))
 
 
-def _line(found: LogLine) -> str:
-    """Say of one message what it is, when it was due, and what became of it."""
-    what = _WHAT.get(found.kind, found.kind.replace("_", " ")).capitalize()
-    if found.about:
-        what += f" of {found.about}"
-    if found.minutes is not None:
-        what += f" ({meetings.before(found.minutes)} before)"
-    where = "to one person" if found.is_private else "to the channel"
-    said = f"{what} {where}, due {reader_time(found.due_at)}: {_became(found)}"
-    return f"• {cut(said, _LOG_LINE)}"
+def _line(entry: LogLine) -> str:
+    """Describe one delivery: its kind, due time and outcome."""
+    what = _WHAT.get(entry.kind, entry.kind.replace("_", " ")).capitalize()
+    if entry.about:
+        what += f" for {entry.about}"
+    if entry.minutes is not None:
+        what += f" ({meetings.before(entry.minutes)} before)"
+    where = "to one person" if entry.is_private else "to the channel"
+    text = f"{what} {where}, due {reader_time(entry.due_at)}: {_became(entry)}"
+    return f"• {cut(text, _LOG_LINE)}"
 
 
-def _became(found: LogLine) -> str:
-    why = mrkdwn(_WHY.get(found.reason, found.reason.replace("_", " ")))
+def _became(entry: LogLine) -> str:
+    why = mrkdwn(_WHY.get(entry.reason, entry.reason.replace("_", " ")))
     reason = f": {why}" if why else ""
-    match found.state:
-        case MessageState.SENT if found.sent_at is not None:
-            how = "*sent late*" if found.is_late else "sent"
-            return f"{how} {reader_time(found.sent_at)}"
+    match entry.state:
+        case MessageState.SENT if entry.sent_at is not None:
+            how = "*sent late*" if entry.is_late else "sent"
+            return f"{how} {reader_time(entry.sent_at)}"
         case MessageState.MISSED:
             return f"*missed*{reason}"
         case MessageState.FAILED:
             return f"*failed*{reason}"
         case _:
-            return "*waits*"
+            return "*pending*"

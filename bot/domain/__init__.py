@@ -1,1 +1,1 @@
-"""Rules of a special interest group: pure values and functions."""
+"""Domain layer: the rules of a special interest group, as pure values and functions."""

@@ -1,7 +1,8 @@
-"""Calls: the group asks its clusters something, and each has one voice.
+"""Surveys: the group asks its clusters a question, and each gives one answer.
 
-What a cluster said last counts, whoever of its people said it. Clusters that became one
-have one voice; the word of one that was split stays, and its heirs are asked anew.
+A cluster's latest answer counts, whichever of its members gave it. Merged clusters
+share one answer. After a split, the original answer is kept and the successors are
+asked again.
 """
 
 import re
@@ -34,21 +35,22 @@ ANSWER_LIMIT = 1000
 LONGEST = timedelta(days=366)
 _USUAL = timedelta(days=14)
 _REMINDED_BEFORE = timedelta(days=2)
-# Of a short time the first two thirds belong to those who need no reminder.
+# For a short survey, the reminder is sent only in the last third of the period.
 _PART = 3
-# A longer answer is a text of its own, which no figure can show.
+# Answers longer than this are listed individually instead of being charted.
 _SHORT = 60
 _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
-# What its forms call these answers.
+# Option values used by the survey modals.
 NAMED, PRACTICES, QUESTION = "named", "practices", "question"
 _PRACTICES = re.compile(r"practices (?:about|on|for) (.+)", re.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answer:
-    """What a cluster (its key) said last; without words it has nothing this time.
+    """A cluster's latest answer; empty text means "nothing this time".
 
-    ``is_named``: whoever said it wants their name beside it.
+    ``cluster`` is the cluster's key. ``is_named`` is set if the respondent agreed to be
+    named next to the answer.
     """
 
     cluster: Annotated[str, CLUSTER]
@@ -60,7 +62,7 @@ class Answer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Brought:
-    """A practice that somebody shared when they were asked, and for which cluster."""
+    """A practice shared in response to a survey, and the cluster it came from."""
 
     number: int
     title: str
@@ -69,15 +71,15 @@ class Brought:
 
     @property
     def ref(self) -> str:
-        """The name people say."""
+        """The reference, such as P-7."""
         return label(Kind.PRACTICE, self.number)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Call:
-    """A question to all clusters; ``nonce`` is that of the form it came from.
+    """A survey of all clusters; ``nonce`` identifies the form that created it.
 
-    With ``is_for_practices`` the text is a theme, and a practice is an answer.
+    If ``is_for_practices`` is set, the text is a theme and practices are the answers.
     """
 
     id: int = 0
@@ -94,50 +96,51 @@ class Call:
 
     @property
     def words(self) -> tuple[Answer, ...]:
-        """What clusters said; with a practice one has said something, too."""
-        said = (
+        """All answers, counting a shared practice as an answer."""
+        from_practices = (
             Answer(cluster=each.cluster, said_at=each.said_at)
             for each in self.practices
             if each.cluster
         )
-        return (*self.answers, *said)
+        return (*self.answers, *from_practices)
 
     def is_open(self, now: datetime) -> bool:
-        """Whether clusters can answer."""
+        """Return whether the survey accepts answers."""
         return not self.is_withdrawn and now < self.closes_at
 
     @property
     def reminded_at(self) -> datetime:
-        """When the silent ones are asked again."""
+        """When clusters that have not answered are reminded."""
         length = self.closes_at - self.opened_at
         return self.closes_at - min(_REMINDED_BEFORE, length / _PART)
 
     def last_day(self, zone: str) -> date:
-        """Return the last day on which one can answer, in the group's home zone."""
+        """Return the closing date in the group's time zone."""
         moment = self.closes_at - timedelta(microseconds=1)
         return moment.astimezone(ZoneInfo(zone)).date()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wording:
-    """What these clusters (their keys) said in the same words."""
+    """An answer, and the keys of all clusters that gave it."""
 
     text: str
     clusters: tuple[str, ...]
 
     @property
     def is_short(self) -> bool:
-        """Whether others can say the same, so that it can be counted."""
+        """Whether the answer is short or common enough to be counted."""
         return len(self.text) <= _SHORT or len(self.clusters) > 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Standing:
-    """A call as its readers see it: one answer for each voice, the first one first.
+    """A survey as one reader sees it: one answer per cluster, oldest first.
 
-    ``silent`` are the clusters that said nothing, ``names`` those of all by key;
-    ``named`` the accounts of those who agreed to be named, by person. ``own`` is what
-    the reader's cluster said, ``may_answer`` and ``may_lead`` what the reader can do.
+    ``silent`` lists the clusters that have not answered. ``names`` maps cluster keys to
+    names, and ``named`` maps person ids to the Slack accounts of those who agreed to be
+    named. ``own`` is the answer of the reader's cluster; ``may_answer`` and
+    ``may_lead`` are the reader's permissions.
     """
 
     sig_id: int
@@ -154,38 +157,38 @@ class Standing:
 
     @property
     def is_waiting(self) -> bool:
-        """Whether the reader's cluster can answer and has not."""
+        """Whether the reader can answer and their cluster has not yet done so."""
         return self.may_answer and self.own is None
 
     @property
     def seats(self) -> int:
-        """How many clusters there are to answer."""
+        """The number of clusters surveyed."""
         return len(self.said) + len(self.silent)
 
     @property
     def wordings(self) -> list[Wording]:
-        """What was said, the same words together, what most said first.
+        """The answers grouped by text, most common first.
 
-        They are the same whatever their capitals and the dot at the end.
+        Case and final punctuation are ignored.
         """
-        found: dict[str, list[Answer]] = {}
+        by_text: dict[str, list[Answer]] = {}
         for each in self.said:
             plain = " ".join(each.text.casefold().split()).rstrip(" .!")
-            found.setdefault(plain, []).append(each)
+            by_text.setdefault(plain, []).append(each)
         wordings = (
             Wording(text=same[0].text, clusters=tuple(each.cluster for each in same))
-            for same in found.values()
+            for same in by_text.values()
         )
         return sorted(wordings, key=lambda each: (not each.text, -len(each.clusters)))
 
     def percent(self, clusters: int) -> int:
-        """Return how many of those who answered so many are."""
+        """Return a number of clusters as a percentage of the respondents."""
         return round(100 * clusters / len(self.said))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Beginning:
-    """What the form for a new call begins with."""
+    """Initial values for the new survey modal."""
 
     text: str
     until: date
@@ -194,10 +197,10 @@ class Beginning:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Draft:
-    """A call that is not sent yet, and the accounts that would get it.
+    """An unsent survey and its recipients.
 
-    ``asked`` are these by the name of their cluster; where there is none, nobody can
-    be written to, but for the clusters that take part ``by_mail``.
+    ``asked`` maps cluster names to Slack accounts. A cluster without an account cannot
+    be reached unless it is listed in ``by_mail``.
     """
 
     call: Call
@@ -209,7 +212,7 @@ class Draft:
 def count(
     answers: Iterable[Answer], clusters: Collection[str], lineage: Lineage
 ) -> tuple[tuple[Answer, ...], tuple[str, ...]]:
-    """Return one answer for each voice, and the silent ones of ``clusters``, by key."""
+    """Return the latest answer per cluster, and the keys of those without one."""
     last: dict[str, Answer] = {}
     for each in sorted(answers, key=lambda each: (each.said_at, each.cluster)):
         voice = lineage.voice(each.cluster) or each.cluster
@@ -220,15 +223,15 @@ def count(
 
 
 def begun(text: str, today: date) -> Beginning:
-    """Read what somebody typed: ``practices about home care until 15 January``.
+    """Parse command text such as ``practices about home care until 15 January``.
 
-    Without a day that is to come it is in two weeks, and no weekend.
+    Without a future date, the survey closes in two weeks, avoiding weekends.
     """
     day = next_working_day(today + _USUAL - timedelta(days=1), ())
     ends = _UNTIL.fullmatch(text)
-    meant = dates.read(ends[2], Now(day=today)) if ends else None
-    if ends and isinstance(meant, Understood) and meant.day > today:
-        text, day = ends[1], meant.day
+    parsed = dates.read(ends[2], Now(day=today)) if ends else None
+    if ends and isinstance(parsed, Understood) and parsed.day > today:
+        text, day = ends[1], parsed.day
     theme = _PRACTICES.fullmatch(text)
     return Beginning(
         text=theme[1] if theme else text, until=day, is_for_practices=bool(theme)
@@ -236,28 +239,28 @@ def begun(text: str, today: date) -> Beginning:
 
 
 def read_day(typed: Typed, today: date) -> date:
-    """Read until when clusters can answer; problems stay in ``typed``."""
-    day = typed.day("until", missing="Until which day can the clusters answer?")
+    """Read the closing date, recording any validation errors in ``typed``."""
+    day = typed.day("until", missing="Please select a closing date.")
     if day is None:
         return today
     if day <= today:
-        typed.complain("until", "Give them a day at least: choose a later one.")
+        typed.complain("until", "Please allow at least one day for answers.")
     if day > today + LONGEST:
-        typed.complain("until", "That is more than a year ahead.")
+        typed.complain("until", "Please select a date within the next year.")
     return day
 
 
 def require_open(call: Call, now: datetime) -> None:
-    """Let an answer pass while the call takes any.
+    """Check that the survey accepts answers.
 
     Raises:
-        InvalidTransitionError: it is over, or was taken back.
+        InvalidTransitionError: It has closed or been withdrawn.
     """
     if call.is_withdrawn:
         raise InvalidTransitionError(
-            "This question was taken back, so there is nothing to answer any more."
+            "This survey has been withdrawn, so there's no need to answer."
         )
     if not call.is_open(now):
         raise InvalidTransitionError(
-            "The time for answers is over. /sig ask list shows what came in."
+            "This survey has closed. See the results with /sig ask list."
         )

@@ -1,4 +1,4 @@
-"""Clusters, the networks they relate to, and the themes they work on."""
+"""Clusters, related networks and themes."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -30,7 +30,7 @@ from bot.domain.records import (
 
 
 class OrganisationStatus(Worded):
-    """Whether an organisation still exists under its name."""
+    """Whether an organisation still exists under its own name."""
 
     ACTIVE = "active"
     MERGED = "merged", "merged into another"
@@ -38,7 +38,7 @@ class OrganisationStatus(Worded):
 
 
 class ExcellenceLabel(Worded):
-    """The label of the European cluster excellence initiative."""
+    """A European Cluster Excellence Initiative label."""
 
     NONE = "none", "No label"
     BRONZE = "bronze", "Bronze"
@@ -47,27 +47,25 @@ class ExcellenceLabel(Worded):
 
 
 class OrganisationKind(Worded):
-    """What an organisation is."""
-
     CLUSTER_ORGANISATION = "cluster_organisation", "Cluster organisation"
     COMPANY_STARTUP = "company_startup", "Start-up"
-    COMPANY_SME = "company_sme", "Small or medium company"
+    COMPANY_SME = "company_sme", "Small or medium-sized company"
     COMPANY_LARGE = "company_large", "Large company"
     UNIVERSITY = "university", "University"
     TECHNOLOGY_CENTRE = "technology_centre", "Technology centre"
     RESEARCH_INFRASTRUCTURE = "research_infrastructure", "Research infrastructure"
     CARE_PROVIDER = "care_provider", "Care provider"
-    PATIENT_BODY = "patient_body", "Patients' body"
+    PATIENT_BODY = "patient_body", "Patient organisation"
     PUBLIC_AUTHORITY = "public_authority", "Public authority"
-    PAYER = "payer", "Health insurance"
+    PAYER = "payer", "Health insurer"
     INVESTOR = "investor", "Investor"
     DIGITAL_INNOVATION_HUB = "digital_innovation_hub", "Digital innovation hub"
     NETWORK = "network", "Network"
-    OTHER = "other", "Something else"
+    OTHER = "other", "Other"
 
 
 class ClusterScope(Worded):
-    """How far a cluster reaches."""
+    """A cluster's geographic scope."""
 
     REGIONAL = "regional", "Regional"
     NATIONAL = "national", "National"
@@ -75,7 +73,7 @@ class ClusterScope(Worded):
 
 
 class NetworkScope(Worded):
-    """How far it reaches."""
+    """A network's geographic scope."""
 
     REGIONAL = "regional", "Regional"
     NATIONAL = "national", "National"
@@ -85,57 +83,58 @@ class NetworkScope(Worded):
 
 
 class NetworkKind(Worded):
-    """What a network is."""
-
     NETWORK = "network", "Network"
     ALLIANCE = "alliance", "Alliance"
     ASSOCIATION = "association", "Association"
-    PARTNERSHIP = "partnership", "Partnership of clusters"
+    PARTNERSHIP = "partnership", "Cluster partnership"
     PLATFORM = "platform", "Platform"
     PROJECT = "project", "Project"
     RESEARCH_INFRASTRUCTURE = "research_infrastructure", "Research infrastructure"
-    OTHER = "other", "Something else"
+    OTHER = "other", "Other"
 
 
 class Relation(Worded):
-    """What the group has to do with a network."""
+    """The group's relationship with a network."""
 
     MEMBER_OF = "member_of", "We are a member"
-    LIAISON = "liaison", "We want to keep contact"
-    OBSERVER = "observer", "We observe"
+    LIAISON = "liaison", "We keep in touch"
+    OBSERVER = "observer", "We are an observer"
     FUNDER = "funder", "It funds us"
-    ADDRESSEE = "addressee", "We write to it"
+    ADDRESSEE = "addressee", "We address recommendations to it"
     HOST = "host", "It hosts us"
 
 
 MAX_PRIORITIES = 10
 MAX_HUBS = 30
-_STEP = "What comes next, and who does it. Empty when nothing is planned."
-_ENDED = "When a project is over. It stays in the list."
-_REGION = "Its name, for example South Denmark."
-_EDITION = "Leave it empty for the newest edition that has the code."
-_ZONE = "Such as Europe/Tallinn, or Tallinn."
-_AS_OF = "As exact as you know: 2026, 2026-03 or 2026-03-15."
-_NETWORKS = "Those it takes part in. /sig networks lists and adds them."
-_HUBS = f"One per line, up to {MAX_HUBS}: City, NUTS code. For example: Odense, DK031"
-_THEME_STAYS = "Practices keep their theme when you change its name."
+_STEP = "What happens next, and who is responsible. Leave blank if nothing is planned."
+_ENDED = "For a project that has finished. It will stay in the list."
+_REGION = "The region's name or NUTS code, for example South Denmark or DK03."
+_EDITION = "Leave blank to use the latest edition that includes the code."
+_ZONE = "For example Europe/Tallinn, or just Tallinn."
+_AS_OF = "A year, month or day: 2026, 2026-03 or 2026-03-15."
+_NETWORKS = "The networks it belongs to. You can add more with /sig networks."
+_HUBS = (
+    f"One city per line, up to {MAX_HUBS}. You can add the region's name or NUTS "
+    "code: Odense, South Denmark"
+)
+_THEME_STAYS = "If you rename a theme, its practices stay with it."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Hub:
-    """A place where a cluster is present; ``nuts`` as in ``Cluster``."""
+    """A cluster's office in a city; ``nuts`` is a NUTS code."""
 
     city: Annotated[str, Line()]
     nuts: Annotated[str | None, Line()] = None
 
     def __str__(self) -> str:
-        """Return it as people type it."""
+        """Return the hub as it is entered in the form."""
         return f"{self.city}, {self.nuts}" if self.nuts else self.city
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listed:
-    """A record of a register, by its short name and in its place."""
+    """Base class for register records: slug, name and sort position."""
 
     id: int = 0
     slug: Annotated[str, KEY, Named("id")]
@@ -145,96 +144,93 @@ class Listed:
 
     @property
     def called(self) -> tuple[str, ...]:
-        """The words by which people find it."""
+        """The names it can be looked up by."""
         return self.slug, self.name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Theme:
-    """A subject of the group; ``position`` orders themes in lists and in the paper.
+    """A topic the group works on; ``position`` orders lists and the paper.
 
-    ``merged_into`` is the slug of the theme that took this one's place.
+    ``merged_into`` is the slug of the theme that replaced this one.
     """
 
     id: int = 0
     slug: Annotated[str, KEY, Named("id")]
     label: Annotated[str, Line(75), Label("Name", _THEME_STAYS)]
     position: int
-    description: Annotated[str, Words(500), Label("What belongs to it?")] = ""
+    description: Annotated[str, Words(500), Label("What does it cover?")] = ""
     merged_into: Annotated[str | None, Refers("theme")] = None
     version: int = 1
 
     @property
     def name(self) -> str:
-        """Its label, as other registers say."""
+        """An alias of ``label``, to match the other registers."""
         return self.label
 
     @property
     def called(self) -> tuple[str, ...]:
-        """The words by which people find it."""
+        """The names it can be looked up by."""
         return self.slug, self.label
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Network(Listed):
-    """A network, project or platform the group keeps relations with."""
+    """A network, project or platform that the group has a relationship with."""
 
-    acronym: Annotated[str | None, Line(30), Label("Short form")] = None
-    kind: Annotated[str, SLUG, Label("What is it?", offers=NetworkKind)]
-    relation: Annotated[
-        str, SLUG, Label("What have we to do with it?", offers=Relation)
-    ]
-    scope: Annotated[
-        str | None, Choice(NetworkScope), Label("How far does it reach?")
-    ] = None
-    website: Annotated[str | None, Address(), Label("Web page")] = None
+    acronym: Annotated[str | None, Line(30), Label("Acronym")] = None
+    kind: Annotated[str, SLUG, Label("Type", offers=NetworkKind)]
+    relation: Annotated[str, SLUG, Label("Our relationship", offers=Relation)]
+    scope: Annotated[str | None, Choice(NetworkScope), Label("Geographic scope")] = None
+    website: Annotated[str | None, Address(), Label("Website")] = None
     next_step: Annotated[str | None, Line(200), Label("Next step", _STEP)] = None
     last_contact_on: Annotated[
         date | None, Day(), Label("Last contact", shown=True)
     ] = None
-    ended_on: Annotated[date | None, Day(), Label("Ended on", _ENDED)] = None
+    ended_on: Annotated[date | None, Day(), Label("End date", _ENDED)] = None
     source: Annotated[str | None, Refers("source")] = None
     liaison_person_id: int | None = None
 
     @property
     def called(self) -> tuple[str, ...]:
-        """The words by which people find it."""
+        """The names it can be looked up by."""
         return self.slug, self.name, self.acronym or self.name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Cluster:
-    """A cluster organisation with its profile; one voice in votes and quorum.
+    """A cluster organisation and its profile; it has one vote.
 
-    ``country`` is ISO 3166-1 alpha-2, ``nuts`` a NUTS code of ``nuts_version``,
-    ``zone`` an IANA name. Member counts are organisations as reported, true on
-    ``members_as_of`` (ISO 8601, reduced precision allowed); ``staff_fte`` counts full
-    posts of the team that manages the cluster, ``established`` is a year.
+    ``country`` is an ISO 3166-1 alpha-2 code, ``nuts`` a NUTS code from edition
+    ``nuts_version``, and ``zone`` an IANA name. Member counts are self-reported numbers
+    of organisations as of ``members_as_of`` (ISO 8601, reduced precision allowed).
+    ``staff_fte`` is the management team in full-time equivalents, and ``established``
+    is a year.
     """
 
     id: int = 0
     key: Annotated[str, KEY, Named("id")]
     name: Annotated[str, Line(150), Label("Name in English")]
     name_original: Annotated[
-        str | None, Line(150), Label("Name in its own language")
+        str | None, Line(150), Label("Name in the local language")
     ] = None
-    language: Annotated[str | None, LANGUAGE, Label("Language of that name")] = None
+    language: Annotated[str | None, LANGUAGE, Label("Language of the local name")] = (
+        None
+    )
     kind: Annotated[
-        str, SLUG, Label("What is it?", offers=OrganisationKind), Asks(says="{}")
+        str, SLUG, Label("Type", offers=OrganisationKind), Asks(says="{}")
     ] = "cluster_organisation"
     country: Annotated[str, Country(), Label("Country")]
     nuts: Annotated[str | None, NUTS, Label("Region", _REGION), Asks(first=True)] = None
     nuts_name: Annotated[str | None, Line(100)] = None
-    nuts_version: Annotated[str | None, Line(), Label("Edition of NUTS", _EDITION)] = (
-        None
-    )
+    nuts_version: Annotated[str | None, Line(), Label("NUTS edition", _EDITION)] = None
     scope: Annotated[
-        str | None, SLUG, Label("How far does it reach?", offers=ClusterScope)
+        str | None, SLUG, Label("Geographic scope", offers=ClusterScope)
     ] = None
     members_total: Annotated[
         int | None,
         Count(),
-        Label("Members", "Organisations, all together."),
+        Label("Members", "The total number of member organisations."),
         Asks(first=True),
     ] = None
     members_companies: Annotated[
@@ -245,7 +241,7 @@ class Cluster:
         tuple[str, ...],
         Lines(150),
         Label(
-            "Priorities of the region's smart specialisation (S3)",
+            "Regional smart specialisation (S3) priorities",
             f"One per line, up to {MAX_PRIORITIES}.",
         ),
     ] = ()
@@ -258,16 +254,18 @@ class Cluster:
     status: Annotated[OrganisationStatus, Choice(OrganisationStatus)] = (
         OrganisationStatus.ACTIVE
     )
-    acronym: Annotated[str | None, Line(30), Label("Short form")] = None
+    acronym: Annotated[str | None, Line(30), Label("Acronym")] = None
     city: Annotated[str | None, Line(80), Label("City")] = None
     website: Annotated[
         str | None,
         Line(link=True),
-        Label("Web page", "Best one in English."),
+        Label("Website", "Preferably in English."),
         Asks(first=True),
     ] = None
     legal_form: Annotated[str | None, Line(80)] = None
-    established: Annotated[int | None, Count(), Label("Founded in", "The year.")] = None
+    established: Annotated[
+        int | None, Count(), Label("Year founded", "For example 2012.")
+    ] = None
     members_research: Annotated[
         int | None, Count(), Label("Members: research and education")
     ] = None
@@ -283,16 +281,16 @@ class Cluster:
     staff_fte: Annotated[
         float | None,
         Amount(1000),
-        Label("Team that manages the cluster", "Full posts, such as 2.5."),
+        Label("Cluster management staff", "In full-time equivalents, for example 2.5."),
     ] = None
     membership_criteria: Annotated[
-        str | None, Words(500), Label("Who can become a member?")
+        str | None, Words(500), Label("Membership criteria")
     ] = None
     strategy_period: Annotated[
-        str | None, Line(30), Label("Period of the strategy", "Such as 2023-2027.")
+        str | None, Line(30), Label("Strategy period", "For example 2023-2027.")
     ] = None
     strategy_url: Annotated[
-        str | None, Line(link=True), Label("Where the strategy can be read")
+        str | None, Line(link=True), Label("Link to the strategy")
     ] = None
     excellence_label: Annotated[
         str | None, Choice(ExcellenceLabel), Label("Cluster excellence label")
@@ -300,24 +298,24 @@ class Cluster:
     hubs: Annotated[
         tuple[Hub, ...],
         Records(Hub),
-        Label("Places where the cluster has a hub", _HUBS),
+        Label("Hub locations", _HUBS),
     ] = ()
     version: int = 1
 
     @property
     def called(self) -> tuple[str, ...]:
-        """Its names, long and short."""
+        """Its English name, local name and acronym."""
         return tuple(filter(None, (self.name, self.name_original, self.acronym)))
 
     @property
     def region(self) -> str:
-        """Its region as people type it: the code, and the name."""
+        """The region as entered in the form: code, then name."""
         return " ".join(filter(None, (self.nuts, self.nuts_name)))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ExternalStakeholder:
-    """An organisation outside the clusters, known by the role of its person."""
+    """An organisation outside the clusters, identified by its contact's role."""
 
     key: str
     role: str
@@ -329,7 +327,7 @@ class ExternalStakeholder:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """Where facts come from: a document or a page."""
+    """A document or web page that facts are taken from."""
 
     key: Annotated[str, KEY, Named("id")]
     status: Annotated[str, Line(40)]

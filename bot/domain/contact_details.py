@@ -1,18 +1,18 @@
-"""What looks like a way to reach somebody, in texts that many people will read."""
+"""Detects contact details in text that will be widely read."""
 
 import re
 from collections.abc import Mapping
 
 from bot.domain.text import digest, normalise
 
-# Every repetition has an end, so that no text takes long; the lengths of the parts of
-# an address are those of RFC 5321, section 4.5.3.1.
+# Every repetition is bounded to prevent slow matches. The lengths of the address parts
+# are from RFC 5321, section 4.5.3.1.
 _EMAIL = re.compile(r"[^\s@<>()]{1,64}@[^\s@<>()]{1,255}\.\w{2,63}")
 _NUMBER = re.compile(
     r"(?<![\w.,])(?:(?:\+|\(\+?)?\d[\d\s()./\u2011-]{5,40}\d|\d{8,})(?!\w)"
 )
-# Numbers that are long and yet no telephone number: dates, spans of years, amounts
-# beside a currency, and what stands in a web address.
+# Long numbers that are not phone numbers: dates, year ranges, amounts next to a
+# currency, and parts of URLs.
 _DATES = re.compile(
     r"\d{4}-\d{1,2}-\d{1,2}|\d{1,2}[./]\d{1,2}[./]\d{4}"
     r"|(?:19|20)\d\d\s*[-/\u2011]\s*(?:19|20)\d\d"
@@ -23,18 +23,18 @@ _WEB_ADDRESS = re.compile(r"https?://\S+", re.IGNORECASE)
 _FEWEST_DIGITS = 8
 _FEWEST_ABROAD = 7
 _NEAR = 8
-# Enough to tell apart what stands in one form.
+# Fingerprint length: enough to distinguish the matches within one form.
 _SIGNS = 8
 
 
 def contact_details(text: str) -> tuple[str, ...]:
-    """Return what looks like an e-mail address or a telephone number.
+    """Return anything that looks like an email address or a phone number.
 
-    A long run of digits may also be the number of a person or a patient. Only a
-    reason to ask: who writes it may still mean it.
+    A long run of digits may also be a personal or patient ID. A match is only a reason
+    to ask for confirmation, since the author may intend to include it.
     """
     text = _WEB_ADDRESS.sub(" ", text)
-    found = [match[0] for match in _EMAIL.finditer(text)]
+    matches = [match[0] for match in _EMAIL.finditer(text)]
     for match in _NUMBER.finditer(text):
         number = match[0].strip()
         digits = sum(character.isdigit() for character in number)
@@ -46,17 +46,17 @@ def contact_details(text: str) -> tuple[str, ...]:
             or _MONEY_AFTER.match(text[match.end() :][:_NEAR])
         )
         if digits >= needed and not is_other:
-            found.append(number)
-    return tuple(dict.fromkeys(found))
+            matches.append(number)
+    return tuple(dict.fromkeys(matches))
 
 
 def fingerprint(text: str) -> str:
-    """Return what tells one text from another, to know which was confirmed."""
+    """Return a short hash, used to remember which text was confirmed."""
     return digest(normalise(text))[:16]
 
 
 def signs_of(found: Mapping[str, tuple[str, ...]]) -> frozenset[str]:
-    """Return short signs of what was found in which field, to know it again."""
+    """Return a short fingerprint for each match and its field."""
     return frozenset(
         _sign(name, each) for name, details in found.items() for each in details
     )
@@ -65,12 +65,12 @@ def signs_of(found: Mapping[str, tuple[str, ...]]) -> frozenset[str]:
 def unknown(
     found: Mapping[str, tuple[str, ...]], confirmed: frozenset[str]
 ) -> dict[str, tuple[str, ...]]:
-    """Return what nobody has confirmed yet, by field."""
-    left = {
+    """Return the matches that have not been confirmed yet, by field."""
+    remaining = {
         name: tuple(each for each in details if _sign(name, each) not in confirmed)
         for name, details in found.items()
     }
-    return {name: details for name, details in left.items() if details}
+    return {name: details for name, details in remaining.items() if details}
 
 
 def _sign(name: str, detail: str) -> str:

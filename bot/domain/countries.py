@@ -272,8 +272,8 @@ _NAMES: dict[str, dict[str, str]] = {
     },
 }
 
-# Europe first, because that is where most people will look; with the members of the
-# Council of Europe, also those that lie in Asia. Within a continent by name.
+# Europe comes first, as most users will look there; it includes Council of Europe
+# members in Asia. Countries are sorted by name within each continent.
 CONTINENTS: dict[str, tuple[str, ...]] = {
     continent: tuple(names) for continent, names in _NAMES.items()
 }
@@ -281,7 +281,7 @@ COUNTRIES: dict[str, str] = {
     code: name for names in _NAMES.values() for code, name in names.items()
 }
 _NUTS_PREFIXES = {"EL": "GR", "UK": "GB"}
-# Parts of a country that have an ISO code of their own, but no NUTS prefix.
+# Territories that have their own ISO code but no NUTS prefix.
 _WITHIN = {"AX": "FI", "SJ": "NO"} | dict.fromkeys(
     ("GF", "GP", "MF", "MQ", "RE", "YT"), "FR"
 )

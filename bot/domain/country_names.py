@@ -1,8 +1,8 @@
-"""What people call the countries of Europe: in its languages, in short, in letters.
+"""Names and abbreviations of European countries in European languages.
 
-From Unicode's CLDR (https://cldr.unicode.org), names in other scripts spelt in Latin
-letters, with names that are common although they are not official. Names that differ
-only in accents are there once (``bot.domain.names``).
+Taken from Unicode CLDR (https://cldr.unicode.org), with other scripts transliterated
+and common unofficial names added. Names that differ only in accents are listed once
+(see ``bot.domain.names``).
 """
 
 from collections.abc import Sequence
@@ -157,7 +157,7 @@ US USA, United States of America, America
 
 
 def meant(typed: str) -> Sequence[str]:
-    """Return the codes of the countries that a text names: EE for Tallinn, Estonia."""
+    """Return the codes of the countries named in a text: EE for "Tallinn, Estonia"."""
     code = from_nuts_prefix(typed.replace(".", ""))
     return (
         (code,)
@@ -167,7 +167,7 @@ def meant(typed: str) -> Sequence[str]:
 
 
 def is_one(typed: str) -> bool:
-    """Whether a text is the name of a country and nothing else."""
+    """Return whether the text is exactly a country's name or code."""
     if _is_code(typed):
         return bool(meant(typed))
     return bool(names.named(typed, _known(), is_whole=True))

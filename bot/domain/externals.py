@@ -1,4 +1,4 @@
-"""Externals: who invites them, what for, until when, and the word in time before."""
+"""Guests: their sponsor, the terms of their invitation and the expiry warning."""
 
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
@@ -24,12 +24,12 @@ LONGEST = relativedelta(months=24)
 WARNED_BEFORE = timedelta(days=7)
 _MORNING = time(9)
 MEETINGS_LIMIT = 200
-_NO_SPONSOR = "Please choose the cluster that invites."
+_NO_SPONSOR = "Please select the inviting cluster."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Terms:
-    """What an external is invited for; ``meetings`` are numbers, None for all."""
+    """A guest's invitation terms; ``meetings`` holds numbers, or None for all."""
 
     sponsor_cluster_id: Annotated[int, Asks("sponsor", says="invited by {}")]
     organisation: str
@@ -41,9 +41,9 @@ class Terms:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class InvitationForm:
-    """What the form of an invitation offers and shows.
+    """The data behind the invitation form.
 
-    ``entry`` is the external it is about, where one is known already.
+    ``entry`` is the guest, if an existing invitation is being edited.
     """
 
     sponsors: Sequence[Cluster]
@@ -53,39 +53,45 @@ class InvitationForm:
 
 
 def latest_end(today: date) -> date:
-    """Return the last day that anybody may be given."""
+    """Return the latest end date allowed for guest access."""
     return today + LONGEST
 
 
 def extended(expires_on: date, today: date) -> date:
-    """Return the last day after half a year more, within what is allowed."""
+    """Return the end date extended by six months, capped at the maximum."""
     return min(max(expires_on, today) + USUAL, latest_end(today))
 
 
 def is_over(place: Membership, today: date) -> bool:
-    """Say whether an external's last day is over."""
+    """Return whether a guest's access has expired."""
     last = place.expires_on
     return place.role is Role.EXTERNAL and last is not None and last < today
 
 
 def read_terms(typed: Typed, *, sponsors: Collection[int], today: date) -> Terms:
-    """Return what somebody is invited for; problems stay in ``typed``.
+    """Read an invitation's terms, recording any validation errors in ``typed``.
 
-    ``sponsors`` are the clusters that whoever invites may speak for.
+    ``sponsors`` are the clusters on whose behalf the sender may invite.
     """
     purpose = typed.line(
-        "purpose", PURPOSE_LIMIT, missing="Please say in a few words what for."
+        "purpose", PURPOSE_LIMIT, missing="Please describe the purpose in a few words."
     )
     organisation = typed.line(
-        "organisation", ORGANISATION_LIMIT, missing="Please name their organisation."
+        "organisation", ORGANISATION_LIMIT, missing="Please enter their organisation."
     )
-    last = typed.day("expires_on", missing="Please choose their last day.") or today
+    last = (
+        typed.day("expires_on", missing="Please select their last day of access.")
+        or today
+    )
     if last < today:
-        said = "This day is over. Choose one that is still to come."
-        typed.complain("expires_on", said)
+        message = "That date has passed. Please select a future date."
+        typed.complain("expires_on", message)
     if last > latest_end(today):
-        said = f"At most 24 months: until {latest_end(today):%-d %B %Y}."
-        typed.complain("expires_on", said)
+        message = (
+            f"Access can last up to 24 months, so until {latest_end(today):%-d %B %Y} "
+            "at the latest."
+        )
+        typed.complain("expires_on", message)
     sponsor = typed.choice("sponsor", [*map(str, sponsors)], missing=_NO_SPONSOR)
     return Terms(
         sponsor_cluster_id=int(sponsor or 0),
@@ -98,59 +104,63 @@ def read_terms(typed: Typed, *, sponsors: Collection[int], today: date) -> Terms
 
 
 def is_sponsor(reader: Member, external: Membership) -> bool:
-    """Say whether somebody may decide about an external: sponsor, or leads."""
-    place = reader.place
-    is_own = place.cluster_id is not None and (
-        place.cluster_id == external.sponsor_cluster_id
+    """Return whether a member may manage a guest, as sponsor, inviter or leader."""
+    membership = reader.place
+    is_own = membership.cluster_id is not None and (
+        membership.cluster_id == external.sponsor_cluster_id
     )
     invited = external.invited_by == reader.person.id
-    return place.role in LEADERS or is_own or invited
+    return membership.role in LEADERS or is_own or invited
 
 
 def require_sponsor(reader: Member, external: Membership) -> None:
-    """Let pass whoever may decide about an external.
+    """Check that a member may manage a guest.
 
     Raises:
-        NotAllowedError: another cluster invited them.
+        NotAllowedError: Another cluster invited the guest.
     """
     if not is_sponsor(reader, external):
         raise NotAllowedError(
-            "Another cluster invited this person. That cluster or the chair can "
-            "change it."
+            "This guest was invited by another cluster. Only that cluster or the "
+            "chair can change the invitation."
         )
 
 
 def warned(members: Iterable[Member], place: Membership) -> tuple[Person, ...]:
-    """Return who hears that an external's access ends soon.
+    """Return who to warn that a guest's access is about to expire.
 
-    Whoever invited them; when they are gone the people of the sponsoring cluster;
-    when there are none the chairs, and then all who lead the group.
+    This is the inviter or, failing that, the sponsoring cluster's members, then the
+    chairs, then any other leaders.
     """
-    known, sponsor = tuple(members), place.sponsor_cluster_id
-    inviting = [each for each in known if each.person.id == place.invited_by]
-    theirs = [each for each in known if sponsor and each.place.cluster_id == sponsor]
+    everyone, sponsor = tuple(members), place.sponsor_cluster_id
+    inviting = [each for each in everyone if each.person.id == place.invited_by]
+    sponsors = [
+        each for each in everyone if sponsor and each.place.cluster_id == sponsor
+    ]
     return tuple(
         first_with(inviting, set(Role) - {Role.EXTERNAL})
-        or first_with(theirs, CLUSTER_VOICES)
-        or first_with(known, {Role.CHAIR}, LEADERS)
+        or first_with(sponsors, CLUSTER_VOICES)
+        or first_with(everyone, {Role.CHAIR}, LEADERS)
     )
 
 
 def warning_due(sig: Sig, person: Person, expires_on: date) -> datetime:
-    """Return when to warn: the morning a week before, in the reader's zone, as UTC."""
+    """Return when to warn, in UTC: the reader's morning, a week before expiry."""
     zone = person.zone or sig.zone
     morning = datetime.combine(expires_on - WARNED_BEFORE, _MORNING, ZoneInfo(zone))
     return sig.when_awake(morning, zone)
 
 
 def _meetings(typed: Typed) -> tuple[int, ...] | None:
-    """Read "M-4, 7": the numbers of meetings; nothing means all of them."""
-    given = typed.line("meetings", MEETINGS_LIMIT)
-    if not given:
+    """Parse meeting numbers such as "M-4, 7"; blank means all meetings."""
+    text = typed.line("meetings", MEETINGS_LIMIT)
+    if not text:
         return None
-    parts = given.replace(",", " ").replace(";", " ").split()
+    parts = text.replace(",", " ").replace(";", " ").split()
     try:
         return tuple(sorted({parse(part, Kind.MEETING) for part in parts}))
     except InvalidInputError:
-        typed.complain("meetings", "Write numbers of meetings, like M-4, M-7.")
+        typed.complain(
+            "meetings", "Please enter meeting numbers, for example M-4, M-7."
+        )
         return None

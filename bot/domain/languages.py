@@ -1,6 +1,6 @@
-"""Languages by their ISO 639-1 codes, with plain English names: all 183.
+"""All 183 ISO 639-1 language codes with their English names.
 
-Codes that were withdrawn are not in it, such as ``sh`` of 2000.
+Withdrawn codes, such as ``sh`` (2000), are not included.
 """
 
 from collections.abc import Sequence
@@ -37,13 +37,13 @@ vi Vietnamese|vo Volapük|wa Walloon|wo Wolof|xh Xhosa|yi Yiddish|yo Yoruba|za Z
 zh Chinese|zu Zulu
 """
 LANGUAGES = names.table(_NAMES)
-# The official languages of the European Union and of its neighbours, by name.
+# The official languages of the European Union and its neighbours, sorted by name.
 _OF_EUROPE = """
 bg bs ca cs cy da de el en es et eu fi fo fr ga gl hr hu hy is it ka lb lt lv mk mt nb
 nl nn no pl pt rm ro se sk sl sq sr sv tr uk
 """
 EUROPEAN: tuple[str, ...] = tuple(sorted(_OF_EUROPE.split(), key=LANGUAGES.__getitem__))
-# What they call themselves, where the English name would not be found.
+# Native names, where they differ from the English ones.
 _OWN = """
 bg balgarski|bs bosanski|cs čeština, český|da dansk|de Deutsch|el Ellinika|es español
 et eesti|fi suomi|fr français|ga Gaeilge|hr hrvatski|hu magyar|is íslenska|it italiano
@@ -55,7 +55,7 @@ sv svenska|tr Türkçe|uk ukrayinska
 
 
 def meant(typed: str) -> Sequence[str]:
-    """Return the codes of the languages that a text names."""
+    """Return the codes of the languages named in a text."""
     return names.named(typed, _known())
 
 

@@ -1,4 +1,4 @@
-"""Where e-mails are handed over: a mail server, as an operator writes it down."""
+"""Parses the SMTP server URL from the settings."""
 
 from dataclasses import dataclass, field
 from urllib.parse import unquote, urlsplit
@@ -10,10 +10,10 @@ _FORM = "must look like smtps://user:password@mail.example.eu"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailServer:
-    """A mail server that takes e-mails in (RFC 6409).
+    """An SMTP submission server (RFC 6409).
 
-    ``is_implicit``: encrypted from the first byte (RFC 8314, 3.3); else with STARTTLS,
-    which must work, except on this same machine.
+    ``is_implicit`` selects implicit TLS (RFC 8314, section 3.3). Otherwise STARTTLS is
+    required, except on localhost.
     """
 
     host: str
@@ -24,15 +24,16 @@ class MailServer:
 
     @property
     def is_here(self) -> bool:
-        """Whether it is on this machine, where nobody can listen on the way."""
+        """Whether the server is on localhost, where traffic cannot be intercepted."""
         return self.host in _HERE
 
 
 def read_server(address: str) -> MailServer:
-    """Read an address such as ``smtps://user:password@mail.example.eu``.
+    """Parse a URL such as ``smtps://user:password@mail.example.eu``.
 
     Raises:
-        ValueError: it is none; the text goes on after the name of the setting.
+        ValueError: The URL is invalid. The message is worded to follow the setting's
+            name.
     """
     # The password may contain any character, so the host is what follows the last @.
     scheme, _, rest = address.partition("://")

@@ -1,4 +1,4 @@
-"""Taking part by e-mail: who does, what they are asked, and the links that answer."""
+"""Participation by email: subscribers, their requests and signed reply links."""
 
 import hmac
 import re
@@ -12,15 +12,16 @@ from bot.domain.members import Member
 from bot.domain.outlook import Outlook
 from bot.domain.sigs import Sig
 
-# A link outlives what it is about, so that its page can say that this is over.
+# A link outlives its deadline so that its page can explain that the deadline has
+# passed.
 GRACE = timedelta(days=14)
-# E-mails are kept, and the way out has to work in old ones too.
+# People keep emails, so the unsubscribe link must work in old ones too.
 _WAY_OUT = timedelta(days=180)
 _SIGNATURE = 32
 
 
 class Purpose(StrEnum):
-    """The one thing that an e-mail, or a link in it, is for."""
+    """What an email, or a link in it, is for."""
 
     AGREE = "agree"
     MEETING = "meeting"
@@ -39,7 +40,7 @@ _TOKEN = re.compile(
 
 
 class Link(NamedTuple):
-    """What a link says; ``about`` is the id of a record, ``ends`` in Unix time."""
+    """A link's payload; ``about`` is a record id and ``ends`` the Unix expiry time."""
 
     purpose: Purpose
     sig_id: int
@@ -48,20 +49,20 @@ class Link(NamedTuple):
     ends: int
 
     def signed(self, secret: str) -> str:
-        """Return it as it stands in an address (HMAC-SHA-256, RFC 2104)."""
-        said = "-".join(map(str, self))
-        signature = hmac.digest(secret.encode(), said.encode(), "sha256").hex()
-        return f"{said}-{signature[:_SIGNATURE]}"
+        """Return the signed URL token (HMAC-SHA-256, RFC 2104)."""
+        payload = "-".join(map(str, self))
+        signature = hmac.digest(secret.encode(), payload.encode(), "sha256").hex()
+        return f"{payload}-{signature[:_SIGNATURE]}"
 
 
 def claimed(token: str) -> Link | None:
-    """Return what a link claims, whoever made it."""
-    found = _TOKEN.fullmatch(token)
-    return Link(Purpose(found[1]), *map(int, found.groups()[1:])) if found else None
+    """Parse a token without verifying its signature."""
+    match = _TOKEN.fullmatch(token)
+    return Link(Purpose(match[1]), *map(int, match.groups()[1:])) if match else None
 
 
 class Matter(NamedTuple):
-    """Something that somebody is asked, until a moment; ``about`` a record's id."""
+    """A request that needs a response by ``until``; ``about`` is a record id."""
 
     purpose: Purpose
     until: datetime
@@ -71,7 +72,7 @@ class Matter(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mailbox:
-    """Somebody's address in a group, and whether they agreed to take part by it."""
+    """A member's email address in one group, and whether they have opted in."""
 
     member: Member
     address: str = field(repr=False)
@@ -79,25 +80,30 @@ class Mailbox:
     agreed_at: datetime | None = None
 
     def link(self, matter: Matter) -> str:
-        """Return the end of the address at which they answer."""
-        place, ends = self.member.place, matter.until
+        """Return the signed token for responding to a request."""
+        membership, ends = self.member.place, matter.until
         ends += timedelta() if matter.purpose is Purpose.DATA else GRACE
-        said = (place.sig_id, place.person_id, matter.about, int(ends.timestamp()))
-        return Link(matter.purpose, *said).signed(self.secret)
+        payload = (
+            membership.sig_id,
+            membership.person_id,
+            matter.about,
+            int(ends.timestamp()),
+        )
+        return Link(matter.purpose, *payload).signed(self.secret)
 
     def way_out(self, now: datetime) -> str:
-        """Return the link below each e-mail."""
+        """Return the token for the unsubscribe link at the foot of each email."""
         return self.link(Matter(Purpose.SETTINGS, now + _WAY_OUT))
 
     def opens(self, token: str, link: Link, now: datetime) -> bool:
-        """Whether a link is theirs, and has not ended."""
+        """Return whether a token was signed for this mailbox and has not expired."""
         is_theirs = hmac.compare_digest(token, link.signed(self.secret))
         return is_theirs and now.timestamp() < link.ends
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Letter:
-    """What an e-mail says; the summary of the week has an ``outlook``."""
+    """The content of an email; only the weekly digest has an ``outlook``."""
 
     sig: Sig
     to: Mailbox
@@ -108,7 +114,7 @@ class Letter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Mailing:
-    """Somebody's own mailbox; who leads the group sees those without Slack too."""
+    """The reader's own mailbox and, for leaders, those of members without Slack."""
 
     sig_id: int
     own: Mailbox | None

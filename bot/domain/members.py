@@ -1,4 +1,4 @@
-"""Rules about people in a group: coming in, who votes, and the chair who must stay."""
+"""Membership rules: joining, who votes, and keeping at least one chair."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -14,18 +14,18 @@ from bot.domain.sigs import Membership, Person, PersonState, ProposalState, Sig
 from bot.domain.text import MENTION
 
 NAME_LIMIT = 150
-_NAME_MISSING = "Please write the name of your cluster."
+_NAME_MISSING = "Please enter your cluster's name."
 LAST_CHAIR = (
-    "This is the last chair of the group, and a group needs one. Appoint another chair "
-    "first: `/sig members change`."
+    "A group needs at least one chair. Please appoint another one first with `/sig "
+    "members change`."
 )
-_EXTERNALS_ARE_INVITED = "Externals are invited: `/sig members invite`."
-_NO_CLUSTER = "Choose the cluster that this person stands in for."
+_EXTERNALS_ARE_INVITED = "To add a guest, invite them with `/sig members invite`."
+_NO_CLUSTER = "Please select the cluster that this person is an alternate for."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedCluster:
-    """A cluster that is not in the list, as a newcomer describes it."""
+    """An unlisted cluster, as entered by a newcomer."""
 
     name: str
     country: str
@@ -47,13 +47,13 @@ class Proposal:
 
     @property
     def asked_version(self) -> int:
-        """The version that the question was about: deciding makes one more."""
+        """The version when confirmation was requested; deciding increments it."""
         return self.version if self.state is ProposalState.OPEN else self.version - 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Member:
-    """A person with their place in one group, since ``joined_at``."""
+    """A person together with their membership of one group."""
 
     person: Person
     place: Membership
@@ -61,7 +61,7 @@ class Member:
 
     @property
     def is_active(self) -> bool:
-        """Whether their account works."""
+        """Whether their account is active."""
         return self.person.state is PersonState.ACTIVE
 
     @property
@@ -72,10 +72,10 @@ class Member:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Entry:
-    """Somebody in the list: their cluster, or the one that sponsors them.
+    """A member list entry, with the member's cluster or a guest's sponsor.
 
-    ``is_voting``: the vote of their cluster is with them; ``organisation`` is that
-    of an external, and ``kind`` what sort of organisation it is.
+    ``is_voting`` is set for the cluster's representative. ``organisation`` and ``kind``
+    are a guest's organisation and its type.
     """
 
     member: Member
@@ -88,7 +88,7 @@ class Entry:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Roster:
-    """Everybody in a group, by cluster, and what the reader may do about it."""
+    """A group's members sorted by cluster, with the reader's permissions."""
 
     entries: tuple[Entry, ...]
     may_manage: bool
@@ -97,7 +97,7 @@ class Roster:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Card:
-    """One person, and what the reader may do about them."""
+    """One member, with the reader's permissions."""
 
     entry: Entry
     may_manage: bool = False
@@ -106,10 +106,10 @@ class Card:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class News:
-    """What a message about a proposal says: who proposes what, what became of it.
+    """The data for a message about a cluster proposal.
 
-    ``cluster`` is the one it led to, ``decided_by`` whoever decided; ``has_voice``:
-    the proposer speaks for the cluster now.
+    ``cluster`` is the resulting cluster. ``has_voice`` is set if the proposer now
+    represents it.
     """
 
     sig: Sig
@@ -122,7 +122,7 @@ class News:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Guest:
-    """An external of a group, as a message tells of them."""
+    """The data for a message about a guest."""
 
     sig: Sig
     entry: Entry
@@ -130,41 +130,44 @@ class Guest:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chairless:
-    """A group without a chair; ``can_appoint``: the reader may name another one."""
+    """A group without a chair; ``can_appoint`` is set if the reader may appoint one."""
 
     sig: Sig
     can_appoint: bool
 
 
 def speaks_for_a_cluster(role: Role) -> bool:
-    """Say whether somebody with this role is asked which cluster they speak for."""
+    """Return whether people with this role can represent a cluster."""
     return role in CLUSTER_VOICES
 
 
 def is_asked_for_cluster(place: Membership | None) -> bool:
-    """Say whether somebody who comes in with this place, or none, is asked that."""
+    """Return whether someone joining must be asked for their cluster."""
     if place is None:
         return True
     return speaks_for_a_cluster(place.role) and place.cluster_id is None
 
 
 def voting(members: Iterable[Member]) -> Mapping[int, int]:
-    """Return who votes for each cluster: the person's id by the cluster's.
+    """Return each cluster's representative, as person ids by cluster id.
 
-    A cluster has one voice however many of its people take part. It is that of its
-    member; where there are several, of the one who has been there longest. Somebody
-    with another task in the group comes after the members, an alternate last.
+    A cluster has one vote, however many of its people take part. The vote goes to its
+    longest-standing member, then to someone with another role, and last to an
+    alternate.
     """
-    voices: dict[int, list[Member]] = {}
+    candidates: dict[int, list[Member]] = {}
     for each in members:
         cluster = each.place.cluster_id
         if cluster and each.is_active and speaks_for_a_cluster(each.place.role):
-            voices.setdefault(cluster, []).append(each)
-    return {key: min(found, key=_precedence).person.id for key, found in voices.items()}
+            candidates.setdefault(cluster, []).append(each)
+    return {
+        key: min(people, key=_precedence).person.id
+        for key, people in candidates.items()
+    }
 
 
 def asked_in_private(members: Iterable[Member]) -> Mapping[int, Member]:
-    """Return of each cluster the one who votes, among those who can be written to."""
+    """Return each cluster's representative among those with a Slack account."""
     reachable = {each.person.id: each for each in members if each.person.user_id}
     voters = voting(reachable.values())
     return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
@@ -176,10 +179,10 @@ def _precedence(member: Member) -> tuple[int, datetime, int]:
 
 
 def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
-    """Return what somebody becomes who comes in for a cluster.
+    """Return the role of someone who joins for a cluster.
 
-    The second person of a cluster is its alternate, so that its vote stays where
-    it is until those who lead the group decide otherwise.
+    A cluster's second person becomes its alternate, so the vote does not move unless
+    the chair or secretariat reassigns it.
     """
     has_member = any(
         each.place.cluster_id == cluster_id and each.place.role is Role.MEMBER
@@ -192,7 +195,7 @@ def role_of_newcomer(members: Iterable[Member], cluster_id: int | None) -> Role:
 def speaking_for(
     place: Membership, cluster_id: int | None, members: Iterable[Member]
 ) -> Membership:
-    """Return the place of somebody who comes in for a cluster, or gets one."""
+    """Return the membership assigned to a cluster, with the role adjusted."""
     others = [each for each in members if each.person.id != place.person_id]
     is_member = place.role is Role.MEMBER
     role = role_of_newcomer(others, cluster_id) if is_member else place.role
@@ -200,17 +203,17 @@ def speaking_for(
 
 
 def first_with(members: Iterable[Member], *choices: Collection[Role]) -> list[Person]:
-    """Return those in Slack who have one of the first roles, else of the next."""
-    there = [each for each in members if each.is_in_slack]
-    ways = ([e.person for e in there if e.place.role in roles] for roles in choices)
+    """Return the reachable people in the first set of roles that has any."""
+    reachable = [each for each in members if each.is_in_slack]
+    ways = ([e.person for e in reachable if e.place.role in roles] for roles in choices)
     return next(filter(None, ways), [])
 
 
 def require_chair_left(members: Iterable[Member], person_id: int) -> None:
-    """Let pass whoever stops being chair while another one is there.
+    """Check that the group would still have a chair without this person.
 
     Raises:
-        NotAllowedError: it is the last chair whom Slack can reach.
+        NotAllowedError: They are the last chair who can be reached in Slack.
     """
     if [each.id for each in first_with(members, {Role.CHAIR})] == [person_id]:
         raise NotAllowedError(LAST_CHAIR)
@@ -219,18 +222,18 @@ def require_chair_left(members: Iterable[Member], person_id: int) -> None:
 def changed(
     place: Membership, role: Role, cluster_id: int | None, *, is_outside: bool
 ) -> Membership:
-    """Return the place with another role; without a voice there is no cluster.
+    """Return the membership with a new role and without any guest limits.
 
-    What limits an external ends with that role.
+    Roles that cannot represent a cluster lose their cluster.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With a message per invalid field.
     """
     if role is Role.EXTERNAL:
         raise InvalidInputError({"role": _EXTERNALS_ARE_INVITED})
     if is_outside:
-        said = "People of other workspaces take part as externals only."
-        raise InvalidInputError({"role": said})
+        message = "People from other workspaces can only take part as guests."
+        raise InvalidInputError({"role": message})
     if role is Role.ALTERNATE and cluster_id is None:
         raise InvalidInputError({"cluster": _NO_CLUSTER})
     bare = Membership(sig_id=place.sig_id, person_id=place.person_id, role=role)
@@ -239,33 +242,33 @@ def changed(
 
 
 def read_proposed(typed: Typed) -> ProposedCluster:
-    """Return the cluster that a newcomer describes; problems stay in ``typed``."""
+    """Read a newcomer's cluster, recording any validation errors in ``typed``."""
     name = typed.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
-    country = typed.choice("country", COUNTRIES, missing="Please choose a country.")
+    country = typed.choice("country", COUNTRIES, missing="Please select a country.")
     return ProposedCluster(
         name=name, country=country or "", website=typed.address("website", None)
     )
 
 
 def same_cluster(name: str, known: Iterable[Cluster]) -> Cluster | None:
-    """Return the cluster that has this name, but for case, accents or script."""
+    """Return the cluster with this name, ignoring case, accents and script."""
     owned = [(other, each) for each in known for other in each.called]
     return names.same_as(name, owned)
 
 
 def matching(clusters: Collection[Cluster], typed: str) -> tuple[Cluster, ...]:
-    """Return the clusters that fit every word typed: by name, acronym or country."""
+    """Return the clusters whose name, acronym or country matches every word."""
     words = [key for word in typed.split() if (key := names.keys(word))]
     return tuple(each for each in clusters if all(_fits(each, key) for key in words))
 
 
 def account_in(text: str) -> str | None:
-    """Return the first account that a command names, as Slack writes it."""
-    found = MENTION.search(text)
-    return found[1] if found else None
+    """Return the Slack user id of the first mention in a text."""
+    match = MENTION.search(text)
+    return match[1] if match else None
 
 
 def _fits(cluster: Cluster, word: frozenset[str]) -> bool:
-    said = (*cluster.called, COUNTRIES.get(cluster.country, ""))
-    known = [key for name in said for key in names.keys(name)]
-    return any(part in key for part in word for key in known)
+    labels = (*cluster.called, COUNTRIES.get(cluster.country, ""))
+    keys = [key for name in labels for key in names.keys(name)]
+    return any(part in key for part in word for key in keys)

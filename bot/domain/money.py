@@ -1,6 +1,6 @@
-"""Amounts as people in Europe write them, and currencies by their ISO 4217 codes.
+"""Parses amounts in European notations, and ISO 4217 currency codes.
 
-Codes for metals, funds, testing and settlement between banks are left out.
+Codes for metals, funds, testing and interbank settlement are omitted.
 """
 
 import re
@@ -13,13 +13,13 @@ from typing import NamedTuple
 from bot.domain import names
 from bot.domain.text import normalise_line
 
-# Larger sums than any budget; above it JSON numbers lose digits (RFC 8259, section 6).
+# Larger than any budget; JSON numbers lose precision above it (RFC 8259, section 6).
 MOST = 10**13
-_HOW = "Write a whole amount in figures, for example {}, and no other words."
+_HOW = "Please enter a whole amount in figures only, for example {}."
 _USUAL = 1_200_000
-_SMALL = 1000  # somebody who writes 1.2 means millions
+_SMALL = 1000  # someone who writes 1.2 means millions
 _FIGURE = re.compile(r"\d(?:[\d .,'\u2019]*\d)?", re.ASCII)
-# Groups of three with one sign between them; then, behind another sign, the rest.
+# Groups of three digits with one separator, then decimals after a different one.
 _GROUPED = re.compile(
     r"([1-9]\d{0,2}(?:([ .,'\u2019])\d{3})(?:\2\d{3})*)(?:(?!\2)[.,](\d{1,2}))?"
 )
@@ -28,7 +28,7 @@ _CENTS = 2
 _BESIDE = re.compile(r"[^\W\d_]+\.?|[^\w\s.,:=/()\u2013\u2014-]")
 _MINUS = ("-", "\u2212", "\u2013")
 _BETWEEN = {"de", "di", "d", "of"}
-# How the words for large numbers begin or look, in the languages of Europe.
+# Words and abbreviations for large numbers in European languages.
 _TIMES = {
     re.compile(r"mrd|mld|md|bn|mil\w*ard\w*"): 10**9,
     re.compile(r"m|mn|mln|mio|milj?|mill|mil[a-z]{3,}"): 10**6,
@@ -78,14 +78,14 @@ XOF West African CFA franc|XPF CFP franc|YER Yemeni rial|ZAR South African rand
 ZMW Zambian kwacha|ZWG Zimbabwe gold
 """
 CURRENCIES = names.table(_NAMES)
-# The euro first, then the other currencies of Europe by their codes.
+# The euro first, then the other European currencies by code.
 EUROPEAN: tuple[str, ...] = (
     "EUR",
     *("ALL", "AMD", "AZN", "BAM", "BGN", "BYN", "CHF", "CZK", "DKK", "GBP", "GEL"),
     *("GIP", "HUF", "ISK", "MDL", "MKD", "NOK", "PLN", "RON", "RSD", "RUB", "SEK"),
     *("TRY", "UAH"),
 )
-# Signs and words for the money of Europe, as people write them beside an amount.
+# Currency symbols and names as people write them next to an amount.
 _ALSO = """
 EUR €, euros, euro's, euroa, eurot, eurų, eiro, eura, euri, evro, euró, eurów, eur.
 GBP £, pound, pounds, sterling, pounds sterling, British pounds, UK pounds
@@ -113,17 +113,17 @@ AUD dollars, Australian dollars
 
 
 class Money(NamedTuple):
-    """An amount without cents, and the currencies that its sign may stand for."""
+    """A whole amount, and the currencies that its symbol could mean."""
 
     amount: int
     currencies: tuple[str, ...] = ()
 
 
 def read(typed: str, country: str | None = None) -> Money:
-    """Return what an amount says; ``country`` tells whose crowns are meant.
+    """Parse an amount; ``country`` resolves ambiguous currencies such as "kr".
 
     Raises:
-        ValueError: a sentence for whoever typed it, with what to write instead.
+        ValueError: With a message for the user that says what to enter instead.
     """
     line = normalise_line(typed)
     figure = _FIGURE.search(line)
@@ -141,7 +141,9 @@ def read(typed: str, country: str | None = None) -> Money:
         raise ValueError(_HOW.format(_shown(_USUAL)))
     if len(whole) > 1:
         ways = " or ".join(map(_shown, whole))
-        raise ValueError(f"“{line}” can be read in two ways. Write {ways}.")
+        raise ValueError(
+            f"“{line}” could mean two different amounts. Please enter {ways}."
+        )
     codes = meant(" ".join(words), country, is_whole=True) if words else ()
     if whole != amounts or (words and not codes):
         is_small = whole[0] < _SMALL or (words and not codes)
@@ -150,7 +152,7 @@ def read(typed: str, country: str | None = None) -> Money:
 
 
 def is_budget(typed: str) -> bool:
-    """Whether a text is an amount, and not a level or a number of anything else."""
+    """Return whether a text is a sum of money rather than some small number."""
     try:
         return read(typed).amount >= _SMALL
     except ValueError:
@@ -160,13 +162,13 @@ def is_budget(typed: str) -> bool:
 def meant(
     typed: str, country: str | None = None, *, is_whole: bool = False
 ) -> Sequence[str]:
-    """Return the codes that a word or a sign stands for; kr has several.
+    """Return the currency codes that a word or symbol could mean.
 
-    In their own country (the first two letters of a code) they have one.
+    If there are several, as for "kr", the currency of ``country`` wins.
     """
-    found = names.named(typed, _known(), is_whole=is_whole)
-    at_home = tuple(code for code in found if code[:2] == country)
-    return at_home or found
+    codes = names.named(typed, _known(), is_whole=is_whole)
+    at_home = tuple(code for code in codes if code[:2] == country)
+    return at_home or codes
 
 
 def _shown(amount: int) -> str:
@@ -174,24 +176,24 @@ def _shown(amount: int) -> str:
 
 
 def _values(figure: str, *, is_large: bool) -> set[Decimal]:
-    """Return what figures may say: 1.200 is a thousand, before "million" also 1.2."""
-    found = set()
+    """Return the possible values: 1.200 is 1200, or also 1.2 before "million"."""
+    values = set()
     if grouped := _GROUPED.fullmatch(figure):
         whole = re.sub(r"\D", "", grouped[1])
-        found.add(Decimal(f"{whole}.{grouped[3] or 0}"))
+        values.add(Decimal(f"{whole}.{grouped[3] or 0}"))
     plain = _PLAIN.fullmatch(figure)
     if plain and (is_large or len(plain[2] or "") <= _CENTS):
-        found.add(Decimal(f"{plain[1]}.{plain[2] or 0}"))
-    return found
+        values.add(Decimal(f"{plain[1]}.{plain[2] or 0}"))
+    return values
 
 
 def _taken_apart(beside: list[str]) -> tuple[tuple[int, ...], list[str]]:
-    """Return what the figures are to be taken times, and the words for the currency."""
+    """Split the words next to a number into multipliers and currency words."""
     times: tuple[int, ...] = (1,)
     words = []
     for word in beside:
         key = min(names.keys(word), default=word)
-        # TEUR, MSEK: the currency with its thousands or millions in front.
+        # TEUR, MSEK: a currency code prefixed with thousands or millions.
         is_joined = len(key) > len("EUR") and meant(key[1:], is_whole=True)
         number = next((n for way, n in _TIMES.items() if way.fullmatch(key)), None)
         if number is None and is_joined:
@@ -199,7 +201,7 @@ def _taken_apart(beside: list[str]) -> tuple[tuple[int, ...], list[str]]:
             words += [key[1:]] if number else [word]
         elif number is None and key not in _BETWEEN:
             words.append(word)
-        # A thousand in Spanish, and a million in short in Slovak.
+        # "mil" is a thousand in Spanish but short for a million in Slovak.
         is_either = word.casefold() == "mil"
         times = (10**3, 10**6) if is_either else (number,) if number else times
     return times, words

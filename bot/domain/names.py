@@ -1,9 +1,8 @@
-"""Names that are the same to a human, however they are typed.
+"""Name matching that tolerates differences a person would ignore.
 
-Two names are the same when they differ only in case, accents, white space and
-punctuation, in letters that merely look alike (a Cyrillic ``a`` in a Latin word;
-Unicode Technical Standard #39, https://www.unicode.org/reports/tr39/), or in the
-script they are written in.
+Two names match if they differ only in case, accents, white space, punctuation, script,
+or lookalike letters (a Cyrillic ``a`` in a Latin word; see Unicode Technical Standard
+#39, https://www.unicode.org/reports/tr39/).
 """
 
 import re
@@ -19,9 +18,9 @@ from bot.domain.text import normalise_line
 
 T = TypeVar("T")
 H = TypeVar("H", bound=Hashable)
-# Letters of other scripts by the Latin letters that they pass for, written as numbers
-# because nobody could tell them apart here. Case matters: the capital eta passes for H,
-# the small one for n.
+# Maps letters of other scripts to the Latin letters they resemble. They are given as
+# code points because they would be indistinguishable here. Case matters: capital eta
+# resembles H, but lower-case eta resembles n.
 LOOKALIKES: Mapping[str, str] = {
     chr(int(code, 16)): letter
     for letter, codes in {
@@ -56,77 +55,77 @@ _LATIN = re.compile(r"[A-Za-z]")
 _BETWEEN = re.compile(r"[^a-z0-9]+")
 _WORD = re.compile(r"\w+")
 _CLOSE = 0.6
-# A name in a text has so many words at most, and more letters than a code.
+# A name within a text has at most this many words, and is longer than a code.
 _LONGEST = 6
 _SHORT = 3
 _MOST_WORDS = 100
 Index = Mapping[str, tuple[str, ...]]
 
 
-# The names of a group and the words of forms are compared again and again.
+# Cached because a group's names and form labels are compared repeatedly.
 @lru_cache(maxsize=4096)
 def keys(name: str) -> frozenset[str]:
-    """Return what stands for a name: by its look and, in another script, by its sound.
+    """Return a name's comparison keys, by appearance and by transliteration.
 
-    A name in Latin letters has one key; one without letters and digits has none.
+    A name in Latin letters has one key; one without letters or digits has none.
     """
     bare = _without_accents(name.replace("&", " and "))
     words = _WORD.findall(bare)
     ways = (_look, _undisguised, str)
-    found = {_folded("".join(way(word) for word in words)) for way in ways}
-    return frozenset(found - {""})
+    variants = {_folded("".join(way(word) for word in words)) for way in ways}
+    return frozenset(variants - {""})
 
 
 def are_same(one: str, other: str) -> bool:
-    """Whether a human would take two names for the same."""
+    """Return whether two names match."""
     return bool(keys(one) & keys(other))
 
 
 def same_as(name: str, known: Iterable[tuple[str, T]]) -> T | None:
-    """Return what has the same name already; ``known`` are names and their owners."""
+    """Return the value whose name matches; ``known`` holds (name, value) pairs."""
     wanted = keys(name)
     return next((owner for other, owner in known if keys(other) & wanted), None)
 
 
 def matches(typed: str, known: Collection[tuple[str, H]]) -> tuple[H, ...]:
-    """Return what somebody may mean: by the whole name, its beginning, or a part.
+    """Return the exact matches, or else prefix matches, or else substring matches.
 
-    Those of the same name or acronym are all of them meant.
+    All values that share a matching name or acronym are returned.
     """
     wanted = keys(typed)
-    met: tuple[H, ...] = ()
+    hits: tuple[H, ...] = ()
     for fits in (_is_same, _begins, _contains):
-        met = tuple(dict.fromkeys(h for name, h in known if fits(keys(name), wanted)))
-        if met:
+        hits = tuple(dict.fromkeys(h for name, h in known if fits(keys(name), wanted)))
+        if hits:
             break
-    return met
+    return hits
 
 
 def table(text: str) -> dict[str, str]:
-    """Read entries of a code and its words: one a line, or parted by a bar."""
+    """Parse "code words" entries separated by line breaks or bars."""
     entries = re.split(r"[\n|]", text.strip().replace("\n  ", " "))
     return dict(entry.split(" ", 1) for entry in entries)
 
 
 def index(usual: Mapping[str, str], also: str, *, by_code: bool = True) -> Index:
-    """Return which codes have which name; ``also`` is a table of further names."""
+    """Build an index from name keys to codes; ``also`` is a table of aliases."""
     known = [(code, (code, e) if by_code else (e,)) for code, e in usual.items()]
     more = [(code, listed.split(", ")) for code, listed in table(also).items()]
-    found: dict[str, tuple[str, ...]] = {}
-    for code, called in (*known, *more):
-        for key in (key for name in called for key in _keys_of_any(name)):
-            found[key] = tuple(dict.fromkeys((*found.get(key, ()), code)))
-    return found
+    codes: dict[str, tuple[str, ...]] = {}
+    for code, aliases in (*known, *more):
+        for key in (key for name in aliases for key in _keys_of_any(name)):
+            codes[key] = tuple(dict.fromkeys((*codes.get(key, ()), code)))
+    return codes
 
 
 def named(typed: str, known: Index, *, is_whole: bool = False) -> tuple[str, ...]:
-    """Return who is named by a text as a whole, or else by words in it."""
+    """Return the codes that match the whole text, or else words within it."""
     whole = [owner for key in _keys_of_any(typed) for owner in known.get(key, ())]
     if whole or is_whole:
         return tuple(dict.fromkeys(whole))
-    words, found = typed.split()[:_MOST_WORDS], dict[str, None]()
+    words, codes = typed.split()[:_MOST_WORDS], dict[str, None]()
     while words:
-        # The longest name counts: Northern Ireland is not Ireland.
+        # The longest name wins: Northern Ireland is not Ireland.
         for end in range(min(len(words), _LONGEST), 0, -1):
             part = keys(" ".join(words[:end]))
             owners = [
@@ -134,50 +133,52 @@ def named(typed: str, known: Index, *, is_whole: bool = False) -> tuple[str, ...
             ]
             if owners:
                 break
-        found |= dict.fromkeys(owners)
+        codes |= dict.fromkeys(owners)
         words = words[end:]
-    return tuple(found)
+    return tuple(codes)
 
 
 def close(typed: str, known: Iterable[str]) -> list[str]:
-    """Return the names that are most like the typed one, the best first."""
+    """Return up to three similar names, best first."""
     names = {min(keys(name), default=""): name for name in known}
     wanted = min(keys(typed), default="")
     return [names[key] for key in get_close_matches(wanted, names, n=3, cutoff=_CLOSE)]
 
 
 def slug(text: str, limit: int, between: str = "-") -> str:
-    """Return a short name of small ASCII letters and digits for a new record."""
+    """Return a lower-case ASCII slug for a new record."""
     words = _BETWEEN.sub(between, anyascii(_without_accents(text)).lower())
     return words[:limit].strip(between)
 
 
 def unused(slug: str, taken: Collection[str], between: str = "-") -> str:
-    """Return the short name, with a number where it is taken."""
-    found, number = slug, 1
-    while found in taken:
+    """Return the slug, with a numeric suffix if it is already taken."""
+    candidate, number = slug, 1
+    while candidate in taken:
         number += 1
-        found = f"{slug}{between}{number}"
-    return found
+        candidate = f"{slug}{between}{number}"
+    return candidate
 
 
 def _keys_of_any(name: str) -> Collection[str]:
-    """Return the keys of a name, or of a sign such as € the sign itself."""
+    """Return a name's keys, or a symbol such as € unchanged."""
     return keys(name) if _WORD.search(name) else {name.strip()}
 
 
 def _without_accents(text: str) -> str:
-    # Only accents have a combining class; vowel signs of Indian scripts are letters.
+    # Only accents have a combining class; vowel signs in Indic scripts are kept.
     decomposed = unicodedata.normalize("NFKD", normalise_line(text))
-    return "".join(sign for sign in decomposed if not unicodedata.combining(sign))
+    return "".join(
+        character for character in decomposed if not unicodedata.combining(character)
+    )
 
 
 def _look(word: str) -> str:
-    return "".join(LOOKALIKES.get(sign, sign) for sign in word)
+    return "".join(LOOKALIKES.get(character, character) for character in word)
 
 
 def _undisguised(word: str) -> str:
-    # In a word with Latin letters those of other scripts are most likely a disguise.
+    # In a word with Latin letters, letters of other scripts are probably lookalikes.
     return _look(word) if _LATIN.search(word) else word
 
 

@@ -1,10 +1,10 @@
-"""Which NUTS codes exist: the editions of 2024 and 2021.
+"""Valid NUTS region codes in the 2024 and 2021 editions.
 
-The codes of Eurostat's classification and of its statistical regions for countries
-outside the Union (https://ec.europa.eu/eurostat/web/nuts; reuse with mention of the
-source, Commission Decision 2011/833/EU), in force since 1 January 2024 and from 2021
-to 2023. The United Kingdom has none in the edition of 2024; of its third level only
-the form is checked.
+The codes come from Eurostat's classification and its statistical regions for non-EU
+countries (https://ec.europa.eu/eurostat/web/nuts; reusable with attribution under
+Commission Decision 2011/833/EU). The editions apply from 1 January 2024 and from 2021
+to 2023. The United Kingdom is not in the 2024 edition, and its level 3 codes are only
+checked for format.
 """
 
 import re
@@ -14,7 +14,7 @@ EDITIONS = ("2024", "2021")
 NEWEST = EDITIONS[0]
 FORM = re.compile(r"[A-Z]{2}[0-9A-Z]{0,3}", re.ASCII)
 _CODE_LIKE = re.compile(r"[A-Z]{2}|[A-Za-z]{2}[A-Za-z-]{0,2}\d[\w-]*", re.ASCII)
-# Country, then each region of level 2 with the last signs of those of level 3.
+# The country, then each level 2 region with the last characters of its level 3 codes.
 _2024 = """
 AL 01:12345 02:12 03:12345
 AT 11:123 12:1234567 13:0 21:123 22:123456 31:12345 32:123 33:12345 34:12
@@ -96,17 +96,17 @@ _LEVEL_2 = 4
 
 
 def is_code(typed: str) -> bool:
-    """Whether a region is given by a code (perhaps a mistyped one), not by its name."""
+    """Return whether a region is given as a (possibly mistyped) code, not a name."""
     return bool(_CODE_LIKE.fullmatch(typed)) or edition_of(typed.upper()) is not None
 
 
 def edition_of(code: str) -> str | None:
-    """Return the newest edition that has this code; None where none has."""
+    """Return the latest edition that includes this code, or None."""
     return next((edition for edition in EDITIONS if exists(code, edition)), None)
 
 
 def exists(code: str, edition: str) -> bool:
-    """Whether a code, in capital letters, is one of that edition."""
+    """Return whether an upper-case code is in an edition."""
     if code[:2] == "UK" and edition == "2021":
         fits = FORM.fullmatch(code) is not None
         return fits and code[:_LEVEL_2] in codes(edition)
@@ -114,13 +114,13 @@ def exists(code: str, edition: str) -> bool:
 
 
 def has_codes(country: str) -> bool:
-    """Whether there are codes that begin with these two letters."""
+    """Return whether any codes have this two-letter prefix."""
     return any(exists(country, edition) for edition in EDITIONS)
 
 
 @cache
 def codes(edition: str) -> frozenset[str]:
-    """Return all codes of an edition, also those of whole countries."""
+    """Return all codes in an edition, including the country codes."""
     newest = {
         f"{line[:2]}{code}" for line in _lines(_2024) for code in _codes(line[2:])
     }
@@ -132,15 +132,15 @@ def codes(edition: str) -> frozenset[str]:
 
 
 def _lines(text: str) -> list[str]:
-    """Join the lines of one country."""
+    """Return one line per country, joining continuation lines."""
     return re.sub(r"\n(?![A-Z]{2} )", " ", text.strip()).split("\n")
 
 
 def _codes(regions: str) -> list[str]:
-    found = (region.partition(":") for region in regions.split())
+    parts = (region.partition(":") for region in regions.split())
     return [
         code
-        for level_2, _, last in found
+        for level_2, _, last in parts
         for code in (level_2, *(level_2 + sign for sign in last))
     ]
 

@@ -1,4 +1,4 @@
-"""What lies ahead of a group, for its page in Slack and the summary by e-mail."""
+"""A group's upcoming meetings and open work, for its canvas and email digest."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from bot.domain.whitepaper import Edition
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outlook:
-    """The next meetings, the open actions by their day, and the newest edition."""
+    """The next meetings, the open actions by due date, and the latest edition."""
 
     meetings: Sequence[Meeting] = ()
     actions: Sequence[Shown] = ()
@@ -19,7 +19,7 @@ class Outlook:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class GroupPage:
-    """The canvas of a group; it has no ``canvas_id`` while it is being made."""
+    """A group's canvas; ``canvas_id`` is empty while it is being created."""
 
     sig_id: int
     channel_id: str

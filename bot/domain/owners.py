@@ -37,7 +37,7 @@ _ROLES = {
 _TITLES = frozenset(
     "the dr prof mr mrs ms mme herr frau dhr mevr mw sr sra dna".split()  # noqa: SIM905
 )
-# Words that many clusters have in their name say nothing about which one is meant.
+# Words common to many cluster names, which do not identify any of them.
 _GENERIC = frozenset(
     "cluster health the of and for de life science sciences".split()  # noqa: SIM905
 )
@@ -71,9 +71,9 @@ class Owner:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OwnerMatch:
-    """Who a written name may mean: nobody, one owner, one of several, or everyone.
+    """What a written name resolves to: no one, one owner, several or everyone.
 
-    ``is_partial`` means that it is only a part of a cluster's name.
+    ``is_partial`` is set if it matches only part of a cluster's name.
     """
 
     written: str
@@ -88,12 +88,12 @@ class OwnerMatch:
 
     @property
     def is_ambiguous(self) -> bool:
-        """Whether somebody has to choose between the candidates."""
+        """Whether the user has to choose between the candidates."""
         return len(self.candidates) > 1
 
     @property
     def is_known(self) -> bool:
-        """Whether the name means anybody in the group."""
+        """Whether the name matches anyone in the group."""
         return self.is_all or bool(self.candidates)
 
 
@@ -143,7 +143,7 @@ class OwnerIndex:
         )
 
     def attendee(self, name: str, organisation: str = "") -> OwnerMatch:
-        """Resolve an attendee; a stranger from a known cluster stands for it."""
+        """Resolve an attendee, falling back on their cluster if they are unknown."""
         owners = list(self.resolve(name).candidates)
         clusters = [
             owner.cluster
@@ -152,7 +152,7 @@ class OwnerIndex:
         ]
         if len(clusters) == 1:
             colleagues = [owner for owner in owners if owner.cluster == clusters[0]]
-            # A full name counts even where the organisation is another one.
+            # A full name matches even if the organisation differs.
             named = owners if len(name_words(name)) > 1 else []
             owners = colleagues or named or [Owner(cluster=clusters[0])]
         return OwnerMatch(written=name.strip(), candidates=tuple(owners))
@@ -160,7 +160,7 @@ class OwnerIndex:
     def split_line(self, line: str) -> tuple[tuple[OwnerMatch, ...], str]:
         """Split "Anna and THC to send the slides" into its owners and the task.
 
-        The line stays whole unless it starts with somebody of the group.
+        The line is not split unless it starts with someone in the group.
         """
         head = line[:MAX_NAME]
         cuts = [match.span() for match in _AFTER_OWNER.finditer(head)]
@@ -173,7 +173,7 @@ class OwnerIndex:
             if (matches := self.resolve_each(line[:end]))
             and all(match.is_known for match in matches)
         ]
-        # The longest exact name wins; of guesses the shortest, which leaves most text.
+        # Prefer the longest exact name; among partial matches, the shortest.
         exact = (each for each in readings if not any(m.is_partial for m in each[0]))
         return next(exact, readings[-1] if readings else ((), line))
 
@@ -192,7 +192,7 @@ class OwnerIndex:
                 member
                 for member, name in people
                 if sorted(name) == sorted(words)
-                # Somebody called just "Anna" is no likelier than Anna Berg.
+                # A display name of just "Anna" is no better a match than Anna Berg.
                 and len(name) > 1
             ),
             same_name,
@@ -231,7 +231,7 @@ class OwnerIndex:
 
 @dataclass(frozen=True, slots=True)
 class OwnerKeys:
-    """Looks up the one owner in a table's cell; ``people`` are keys by id."""
+    """Resolves a spreadsheet cell to one owner; ``people`` maps person ids to keys."""
 
     index: OwnerIndex
     people: Mapping[int, str]
@@ -240,12 +240,14 @@ class OwnerKeys:
         """Return the owner's key, or None if the name is unknown.
 
         Raises:
-            NotFoundError: the name fits several.
+            NotFoundError: The name is ambiguous.
         """
         match = self.index.resolve(written)
         if match.is_ambiguous:
             several = " or ".join(each.name for each in match.candidates)
-            raise NotFoundError(f"“{written}” could be {several}. Please write which.")
+            raise NotFoundError(
+                f"“{written}” could be {several}. Please specify which."
+            )
         if match.owner and match.owner.person:
             return self.people.get(match.owner.person.id)
         return match.owner.cluster.key if match.owner and match.owner.cluster else None
@@ -281,5 +283,7 @@ def _initials(name: list[str]) -> set[str]:
 
 def _is_part_of(words: list[str], cluster: Cluster) -> bool:
     """Whether the words are all in a cluster's name, and not only generic ones."""
-    telling = set(words) - _GENERIC
-    return bool(telling) and any(telling <= set(name_words(n)) for n in cluster.called)
+    distinctive = set(words) - _GENERIC
+    return bool(distinctive) and any(
+        distinctive <= set(name_words(n)) for n in cluster.called
+    )

@@ -1,4 +1,4 @@
-"""Personal data: what it is for, how long it stays, and how a name leaves a text."""
+"""Personal data: purposes, retention periods, consent and name redaction."""
 
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
@@ -13,11 +13,11 @@ from anyascii import anyascii
 from bot.domain.records import Worded
 from bot.domain.text import clean, normalise_line
 
-# Whoever saw another version is shown the notice again. It is also the version that
-# a consent is recorded under.
+# Anyone who last saw a different version is shown the notice again. Consent is also
+# recorded against this version.
 NOTICE_VERSION = "2026-11"
 NAME_LIMIT = 80
-# Shorter than any name, so that no text outgrows its limit.
+# Shorter than any name, so that redaction never pushes a text over its limit.
 GONE = "[…]"
 _JOINER = r"(?:\u200b?\\?[_.+-]\u200b?|&#(?:95|46|43|45);|%20)"
 _INVISIBLE = r"[\u00ad\u200b]?"
@@ -25,40 +25,40 @@ _DIGRAPHS = {"ä": "ae", "ö": "oe", "ü": "ue", "ø": "oe", "å": "aa"}
 
 
 def has_seen(version: str | None) -> bool:
-    """Say whether somebody who was shown ``version`` knows what holds now."""
+    """Return whether ``version`` is the current privacy notice."""
     return version == NOTICE_VERSION
 
 
 class Use(Worded):
-    """What data is kept for."""
+    """The purpose that data is stored for."""
 
-    GROUP = "group", "To know who takes part"
-    MEETINGS = "meetings", "To plan meetings and keep what was agreed"
-    PAPER = "paper", "To collect practices and write the paper"
-    RUNNING = "running", "To tell each thing once, and show who changed what"
+    GROUP = "group", "To manage membership"
+    MEETINGS = "meetings", "To organise meetings and record what was agreed"
+    PAPER = "paper", "To collect practices and write the white paper"
+    RUNNING = "running", "To avoid duplicate messages and keep an audit log"
 
 
 class Period(Worded):
-    """What is kept for a time only; each has a setting."""
+    """A category of data with a configurable retention period."""
 
-    FORMER = "former", "people who left"
-    ANSWERS = "answers", "answers to past invitations and polls"
-    LOG = "log", "notes of private messages sent"
+    FORMER = "former", "former members"
+    ANSWERS = "answers", "replies to past invitations and polls"
+    LOG = "log", "records of direct messages sent"
     DRAFTS = "drafts", "unfinished drafts"
 
 
 class Consent(Worded):
-    """What somebody can say yes to, and no again."""
+    """A consent that can be given and withdrawn."""
 
-    PRINT = "print", "Print my practices"
-    NAME = "name", "Print my name with my practices"
-    ANSWERS = "answers", "Show my name beside my answers for my cluster"
-    REMINDERS = "reminders", "Send me private reminders and summaries"
+    PRINT = "print", "Publish my practices"
+    NAME = "name", "Publish my name with my practices"
+    ANSWERS = "answers", "Show my name next to my survey answers"
+    REMINDERS = "reminders", "Send me reminders and digests"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Keeping:
-    """For how many days things are kept, 0 for ever, and for how many ``backups``."""
+    """Retention periods in days (0 for unlimited), including that of ``backups``."""
 
     days: Mapping[Period, int] = field(default_factory=dict)
     backups: int = 0
@@ -67,19 +67,19 @@ class Keeping:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """Somebody's name, and what they have said of all that concerns them."""
+    """A person's name and their answer to each consent that applies to them."""
 
     name: str
     said: Mapping[Consent, bool]
 
 
-# Rows as plain values, by what people call them.
+# Rows as plain values, grouped by user-facing category name.
 Copy = Mapping[str, Sequence[Mapping[str, Any]]]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preview:
-    """What deleting somebody does: numbers of rows, by what people call them."""
+    """The effect of erasing a person, as row counts by category name."""
 
     goes: Mapping[str, int]
     stays: Mapping[str, int]
@@ -90,7 +90,7 @@ class Preview:
 
 @dataclass(frozen=True, kw_only=True)
 class Signs:
-    """What tells a person in a text: their Slack id, their names and addresses."""
+    """What identifies a person in text: their Slack id, names and addresses."""
 
     account: str = field(default="", repr=False)
     names: Sequence[str] = field(default=(), repr=False)
@@ -98,18 +98,19 @@ class Signs:
     @cached_property
     def _found(self) -> re.Pattern[str]:
         names = sorted(filter(None, map(clean, self.names)), key=len, reverse=True)
-        ways = [each for name in names for each in _spellings(name)]
+        spellings = [each for name in names for each in _spellings(name)]
         if self.account:
             account = re.escape(self.account)
-            ways = [rf"{account}(?![^\W_])", *ways]
-        found = rf"(?<![^\W\d_])(?:{'|'.join(ways) or '(?!)'})"
+            spellings = [rf"{account}(?![^\W_])", *spellings]
+        pattern = rf"(?<![^\W\d_])(?:{'|'.join(spellings) or '(?!)'})"
         mention = rf"<@{account}(?:\|[^<>]*)?>|" if self.account else ""
-        return re.compile(mention + found, re.IGNORECASE)
+        return re.compile(mention + pattern, re.IGNORECASE)
 
     def taken_out(self, value: Any, instead: str = GONE) -> Any:
-        """Return a text without them, or a list or object of texts.
+        """Redact the person from a string, or from a list or dict of strings.
 
-        Old texts may have decomposed accents. One without a trace stays as it is.
+        Old text may have decomposed accents. A string with no match is returned
+        unchanged.
         """
         if isinstance(value, str):
             after, count = self._found.subn(instead, normalize("NFC", value))
@@ -127,7 +128,7 @@ def _spellings(name: str) -> Iterator[str]:
     if not others:
         yield rf"(?<!\d){_word(name)}(?![^\W_])"
         return
-    # Words may also be run together, where a capital letter shows the join.
+    # Words may also be run together in camel case.
     rest = (
         rf"(?:\s++|{_JOINER}|(?-i:(?={re.escape(each[0].upper())}))){_word(each)}"
         for each in others
@@ -140,23 +141,23 @@ def _word(word: str) -> str:
     return _INVISIBLE.join(map(_character, word))
 
 
-def _character(sign: str) -> str:
-    """Return how Markdown, Slack, a web address or plain ASCII write a character."""
-    if sign.isascii() and sign.isalnum():
-        return sign
-    ways = {sign, f"&#{ord(sign)};", quote(sign)}
-    if sign.isalpha():
-        ways |= {anyascii(sign), _DIGRAPHS.get(sign.lower(), sign)}
+def _character(character: str) -> str:
+    """Return a pattern for a character as written in Markdown, Slack, URLs or ASCII."""
+    if character.isascii() and character.isalnum():
+        return character
+    spellings = {character, f"&#{ord(character)};", quote(character)}
+    if character.isalpha():
+        spellings |= {anyascii(character), _DIGRAPHS.get(character.lower(), character)}
     else:
-        ways |= {f"\\{sign}", *("'\u2019" if sign in "'\u2019" else "")}
-    longest_first = sorted(filter(None, ways), key=lambda each: (-len(each), each))
+        spellings |= {f"\\{character}", *("'\u2019" if character in "'\u2019" else "")}
+    longest_first = sorted(filter(None, spellings), key=lambda each: (-len(each), each))
     return f"(?:{'|'.join(map(re.escape, longest_first))})"
 
 
 def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:
-    """Return the names that can be taken out of everybody's texts without harm.
+    """Return the names that are safe to redact from everyone's text.
 
-    Not a first name, a role, or a part of the ``common`` names of the group.
+    This excludes first names, roles and parts of the group's ``common`` names.
     """
     known = "\n".join(common).casefold()
     return [
@@ -170,9 +171,9 @@ def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Erasure:
-    """What is left to do after a deletion.
+    """The clean-up still pending after an erasure.
 
-    ``places`` are the channels still to be read, each with the message it has come to.
+    ``places`` maps each channel still to be scanned to the last message reached.
     """
 
     id: int

@@ -1,7 +1,7 @@
-"""The figures of a year: what each cluster gave and did.
+"""The annual report: each cluster's attendance and contributions.
 
-Years are calendar years in the group's home zone. A cluster that went up in another
-keeps its row, under the name it had.
+Years are calendar years in the group's time zone. A cluster that has merged into
+another keeps its own row under its former name.
 """
 
 import re
@@ -24,7 +24,7 @@ _YEAR = re.compile(r"[12]\d{3}", re.ASCII)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Figures:
-    """What was counted. Recommendations are those that rest on one's practices."""
+    """Activity counts; ``recommendations`` are those based on a cluster's practices."""
 
     attended: int = 0
     submitted: int = 0
@@ -35,13 +35,13 @@ class Figures:
 
     @property
     def is_empty(self) -> bool:
-        """Whether there was nothing to count."""
+        """Whether all counts are zero."""
         return self == Figures()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterYear:
-    """The year of one cluster; ``now_part_of`` names those it went up in since."""
+    """One cluster's year; ``now_part_of`` names its successors."""
 
     name: str
     country: str
@@ -52,13 +52,13 @@ class ClusterYear:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearReport:
-    """The figures of one year.
+    """The report for one year.
 
-    ``others`` is what belongs to no cluster by name: practices given anonymously or
-    by externals, and actions of people without a cluster. In ``total`` each thing
-    counts once, also a recommendation that rests on practices of several clusters.
-    ``undated`` recommendations were adopted without a recorded decision, so nobody
-    knows in which year. ``until`` is the last day counted while the year goes on.
+    ``others`` covers anything not attributed to a cluster: practices shared anonymously
+    or by guests, and actions owned by people without a cluster. ``total`` counts each
+    item once, even a recommendation based on several clusters' practices. ``undated``
+    counts recommendations adopted without a recorded decision, whose year is unknown.
+    ``until`` is the last day counted if the year is not over yet.
     """
 
     group: str
@@ -72,18 +72,18 @@ class YearReport:
 
     @property
     def is_empty(self) -> bool:
-        """Whether nothing is known of that year."""
+        """Whether there was no activity that year."""
         return not self.held and self.total.is_empty
 
     @property
     def mean_attendance(self) -> float:
-        """How many clusters came to a meeting, on average."""
+        """The average number of clusters per meeting."""
         return self.total.attended / self.held if self.held else 0.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SharedPractice:
-    """A practice with the day its author gave it, where no moment is recorded."""
+    """A practice with the date it was shared, for when it has no timestamp."""
 
     practice: Practice
     given_on: date | None = None
@@ -91,7 +91,7 @@ class SharedPractice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClosedAction:
-    """An action item that was done; of whom is None when it was of no cluster's."""
+    """A completed action item; ``cluster_id`` is None if no cluster owned it."""
 
     done_on: date | None
     due_on: date | None = None
@@ -99,17 +99,17 @@ class ClosedAction:
 
     @property
     def is_late(self) -> bool:
-        """Whether it was done after its day; without a day it was in time."""
+        """Whether it was completed after its due date, if it had one."""
         return bool(self.done_on and self.due_on and self.done_on > self.due_on)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Records:
-    """What a report is counted from.
+    """The input data for a report.
 
-    ``present`` holds the clusters' ids by meeting id, ``decided_in`` the meeting's id
-    and ``decided_on`` the day by the number of a decision, ``heirs`` the ids of
-    successors by cluster id.
+    ``present`` maps meeting ids to cluster ids. ``decided_in`` and ``decided_on`` map
+    decision numbers to meeting ids and dates. ``heirs`` maps cluster ids to their
+    successors' ids.
     """
 
     group: str
@@ -126,29 +126,31 @@ class Records:
 
 
 def read_year(text: str, today: date) -> int:
-    """Read a year as it was typed; nothing is the present one.
+    """Parse a year, defaulting to the current one.
 
     Raises:
-        InvalidInputError: it is no year, or one of which nothing can be known.
+        InvalidInputError: The text is not a year, or the year is out of range.
     """
     typed = text.strip()
     if not typed:
         return today.year
     if not _YEAR.fullmatch(typed):
-        sentence = f"I need a year with four digits, like /sig report {today.year}."
+        sentence = (
+            f"Please enter a four-digit year, for example /sig report {today.year}."
+        )
         raise InvalidInputError({"year": sentence})
     year = int(typed)
     if year > today.year:
-        sentence = f"{year} has not begun. The newest report is that of {today.year}."
+        sentence = f"{year} hasn't started yet. The latest report is for {today.year}."
         raise InvalidInputError({"year": sentence})
     if year < FIRST_YEAR:
-        sentence = f"I keep no figures from before {FIRST_YEAR}."
+        sentence = f"Reports aren't available for years before {FIRST_YEAR}."
         raise InvalidInputError({"year": sentence})
     return year
 
 
 def count_year(records: Records, year: int, *, today: date) -> YearReport:
-    """Count a year: per cluster, for the others, and all together."""
+    """Compute a year's figures per cluster, for others, and in total."""
     zone = ZoneInfo(records.zone)
     held = {
         each.id
@@ -163,13 +165,13 @@ def count_year(records: Records, year: int, *, today: date) -> YearReport:
     ]
     years = _decision_years(records, zone)
     of_year = [each for each in adopted if years.get(each.decision or 0) == year]
-    known = {each.id for each in records.clusters}
+    cluster_ids = {each.id for each in records.clusters}
     counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
     for name, clusters in _things(records, year, held, of_year):
         total[name] += 1
-        for cluster in {each if each in known else None for each in clusters}:
+        for cluster in {each if each in cluster_ids else None for each in clusters}:
             counts[cluster][name] += 1
-    figures = {each: Figures(**counts[each]) for each in (None, *known)}
+    figures = {each: Figures(**counts[each]) for each in (None, *cluster_ids)}
     return YearReport(
         group=records.group,
         year=year,
@@ -183,7 +185,7 @@ def count_year(records: Records, year: int, *, today: date) -> YearReport:
 
 
 def _decision_years(records: Records, zone: ZoneInfo) -> dict[int, int]:
-    """Return the year of each decision: that of its meeting, else of its own day."""
+    """Return each decision's year, from its meeting or else its own date."""
     met = {each.id: each.starts_at.astimezone(zone).year for each in records.meetings}
     own = {number: day.year for number, day in records.decided_on.items() if day}
     return own | {
@@ -196,7 +198,7 @@ def _decision_years(records: Records, zone: ZoneInfo) -> dict[int, int]:
 def _things(
     records: Records, year: int, held: set[int], adopted: list[Recommendation]
 ) -> Iterator[tuple[str, list[int | None]]]:
-    """Yield each thing that counts in a year: as which figure, and for whom."""
+    """Yield (figure name, clusters credited) for each item counted in the year."""
     for meeting in held:
         for cluster in set(records.present.get(meeting, ())):
             yield "attended", [cluster]
@@ -216,8 +218,8 @@ def _things(
 def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
     """Return the years of submission and acceptance.
 
-    Where no moment is recorded, as in imported lists, it is the day the author agreed
-    to publish: without that word nothing is submitted.
+    Without a timestamp, as in imported lists, the date of the author's consent to
+    publish is used, since every submission requires it.
     """
     practice = shared.practice
     submitted, accepted = (
@@ -232,7 +234,7 @@ def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
 
 
 def _giver(practice: Practice) -> int | None:
-    """Return the cluster that gave it, unless its author wants to stay anonymous."""
+    """Return the contributing cluster, or None for an anonymous practice."""
     if attribution(practice) is Attribution.ANONYMOUS:
         return None
     return practice.cluster_id
@@ -241,7 +243,7 @@ def _giver(practice: Practice) -> int | None:
 def _rows(
     records: Records, figures: Mapping[int | None, Figures]
 ) -> tuple[ClusterYear, ...]:
-    """Return the clusters by name; former ones only where they did something."""
+    """Return rows sorted by cluster name, omitting former clusters with no activity."""
     names = {each.id: each.name for each in records.clusters}
     ordered = sorted(records.clusters, key=lambda each: (each.name.casefold(), each.id))
     rows = []

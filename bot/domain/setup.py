@@ -1,4 +1,4 @@
-"""A group's settings: the parts of their form, and what each answer must be like."""
+"""A group's settings form: its sections and validation."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -18,7 +18,7 @@ from bot.domain.registers.typed import Typed as Form
 from bot.domain.sigs import USUAL_CLUSTERS, Sig
 from bot.domain.text import normalise_line
 
-# What was typed, by the name of the field of Sig; countries are several.
+# Form input by Sig field name; the countries are a tuple.
 Typed = Mapping[str, str | tuple[str, ...]]
 
 STEPS: Sequence[tuple[str, ...]] = (
@@ -30,18 +30,18 @@ STEPS: Sequence[tuple[str, ...]] = (
 FIELDS = tuple(name for step in STEPS for name in step)
 DECLARED = {each.attribute: each for each in declared(Sig)}
 OBJECTIVES_LIMIT: int = DECLARED["objectives"].kind.limit
-LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has words for
+LICENCES = ("CC-BY-4.0", "CC-BY-SA-4.0", "CC0-1.0")  # SPDX ids the paper has text for
 MAX_HOLIDAY_COUNTRIES = 30
 _SHOWN = 40
 _NUMBER = re.compile(r"\d{1,6}", re.ASCII)
 _PRIVATE_CHANNEL = re.compile(r"[CG][A-Z0-9]{1,30}", re.ASCII)
-# Names of no place: what a computer uses that was not told where it is.
+# Placeholder zones used by computers that have no location configured.
 _NO_PLACES = {"Factory", "localtime"}
 _REGIONS = ("Europe", "Atlantic", "Africa", "Asia", "America", "Australia", "Pacific")
 
 
 def typed_of(sig: Sig) -> dict[str, str | tuple[str, ...]]:
-    """Return a group's settings as the form shows them."""
+    """Return a group's settings as form values."""
     return {name: _typed(getattr(sig, name)) for name in FIELDS}
 
 
@@ -52,41 +52,41 @@ def _typed(value: Any) -> str | tuple[str, ...]:
 
 
 def applied(typed: Typed, names: Collection[str], *, to: Sig) -> Sig:
-    """Return the group with the answers to these fields.
+    """Return the group with the named fields updated from the form.
 
-    What the group has already is always fine, also where a list does not offer it.
+    A field's current value is always accepted, even if no menu offers it.
 
     Raises:
-        InvalidInputError: a sentence for each field that does not fit.
+        InvalidInputError: With a message per invalid field.
     """
-    form, known = Form(typed), typed_of(to)
-    new = [name for name in names if typed.get(name, "") != known[name]]
+    form, current = Form(typed), typed_of(to)
+    new = [name for name in names if typed.get(name, "") != current[name]]
     values = {name: _read(form, name) for name in new}
     form.require()
     changed = replace(to, **values)
     if changed.min_clusters > changed.max_clusters and "max_clusters" in names:
-        message = "This is below the smallest number you expect."
+        message = "The maximum can't be lower than the minimum."
         raise InvalidInputError({"max_clusters": message})
     return changed
 
 
 def is_usual_size(at_least: int, at_most: int) -> bool:
-    """Say whether these are as many clusters as groups are advised to have."""
+    """Return whether the range is within the recommended number of clusters."""
     low, high = USUAL_CLUSTERS
     return low <= at_least <= at_most <= high
 
 
 @cache
 def zones() -> frozenset[str]:
-    """Return the names of all time zones (IANA) that this computer knows."""
+    """Return all IANA time zone names available on this system."""
     return frozenset(available_timezones() - _NO_PLACES)
 
 
 def find_zones(typed: str, *, limit: int = 100) -> tuple[str, ...]:
-    """Return the zones whose name has all the words typed, those of Europe first."""
+    """Return the zones that match every word entered, European ones first."""
     words = _spoken(anyascii(normalise_line(typed))).split()
-    found = [zone for zone in zones() if all(word in _spoken(zone) for word in words)]
-    return tuple(sorted(found, key=_precedence)[:limit])
+    matches = [zone for zone in zones() if all(word in _spoken(zone) for word in words)]
+    return tuple(sorted(matches, key=_precedence)[:limit])
 
 
 @cache
@@ -101,10 +101,10 @@ def _precedence(zone: str) -> tuple[int, str]:
 
 
 def _read(form: Form, name: str) -> Any:
-    """Return the answer to one field; what is wrong with it is noted in the form."""
+    """Read one field, recording any validation error in the form."""
     match DECLARED[name].kind if name in DECLARED else None:
         case Line(limit=limit) if name == "name":
-            return form.line(name, limit, missing="Please give the group a name.")
+            return form.line(name, limit, missing="Please enter a name for the group.")
         case Words(limit=limit):
             return form.text(name, limit) or ""
         case Count(high=high):
@@ -118,19 +118,20 @@ def _read(form: Form, name: str) -> Any:
     return form.raw(name) or None
 
 
-def _not_offered(name: str, given: str) -> str:
-    """Say what is wrong with something that is chosen in a menu, or nothing."""
-    if name == "licence" and given not in LICENCES:
-        return f"Please choose one of {', '.join(LICENCES)}."
-    if name == "language" and given not in LANGUAGES:
-        return "I do not know this language. Please choose it in the list."
-    if name == "zone" and given not in zones():
+def _not_offered(name: str, value: str) -> str:
+    """Return the error message for an invalid menu value, or an empty string."""
+    if name == "licence" and value not in LICENCES:
+        return f"Please select one of {', '.join(LICENCES)}."
+    if name == "language" and value not in LANGUAGES:
+        return "I don't recognise this language. Please choose one from the list."
+    if name == "zone" and value not in zones():
         return (
-            f"I do not know the time zone {_cut(given)}. Type the name of a large city "
-            "in your country and choose it in the list, for example Europe/Brussels."
+            f"I don't recognise the time zone {_cut(value)}. Type the name of a major "
+            "city in your country and choose it from the list, for example "
+            "Europe/Brussels."
         )
-    if name == "chairs_channel_id" and given and not _PRIVATE_CHANNEL.fullmatch(given):
-        return "Please choose a private channel in the list."
+    if name == "chairs_channel_id" and value and not _PRIVATE_CHANNEL.fullmatch(value):
+        return "Please select a private channel from the list."
     return ""
 
 
@@ -139,7 +140,7 @@ def _number(form: Form, name: str, high: int) -> int:
     text = form.raw(name).strip().removesuffix(unit).strip()
     number = int(text) if _NUMBER.fullmatch(text) else 0
     if not 1 <= number <= high:
-        form.complain(name, f"Please write a whole number from 1 to {high}.")
+        form.complain(name, f"Please enter a whole number from 1 to {high}.")
     return number
 
 
@@ -149,18 +150,23 @@ def _countries(form: Form, name: str) -> tuple[str, ...]:
         if code not in COUNTRIES:
             form.complain(name, _unknown_country(code))
     if len(codes) > MAX_HOLIDAY_COUNTRIES:
-        form.complain(name, f"Please choose up to {MAX_HOLIDAY_COUNTRIES} countries.")
+        form.complain(name, f"Please select up to {MAX_HOLIDAY_COUNTRIES} countries.")
     return codes
 
 
 def _unknown_country(code: str) -> str:
-    meant = from_nuts_prefix(code)
-    if len(code) == len(meant) and meant in COUNTRIES:
-        # EL and UK are how the European Union and its NUTS codes write two of them.
-        return f"{COUNTRIES[meant]} has the code {meant} here (ISO 3166), not {code}."
-    return f"I do not know the country {_cut(code)}. Please choose it in the list."
+    iso_code = from_nuts_prefix(code)
+    if len(code) == len(iso_code) and iso_code in COUNTRIES:
+        # The European Union and NUTS use EL and UK instead of the ISO codes.
+        return (
+            f"Please use the ISO 3166 code {iso_code} for {COUNTRIES[iso_code]}, not "
+            f"{code}."
+        )
+    return (
+        f"I don't recognise the country {_cut(code)}. Please choose one from the list."
+    )
 
 
-def _cut(given: str) -> str:
-    text = normalise_line(given)
+def _cut(value: str) -> str:
+    text = normalise_line(value)
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN]}…"

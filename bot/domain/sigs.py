@@ -1,4 +1,4 @@
-"""The special interest group itself, the people in it, and their quiet hours."""
+"""The special interest group, its people and memberships, and quiet hours."""
 
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time, timedelta
@@ -27,38 +27,39 @@ DEFAULT_ZONE = "Europe/Brussels"
 DEFAULT_NAME = "Special interest group"
 
 
-# Private nudges wait for the morning of the person who gets them.
+# Direct reminders are held until the recipient's morning.
 QUIET_FROM = time(20)
 QUIET_UNTIL = time(7)
 QUORUM_PERCENT = 50
-_QUIET = Clock("Please choose a time such as 20:00.")
+_QUIET = Clock("Please select a time, for example 20:00.")
 SLACK_ID = Code(r"[A-Z0-9]{2,20}")
-# What the guidance for special interest groups recommends; others only get a remark.
+# The size recommended for special interest groups; other sizes only trigger a note.
 USUAL_CLUSTERS = _LOW, _HIGH = 5, 10
-_NAME = "As the white paper should print it, for example: Digitalisation SIG."
+_NAME = "As it should appear in the white paper, for example Digitalisation SIG."
 _OBJECTIVES = (
-    "A few sentences; they open the white paper. Earlier texts are kept with their day."
+    "A few sentences, used at the start of the white paper. Earlier versions are kept."
 )
 _LICENCE = "Authors agree to it when they share a practice."
-_ZONE = "Meetings keep their time on the clocks of this place, in summer and in winter."
-_USUAL = f"Most groups have {_LOW} to {_HIGH}. Other numbers are fine too."
+_ZONE = "Meetings keep the same local time in this zone, summer and winter."
+_USUAL = f"Most groups have {_LOW} to {_HIGH}, but any number is fine."
 _HOLIDAYS = (
-    "The countries of your members: no meeting is planned on their public holidays."
+    "Select your members' countries. I'll avoid their public holidays when scheduling "
+    "meetings."
 )
 _MORNING = (
-    "In everybody's own time zone; private reminders wait until then. The same time "
-    "twice: no quiet hours."
+    "In each person's time zone. Reminders are held until this time. To turn quiet "
+    "hours off, set both times the same."
 )
 _QUORUM = (
-    "So many have to be there for a decision to count; each cluster has one voice, "
-    "however many of its people come."
+    "The share of clusters that must attend for a decision to be valid. Each cluster "
+    "has one vote, however many of its people attend."
 )
 
 
 class SigState(StrEnum):
-    """Whether a group has a channel it can use.
+    """Whether a group has a usable channel.
 
-    ``archived``: its channel was archived or deleted, or the bot removed from it.
+    ``archived`` means that its channel was archived or deleted, or the bot was removed.
     """
 
     ACTIVE = "active"
@@ -66,7 +67,7 @@ class SigState(StrEnum):
 
 
 class ChannelStatus(StrEnum):
-    """What became of a Slack channel, as far as the bot can use it."""
+    """The state of a Slack channel from the bot's point of view."""
 
     OPEN = "open"
     ARCHIVED = "archived"
@@ -76,9 +77,9 @@ class ChannelStatus(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sighting:
-    """How a channel was found; None is what Slack did not say.
+    """The result of a channel lookup; None means unknown.
 
-    ``is_shared`` says that people of other workspaces are in it (Slack Connect).
+    ``is_shared`` is set for a Slack Connect channel.
     """
 
     status: ChannelStatus | None = None
@@ -87,7 +88,7 @@ class Sighting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Objectives:
-    """One text of what a group is for, and since when it holds."""
+    """One revision of a group's objectives and the date it was set."""
 
     revision: int
     text: str
@@ -99,31 +100,28 @@ class Objectives:
 class Sig:
     """A special interest group; ``team_id`` is None until Slack is connected.
 
-    ``holiday_countries`` are ISO 3166-1 alpha-2 codes. From ``quiet_from`` to
-    ``quiet_until``, in the reader's zone, nobody gets a private nudge; the same time
-    twice is no quiet hours.
-    ``quorum_percent`` of the clusters must be there for a vote to count.
-    ``chairs_channel_id`` is a private channel for those who lead the group;
-    ``is_shared`` says that people of other workspaces are in the main channel.
+    ``holiday_countries`` are ISO 3166-1 alpha-2 codes. No direct reminders are sent
+    from ``quiet_from`` to ``quiet_until`` in the reader's zone; equal times disable
+    quiet hours. ``quorum_percent`` of the clusters must attend for a vote to be valid.
+    ``chairs_channel_id`` is a private channel for the chair and secretariat.
+    ``is_shared`` is set if the main channel is shared with another workspace.
     """
 
     id: int = 0
-    name: Annotated[str, Line(150), Label("Name of the group", _NAME)] = DEFAULT_NAME
-    objectives: Annotated[
-        str, Words(3000), Label("What is the group for?", _OBJECTIVES)
-    ] = ""
-    licence: Annotated[str, Line(40), Label("Licence of the white paper", _LICENCE)] = (
+    name: Annotated[str, Line(150), Label("Group name", _NAME)] = DEFAULT_NAME
+    objectives: Annotated[str, Words(3000), Label("Objectives", _OBJECTIVES)] = ""
+    licence: Annotated[str, Line(40), Label("White paper licence", _LICENCE)] = (
         DEFAULT_LICENCE
     )
-    zone: Annotated[str, Zone(), Named("tz"), Label("Home time zone", _ZONE)] = (
+    zone: Annotated[str, Zone(), Named("tz"), Label("Group time zone", _ZONE)] = (
         DEFAULT_ZONE
     )
-    language: Annotated[str, LANGUAGE, Label("Language of the white paper")] = "en"
+    language: Annotated[str, LANGUAGE, Label("White paper language")] = "en"
     min_clusters: Annotated[
-        int, Count(1, 1000), Label("Clusters you expect: at least")
+        int, Count(1, 1000), Label("Minimum number of clusters")
     ] = 5
     max_clusters: Annotated[
-        int, Count(1, 1000), Label("Clusters you expect: at most", _USUAL)
+        int, Count(1, 1000), Label("Maximum number of clusters", _USUAL)
     ] = 10
     team_id: Annotated[str | None, SLACK_ID, Named("slack_team_id")] = None
     channel_id: Annotated[str | None, SLACK_ID, Named("slack_channel_id")] = None
@@ -133,32 +131,32 @@ class Sig:
     holiday_countries: Annotated[
         tuple[str, ...], Lines(), Label("Public holidays to avoid", _HOLIDAYS)
     ] = ()
-    quiet_from: Annotated[time, _QUIET, Label("Quiet hours: from")] = QUIET_FROM
-    quiet_until: Annotated[time, _QUIET, Label("Quiet hours: until", _MORNING)] = (
+    quiet_from: Annotated[time, _QUIET, Label("Quiet hours start")] = QUIET_FROM
+    quiet_until: Annotated[time, _QUIET, Label("Quiet hours end", _MORNING)] = (
         QUIET_UNTIL
     )
     quorum_percent: Annotated[
-        int, Count(1, 100), Label("Quorum: percent of the clusters", _QUORUM)
+        int, Count(1, 100), Label("Quorum (% of clusters)", _QUORUM)
     ] = QUORUM_PERCENT
     version: int = 1
 
     def end_of(self, day: date) -> datetime:
-        """Return the moment at which a day is over in the home zone, in UTC."""
+        """Return the end of a day in the group's time zone, in UTC."""
         after = datetime.combine(day + timedelta(days=1), time(), ZoneInfo(self.zone))
         return after.astimezone(UTC)
 
     def clock_of(self, zone: str | None) -> ZoneInfo:
-        """Return somebody's time zone; the home zone where it is not known."""
+        """Return a person's time zone, falling back on the group's."""
         try:
             return zone_of(zone or self.zone)
-        except InvalidInputError:  # Slack may know more zones than this machine
+        except InvalidInputError:  # Slack may know zones that this system does not
             return ZoneInfo(self.zone)
 
     def when_awake(self, moment: datetime, zone: str | None) -> datetime:
-        """Return the moment or, in the quiet hours of a zone, when they end (UTC).
+        """Return ``moment`` in UTC, deferred to the end of quiet hours if within them.
 
-        The hours may span midnight; where both are the same there are none. Compared in
-        wall time, because that is what a person's evening is.
+        Quiet hours may span midnight, and equal times disable them. The comparison uses
+        local wall time.
         """
         local = moment.astimezone(self.clock_of(zone))
         hour, begin, end = local.time(), self.quiet_from, self.quiet_until
@@ -170,7 +168,7 @@ class Sig:
 
 
 class ProposalState(StrEnum):
-    """What became of a cluster that a newcomer proposed."""
+    """The state of a cluster proposed by a newcomer."""
 
     OPEN = "open"
     ACCEPTED = "accepted"
@@ -178,7 +176,7 @@ class ProposalState(StrEnum):
 
 
 class PersonState(StrEnum):
-    """Where a person stands; ``erased`` keeps no name and no Slack id."""
+    """A person's account state; ``erased`` people have no name or Slack id."""
 
     ACTIVE = "active"
     LEFT = "left"
@@ -187,10 +185,10 @@ class PersonState(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Person:
-    """A person, known by Slack id or, when imported, by a role name only.
+    """A person, identified by Slack id or, if imported, only by a role name.
 
-    ``key`` is the identifier in the exchange format (``chair``, ``ext-hospital``);
-    ``notice_version`` the privacy notice that the person was shown last.
+    ``key`` is the identifier in the exchange format (``chair``, ``ext-hospital``).
+    ``notice_version`` is the privacy notice they saw last.
     """
 
     id: int = 0
@@ -207,11 +205,11 @@ class Person:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Membership:
-    """A person's place in one group.
+    """A person's membership of one group.
 
-    ``cluster_id`` is the cluster the person speaks for. The remaining fields matter
-    for externals: who invited them, why, until when (last day, inclusive), and to
-    which meetings by number (None: all).
+    ``cluster_id`` is the cluster they represent. The remaining fields apply to guests:
+    who invited them, why, until when (inclusive), and to which meetings by number (None
+    for all).
     """
 
     sig_id: int
@@ -228,5 +226,5 @@ class Membership:
 
     @property
     def home_cluster_id(self) -> int | None:
-        """The cluster the person speaks for, or that invited them."""
+        """The cluster the person represents, or the one that invited them."""
         return self.cluster_id or self.sponsor_cluster_id

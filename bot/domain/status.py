@@ -1,4 +1,4 @@
-"""How a group is doing: what is planned, what waits, and what is missing."""
+"""A group's status: what is scheduled, pending and missing."""
 
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass
@@ -25,7 +25,7 @@ _COMING = {*COMING, MeetingStatus.IN_PROGRESS}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PracticeState:
-    """Where one practice stands."""
+    """A practice's status and cluster."""
 
     number: int
     status: PracticeStatus
@@ -34,7 +34,7 @@ class PracticeState:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Actions:
-    """Action items that are not finished, as numbers: nobody is blamed in public."""
+    """Counts of unfinished action items; no one is singled out in public."""
 
     open: int = 0
     overdue: int = 0
@@ -44,7 +44,7 @@ class Actions:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LastEdition:
-    """The newest draft of the paper."""
+    """The latest edition of the white paper."""
 
     version: str
     as_of: date
@@ -52,12 +52,11 @@ class LastEdition:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Delivery:
-    """Messages of the last days that did not arrive as they should.
+    """Message delivery statistics for the recent past.
 
-    ``sent`` are all that arrived, ``late`` those of them that came late; ``waiting``
-    are due and not sent, the oldest since ``waiting_since``. ``reasons`` says why
-    messages failed: Slack's word for it, and how often. ``troubles`` are the latest of
-    those that did not arrive as they should.
+    ``sent`` counts all delivered messages, including the ``late`` ones. ``waiting``
+    counts those due but unsent, the oldest since ``waiting_since``. ``reasons`` counts
+    failures by Slack error code. ``troubles`` lists the latest problem deliveries.
     """
 
     sent: int = 0
@@ -71,13 +70,13 @@ class Delivery:
 
     @property
     def is_well(self) -> bool:
-        """Whether everything arrived in time."""
+        """Whether everything was delivered on time."""
         return not (self.late or self.missed or self.failed or self.waiting)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Someone:
-    """A person, by Slack id or, where there is none, by the words for the role."""
+    """A person, identified by Slack id or else by a description of their role."""
 
     user_id: str | None = None
     words: str = ""
@@ -86,9 +85,9 @@ class Someone:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ForLeaders:
-    """What concerns single people or the bot's own work: for those who can act.
+    """The part of the status that only the chair and secretariat see.
 
-    ``proposals`` are the names of clusters that newcomers proposed.
+    ``proposals`` are the names of clusters proposed by newcomers.
     """
 
     delivery: Delivery
@@ -99,11 +98,11 @@ class ForLeaders:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Status:
-    """How the group is doing on one day.
+    """A group's status on one day.
 
-    ``silent`` are the clusters that have not contributed; ``networks`` counts the
-    running ones, and ``quiet`` are those without contact. ``leaders`` is None for
-    whoever may not see it.
+    ``silent`` lists the clusters that have not contributed. ``networks`` counts the
+    active networks, and ``quiet`` lists those without recent contact. ``leaders`` is
+    None if the reader may not see it.
     """
 
     sig: Sig
@@ -121,18 +120,20 @@ class Status:
 
     @property
     def is_archived(self) -> bool:
-        """Whether the group's channel is gone."""
+        """Whether the group's channel is unusable."""
         return self.sig.state is SigState.ARCHIVED
 
     @property
     def by_status(self) -> tuple[tuple[PracticeStatus, int], ...]:
-        """How many practices are in each state, in the order of their life."""
-        found = [each.status for each in self.practices]
-        return tuple((each, found.count(each)) for each in _ORDER if each in found)
+        """The number of practices in each status, in display order."""
+        statuses = [each.status for each in self.practices]
+        return tuple(
+            (each, statuses.count(each)) for each in _ORDER if each in statuses
+        )
 
     @property
     def waiting(self) -> tuple[str, ...]:
-        """The practices that wait for the group, such as ``P-7``; oldest first."""
+        """The practices awaiting review, such as ``P-7``, oldest first."""
         return tuple(
             label(Kind.PRACTICE, each.number)
             for each in self.practices
@@ -154,7 +155,7 @@ _ORDER = (
 
 
 def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
-    """Return the meeting that goes on now, or else the one that comes next."""
+    """Return the meeting in progress, or else the next one."""
     coming = (
         each for each in meetings if each.status in _COMING and each.ends_at > now
     )
@@ -162,9 +163,9 @@ def next_meeting(meetings: Iterable[Meeting], now: datetime) -> Meeting | None:
 
 
 def active(clusters: Iterable[Cluster]) -> tuple[Cluster, ...]:
-    """Return the clusters that exist under their name, by name."""
-    found = (each for each in clusters if each.status is OrganisationStatus.ACTIVE)
-    return tuple(sorted(found, key=lambda each: (each.name.casefold(), each.id)))
+    """Return the active clusters, sorted by name."""
+    current = (each for each in clusters if each.status is OrganisationStatus.ACTIVE)
+    return tuple(sorted(current, key=lambda each: (each.name.casefold(), each.id)))
 
 
 def silent(
@@ -173,32 +174,34 @@ def silent(
     *,
     heirs: Mapping[int, Collection[int]],
 ) -> tuple[Cluster, ...]:
-    """Return the active clusters from which nothing has come that counts.
+    """Return the active clusters that have not contributed a practice.
 
-    What a cluster gave counts for those it went up in too: ``heirs`` maps the id of
-    a cluster to those of its successors.
+    A cluster's contributions also count for its successors; ``heirs`` maps cluster ids
+    to their successors' ids.
     """
-    given = (each for each in practices if each.status not in _NO_CONTRIBUTION)
-    heard = {each.cluster_id for each in given if each.cluster_id is not None}
-    known = reached(heard, lambda each: heirs.get(each, ()))
-    return tuple(each for each in active(clusters) if each.id not in known)
+    contributed = (each for each in practices if each.status not in _NO_CONTRIBUTION)
+    contributors = {
+        each.cluster_id for each in contributed if each.cluster_id is not None
+    }
+    credited = reached(contributors, lambda each: heirs.get(each, ()))
+    return tuple(each for each in active(clusters) if each.id not in credited)
 
 
 def running(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
-    """Return the networks that have not ended: the others need no contact."""
+    """Return the networks that have not ended."""
     return tuple(each for each in networks if not is_ended(each, today))
 
 
 def quiet(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
-    """Return the running networks without contact for 90 days, the longest first."""
-    found = (
+    """Return the active networks not contacted for 90 days, longest first."""
+    overdue = (
         each
         for each in running(networks, today)
         if (each.last_contact_on or date.min) < today - QUIET_AFTER
     )
-    return tuple(sorted(found, key=lambda each: each.last_contact_on or date.min))
+    return tuple(sorted(overdue, key=lambda each: each.last_contact_on or date.min))
 
 
 def is_leaving(expires_on: date | None, today: date) -> bool:
-    """Whether access ends within a month; what has ended already is over."""
+    """Return whether access is still valid but expires within a month."""
     return expires_on is not None and today <= expires_on <= today + _ENDS_SOON

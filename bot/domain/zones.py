@@ -1,7 +1,7 @@
-"""Wall times and time zones: which instant a clock on the wall means.
+"""Converts between wall times and instants.
 
-The names are those of the IANA time zone database; a name it gave up is read as the
-one that took its place.
+Zone names are from the IANA time zone database; obsolete names resolve to their
+replacements.
 """
 
 from bisect import bisect_left
@@ -13,8 +13,8 @@ from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
 
 from bot.domain.errors import InvalidInputError
 
-# Renamed or given up (file "backward" of the database). Both directions are needed:
-# a computer may know only the older or only the newer name.
+# Renamed zones (from the database's "backward" file). Both directions are needed,
+# because a system may know only the old name or only the new one.
 _RENAMED = (
     ("Europe/Kyiv", "Europe/Kiev"),
     ("Europe/Kyiv", "Europe/Uzhgorod"),
@@ -35,13 +35,13 @@ _RENAMED = (
 )
 _NO_PLACES = {"UTC", "GMT", "UCT", "Zulu", "Universal"}
 _WEEK = timedelta(days=7)
-# Longer than any two regions have their clocks changed apart, and than any month.
+# Longer than the gap between any two regions' clock changes.
 _FOUR_WEEKS = timedelta(days=28)
 _HOUR = 3600
 
 
 class Shift(StrEnum):
-    """What the change of the clocks does to a wall time."""
+    """How a daylight saving change affects a wall time."""
 
     NONE = "none"
     GAP = "gap"
@@ -50,10 +50,10 @@ class Shift(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Moment:
-    """A wall time that exists, and its instant.
+    """A valid wall time and its instant.
 
-    A time in the gap of a change goes forward by the gap; of one that happens twice
-    the first is meant (``fold=0``, PEP 495).
+    A time that is skipped by a clock change moves forward by the gap. For an ambiguous
+    time, the first occurrence is used (``fold=0``, PEP 495).
     """
 
     starts_local: datetime
@@ -64,7 +64,7 @@ class Moment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class LocalTime:
-    """What the clock says where some people are."""
+    """The local time in a zone, and the number of people there."""
 
     zone: str
     local: datetime
@@ -72,22 +72,22 @@ class LocalTime:
 
 
 def zone_of(name: str) -> ZoneInfo:
-    """Return a time zone by its name, also by one that was renamed.
+    """Return a time zone by its current or former name.
 
     Raises:
-        InvalidInputError: there is no such zone.
+        InvalidInputError: The zone is unknown.
     """
     for candidate in _names(name):
         try:
             return ZoneInfo(candidate)
         except (ZoneInfoNotFoundError, ValueError, OSError):
             continue
-    said = f"I do not know the time zone {name[:40]}. Please choose another one."
-    raise InvalidInputError({"zone": said})
+    message = f"I don't recognise the time zone {name[:40]}. Please select another one."
+    raise InvalidInputError({"zone": message})
 
 
 def is_known(name: str) -> bool:
-    """Whether there is such a zone."""
+    """Return whether the zone exists."""
     try:
         zone_of(name)
     except InvalidInputError:
@@ -96,18 +96,18 @@ def is_known(name: str) -> bool:
 
 
 def place_of(name: str) -> str:
-    """Return the place that a zone is called after: "Brussels"."""
+    """Return the place that a zone is named after, such as "Brussels"."""
     return name.rpartition("/")[2].replace("_", " ")
 
 
 def in_words(name: str) -> str:
-    """Return how people call the time of a zone: "Brussels time"."""
+    """Return a zone's everyday name, such as "Brussels time"."""
     place = place_of(name)
     return place if place in _NO_PLACES else f"{place} time"
 
 
 def same_day(moment: datetime, one: str, other: str) -> bool:
-    """Whether calendars in two zones show the same day at an instant."""
+    """Return whether an instant falls on the same date in two zones."""
     if not is_known(one) or not is_known(other):
         return False
     there, elsewhere = (moment.astimezone(zone_of(zone)) for zone in (one, other))
@@ -115,10 +115,10 @@ def same_day(moment: datetime, one: str, other: str) -> bool:
 
 
 def resolve(wall: datetime, zone: str) -> Moment:
-    """Return the instant of a wall time, which may not exist, or exist twice.
+    """Resolve a wall time, which may be skipped or ambiguous, to an instant.
 
     Raises:
-        InvalidInputError: there is no such zone.
+        InvalidInputError: The zone is unknown.
     """
     where = zone_of(zone)
     first = wall.replace(tzinfo=where, fold=0)
@@ -133,11 +133,11 @@ def resolve(wall: datetime, zone: str) -> Moment:
 
 
 def local_times(moment: datetime, people: Mapping[str, int]) -> tuple[LocalTime, ...]:
-    """Return what the clocks of people say at an instant, the earliest first.
+    """Return the local times of an instant, earliest first.
 
-    ``people`` counts them by zone; a zone that nobody knows any more is left out.
+    ``people`` maps zones to head counts; unknown zones are skipped.
     """
-    found = (
+    times = (
         LocalTime(
             zone=zone,
             local=moment.astimezone(zone_of(zone)).replace(tzinfo=None),
@@ -146,16 +146,17 @@ def local_times(moment: datetime, people: Mapping[str, int]) -> tuple[LocalTime,
         for zone, count in people.items()
         if is_known(zone)
     )
-    return tuple(sorted(found, key=lambda each: (each.local, each.zone)))
+    return tuple(sorted(times, key=lambda each: (each.local, each.zone)))
 
 
 def clock_change_note(
     zone: str, starts_local: datetime, *, others: Collection[str] = ()
 ) -> str:
-    """Say that clocks changed in the week before, here or where ``others`` are.
+    """Return a note about recent clock changes, or an empty string.
 
-    Empty when nothing did. A member's zone is named when the meeting is at another
-    hour there than four weeks before: it changes on another day, or never.
+    It covers a change in ``zone`` during the previous week, and any zone in ``others``
+    where the meeting's local time differs from four weeks earlier because its clocks
+    change on another day, or not at all.
     """
     if not is_known(zone):
         return ""
@@ -166,7 +167,7 @@ def clock_change_note(
 def first_second(
     is_so: Callable[[datetime], bool], low: datetime, high: datetime
 ) -> datetime:
-    """Return from when on something holds that is so at ``high`` and not at ``low``."""
+    """Bisect for the first second between ``low`` and ``high`` when ``is_so`` holds."""
     seconds, second = range(int((high - low).total_seconds())), timedelta(seconds=1)
     return low + second * bisect_left(seconds, 1, key=lambda n: is_so(low + second * n))
 
@@ -185,12 +186,13 @@ def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
     before = resolve(starts_local - _WEEK, zone).starts_at
     old = _offset(before, zone)
     if change := _offset(now, zone) - old:
-        way = "forward" if change > timedelta() else "back"
+        direction = "forward" if change > timedelta() else "back"
         then = first_second(lambda each: _offset(each, zone) != old, before, now)
         day = then.astimezone(zone_of(zone))
         yield (
-            f"The clocks in {place_of(zone)} went {way} by {_length(change)} on "
-            f"{day:%A %-d %B}; the meeting stays at {starts_local:%H:%M} there."
+            f"The clocks in {place_of(zone)} went {direction} {_length(change)} on "
+            f"{day:%A %-d %B}. The meeting is still at {starts_local:%H:%M} local "
+            "time."
         )
 
 
@@ -205,10 +207,10 @@ def _other_changes(
             _offset(before, other) - _offset(before, zone)
         )
         if change:
-            way = "later" if change > timedelta() else "earlier"
+            direction = "later" if change > timedelta() else "earlier"
             yield (
-                f"In {place_of(other)} it begins at {local:%H:%M}, {_length(change)} "
-                f"{way} than four weeks before."
+                f"In {place_of(other)} it starts at {local:%H:%M}, {_length(change)} "
+                f"{direction} than four weeks before."
             )
 
 

@@ -1,4 +1,4 @@
-"""Messages about the group, its members, introductions and surveys."""
+"""Outbox message renderers for the group, members, introductions and surveys."""
 
 from collections.abc import Mapping
 from functools import partial

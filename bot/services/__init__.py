@@ -1,1 +1,1 @@
-"""Use cases: one transaction each, no Slack."""
+"""Service layer: use cases, each in one transaction and independent of Slack."""

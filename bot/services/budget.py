@@ -1,4 +1,4 @@
-"""Applies the weekly limit to a private message just before it is sent."""
+"""Applies the weekly limit to a direct message just before it is sent."""
 
 from dataclasses import replace
 from datetime import datetime, timedelta
@@ -18,7 +18,7 @@ _MORNING = timedelta(hours=9)
 
 
 def hold_back(db: Database, message: Message, *, worker: str, now: datetime) -> bool:
-    """Defer or cancel a claimed message that exceeds the limit; say whether it did."""
+    """Defer or cancel a claimed message that exceeds the limit; return True if so."""
     if message.kind not in rules.UNASKED or message.is_uncertain:
         return False
     with db.begin() as session:
@@ -41,7 +41,7 @@ def hold_back(db: Database, message: Message, *, worker: str, now: datetime) -> 
         if message.kind in rules.DEFERRED and not (
             sent and message.due_at <= sent.due_at + _MOMENT
         ):
-            # Half a week into the next one, whether or not the clocks change.
+            # Midweek lands in the next week even if the clocks change.
             monday = rules.week_start(start + rules.WEEK * 1.5, zone) + _MORNING
             until = work.sig.when_awake(monday, reader.person.zone)
             later = replace(message, not_after=message.not_after and until + rules.WEEK)
@@ -52,7 +52,7 @@ def hold_back(db: Database, message: Message, *, worker: str, now: datetime) -> 
             session, message, state=cancelled, worker=worker, reason=rules.HELD_BACK
         )
         if sent and message.kind in rules.SUMMARISED:
-            # An edit notifies nobody, and the question is there to be found.
+            # Editing the digest adds the question without triggering a notification.
             kind, again = (
                 MessageKind.ACTION_DIGEST_REFRESH,
                 f"{key}{AGAIN}m{message.id}",
@@ -62,7 +62,7 @@ def hold_back(db: Database, message: Message, *, worker: str, now: datetime) -> 
 
 
 def _comes_first(summary: Message, message: Message) -> bool:
-    """Whether this week's summary is still to come, and in time for the message."""
+    """Return whether this week's digest is pending and early enough for the message."""
     is_waiting = summary.state is MessageState.PENDING and summary.id != message.id
     is_in_time = message.not_after is None or summary.due_at < message.not_after
     return is_waiting and is_in_time and message.due_at <= summary.due_at
@@ -70,17 +70,17 @@ def _comes_first(summary: Message, message: Message) -> bool:
 
 @tells
 def enclosed_in(work: Work, message: Message) -> list[Message]:
-    """Return the deferred messages that a weekly summary carries."""
+    """Return the deferred messages included in a weekly digest."""
     summary = outbox.by_key(work.session, message.key.partition(AGAIN)[0]) or message
-    theirs = {
+    filters = {
         "sig_id": work.sig.id,
         "recipient": summary.recipient,
         "kind": sorted(rules.DEFERRED),
     }
-    waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **theirs)
+    waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
     since = After(summary.due_at - rules.WEEK / 2)
     held = outbox.MESSAGES.all(
-        work.session, reason=rules.HELD_BACK, due_at=since, **theirs
+        work.session, reason=rules.HELD_BACK, due_at=since, **filters
     )
     return [
         each for each in (*held, *waiting) if each.due_at <= summary.due_at + _MOMENT

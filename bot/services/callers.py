@@ -1,4 +1,4 @@
-"""Who is asking, and in which group."""
+"""Identifies who is making a request, and for which group."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -20,11 +20,11 @@ from storage.mapping import record_of
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Origin:
-    """Where a request comes from: ids of workspace, person and channel.
+    """The workspace, user and channel that a request comes from.
 
-    ``team_id`` is the workspace the bot lives in, ``user_team_id`` the person's own
-    where Slack names it: in a shared channel it may be another one. ``sig_id`` says
-    which group a button or form is about; without it the channel decides.
+    ``team_id`` is the workspace the bot is installed in. ``user_team_id`` is the user's
+    own workspace, if Slack provides it; in a shared channel the two can differ.
+    ``sig_id`` is the group named by a button or form; without it, the channel decides.
     """
 
     team_id: str
@@ -40,11 +40,11 @@ class Origin:
 
     @property
     def is_outside(self) -> bool:
-        """Whether the account is one of another workspace."""
+        """Whether the account belongs to another workspace."""
         return self.home_team_id != self.team_id
 
     def names(self, sig: Sig) -> bool:
-        """Whether it names this group, or else comes from its channel."""
+        """Return whether the request is for this group, by id or else by channel."""
         if sig.team_id != self.team_id:
             return False
         if self.sig_id is not None:
@@ -54,9 +54,9 @@ class Origin:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Profile:
-    """What Slack says about an account; ``zone`` is an IANA name.
+    """An account's Slack profile; ``zone`` is an IANA name.
 
-    ``is_admin``: an admin or owner, though perhaps of another workspace.
+    ``is_admin`` is set for an admin or owner, possibly of another workspace.
     """
 
     is_admin: bool = False
@@ -69,7 +69,7 @@ class Profile:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Caller:
-    """A person of the group, with what the group lets them do."""
+    """The group member making a request, with their permissions."""
 
     sig: Sig
     person: Person
@@ -77,95 +77,93 @@ class Caller:
 
     @classmethod
     def of(cls, sig: Sig, member: Member) -> Self:
-        """Return somebody who is known in another way than by a Slack account."""
+        """Build a caller for a member identified without a Slack account."""
         return cls(sig=sig, person=member.person, actor=record_of(Actor, member.place))
 
     @property
     def has_seen_notice(self) -> bool:
-        """Whether the person was shown the privacy notice that holds now."""
+        """Whether the person has seen the current privacy notice."""
         return privacy.has_seen(self.person.notice_version)
 
     def may(self, clock: Clock, permission: Permission) -> bool:
-        """Whether the group lets this person do something today."""
+        """Return whether the caller has a permission today."""
         return may(self.actor, permission, today=today(clock, self.sig))
 
 
 def today(clock: Clock, sig: Sig) -> date:
-    """Return the present day in the group's home zone."""
+    """Return today's date in the group's time zone."""
     return clock().astimezone(ZoneInfo(sig.zone)).date()
 
 
 def require_permission(clock: Clock, caller: Caller, permission: Permission) -> None:
-    """Let the caller pass.
+    """Check that the caller has a permission.
 
     Raises:
-        NotAllowedError: the table of permissions says no, or an external's last day
-            is over.
+        NotAllowedError: Their role lacks it, or their guest access has expired.
     """
     require_access(clock, caller)
     require(caller.actor, permission, today=today(clock, caller.sig))
 
 
 def require_access(clock: Clock, caller: Caller) -> None:
-    """Let pass everybody but an external whose last day is over.
+    """Check that the caller is not a guest whose access has expired.
 
     Raises:
-        NotAllowedError: it is over.
+        NotAllowedError: Their access has expired.
     """
     last = caller.actor.expires_on
     is_external = caller.actor.role is Role.EXTERNAL
     if is_external and last is not None and last < today(clock, caller.sig):
         raise NotAllowedError(
-            f"Your access to {caller.sig.name} ended on {last:%-d %B %Y}. Ask whoever "
-            "invited you, or the chair, if you would like to go on, or to take a "
-            "practice out."
+            f"Your access to {caller.sig.name} ended on {last:%-d %B %Y}. To extend "
+            "it or withdraw a practice, ask the person who invited you or the chair."
         )
 
 
 def find(db: Database, origin: Origin) -> Caller | None:
-    """Return the caller, or None when the group does not know the person yet.
+    """Return the caller, or None if they are not in the group yet.
 
     Raises:
-        SetupNeededError: no group belongs to this channel or person.
+        SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.read() as session:
-        known = sig_rows.acting(session, origin.home_team_id, origin.user_id)
-        theirs = (sig for sig, *_ in known if origin.names(sig))
-        meant = next(theirs, None) or sig_of(session, origin)
-    for sig, person, actor in known:
-        if sig.id == meant.id:
+        memberships = sig_rows.acting(session, origin.home_team_id, origin.user_id)
+        matching = (sig for sig, *_ in memberships if origin.names(sig))
+        group = next(matching, None) or sig_of(session, origin)
+    for sig, person, actor in memberships:
+        if sig.id == group.id:
             return Caller(sig=sig, person=person, actor=actor)
     return None
 
 
 def sig_of(session: Session, origin: Origin) -> Sig:
-    """Return the group that a request is about.
+    """Return the group that a request is for.
 
     Raises:
-        SetupNeededError: no group belongs to this channel or person.
+        SetupNeededError: Neither the channel nor the person identifies a group.
     """
     if origin.sig_id is not None:
         for sig in filter(origin.names, sig_rows.all_sigs(session, [origin.sig_id])):
             return sig
-        raise SetupNeededError("This group is not here any more.")
+        raise SetupNeededError("This group no longer exists.")
     if home := _home(session, origin):
         return home
-    known = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
-    # An imported group is of no workspace yet.
-    mine = tuple(sig for sig in known if sig.team_id in {origin.team_id, None})
+    groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
+    # An imported group has no workspace yet.
+    mine = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
     if len(mine) == 1:
         return mine[0]
     raise SetupNeededError(_which_channel(mine))
 
 
 def groups_of(session: Session, origin: Origin) -> tuple[Sig, ...]:
-    """Return somebody's groups in the workspace that a request comes from."""
+    """Return the person's groups in the request's workspace."""
     mine = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
     return tuple(sig for sig in mine if sig.team_id == origin.team_id)
 
 
 def groups_at(session: Session, origin: Origin) -> tuple[Sig, ...]:
-    """Return the group of the channel, else those that somebody belongs to."""
+    """Return the channel's group, or else the person's groups."""
     home = _home(session, origin)
     return (home,) if home else groups_of(session, origin)
 
@@ -178,9 +176,12 @@ def _home(session: Session, origin: Origin) -> Sig | None:
 def _which_channel(sigs: tuple[Sig, ...]) -> str:
     if sigs:
         names = ", ".join(sig.name for sig in sigs)
-        return f"You are in several groups ({names}). Type this in the group's channel."
+        return (
+            f"You're in several groups ({names}). Please run this in the channel of "
+            "the one you mean."
+        )
     return (
-        "This channel is not set up for a group yet. Type the command in your group's "
-        "channel. If there is none, an admin or owner of this workspace makes this "
-        "channel its home with /sig setup."
+        "There's no group in this channel. Please run the command in your group's "
+        "channel, or ask a workspace admin or owner to set up a group here with /sig "
+        "setup."
     )

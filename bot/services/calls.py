@@ -1,8 +1,8 @@
-"""Calls to all clusters: asked, answered, ended, and what is said about them when.
+"""Survey use cases, and the scheduling of their messages.
 
-Everything is a row of the outbox whose key says what it is, about which call and to
-whom; what hangs on the last day names that too. So planning again changes nothing, and
-whoever becomes the voice of a silent cluster is asked as well.
+Each message is an outbox row whose key identifies its kind, survey and recipient, plus
+the closing time if it depends on that. Replanning is therefore idempotent, and a
+cluster's new representative is asked if the cluster has not answered.
 """
 
 import uuid
@@ -34,10 +34,10 @@ _IN_CHANNEL = (
 
 
 def changed(work: Work, call: Call, verb: str) -> None:
-    """Log a step, plan anew what is said, and show the channel how the call stands.
+    """Log a change, replan the survey's messages and refresh its channel post.
 
-    Each change has a row of its own: one that waits already may be rendered before
-    this change is saved.
+    Each change gets its own refresh row, because one that is already pending may be
+    rendered before this change is committed.
     """
     work.log(verb, "call", call.id)
     replan(work, call)
@@ -46,12 +46,15 @@ def changed(work: Work, call: Call, verb: str) -> None:
 
 
 def replan(work: Work, call: Call) -> None:
-    """Plan anew what is said about a call; doing it again changes nothing."""
+    """Reschedule a survey's messages; idempotent."""
     carry_out(work.session, _plan(work, call))
 
 
 def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
-    """Ask whoever came to speak for a silent cluster since; write only for them."""
+    """Ask any new representatives of clusters that have not answered.
+
+    A write transaction is opened only for surveys whose plan has changed.
+    """
     now = clock()
     with db.read() as session:
         stale = [
@@ -69,30 +72,30 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 def standing(
     work: Work, calls: Collection[Call], actor: Actor | None = None
 ) -> tuple[Standing, ...]:
-    """Return calls with their voices counted, as ``actor`` sees them; None: anybody."""
+    """Return surveys with their answers, as seen by ``actor`` (None for anyone)."""
     if not calls:
         return ()
     seats = seats_of(work)
-    line = seats.lineage
+    lineage = seats.lineage
     mine = seats.voice_of(actor.cluster_id) if actor else ""
-    speaks = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
+    can_answer = bool(mine) and _may(work, actor, Permission.ANSWER_CALL)
     people = {m.person.id: m.person for m in work.roster()}
 
     def one(call: Call) -> Standing:
-        said, silent = count(call.words, seats.active, line)
-        own = (e for e in said if (line.voice(e.cluster) or e.cluster) == mine)
-        named = (people.get(e.person_id or 0) for e in said if e.is_named)
+        answers, silent = count(call.words, seats.active, lineage)
+        own = (e for e in answers if (lineage.voice(e.cluster) or e.cluster) == mine)
+        named = (people.get(e.person_id or 0) for e in answers if e.is_named)
         return Standing(
             sig_id=work.sig.id,
             call=call,
             last_day=call.last_day(work.sig.zone),
             is_open=call.is_open(work.now),
-            said=said,
+            said=answers,
             silent=silent,
             names=seats.names,
             named={each.id: each.user_id for each in named if each and each.user_id},
             own=next(own, None),
-            may_answer=speaks and call.is_open(work.now),
+            may_answer=can_answer and call.is_open(work.now),
             may_lead=_may(work, actor, Permission.ASK_CLUSTERS),
         )
 
@@ -100,24 +103,24 @@ def standing(
 
 
 def running(work: Work, actor: Actor) -> tuple[Standing, ...]:
-    """Return the calls that take answers, the first to end first."""
-    known = rows.open_calls(work.session, work.sig.id, work.now)
-    ordered = sorted(known, key=lambda each: (each.closes_at, each.id))
+    """Return the open surveys, soonest closing first."""
+    surveys = rows.open_calls(work.session, work.sig.id, work.now)
+    ordered = sorted(surveys, key=lambda each: (each.closes_at, each.id))
     return standing(work, ordered, actor)
 
 
 def waiting_for(
     work: Work, reader: Member, members: Collection[Member]
 ) -> tuple[Standing, ...]:
-    """Return the calls that somebody is asked and whose cluster has not answered."""
-    known = rows.open_calls(work.session, work.sig.id, work.now) if members else ()
+    """Return the open surveys that the reader still has to answer."""
+    surveys = rows.open_calls(work.session, work.sig.id, work.now) if members else ()
     me = reader.person.id
-    theirs = [e for e in known if me in {p.id for p in _to_ask(work, e, members)}]
-    return standing(work, theirs)
+    pending = [e for e in surveys if me in {p.id for p in _to_ask(work, e, members)}]
+    return standing(work, pending)
 
 
 def _to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Person]:
-    """Return who speaks for the clusters that have not answered, as far as one can."""
+    """Return the reachable representatives of clusters that have not answered."""
     seats = seats_of(work)
     _, silent = count(call.words, seats.active, seats.lineage)
     return [each.person for each in seats.to_ask(silent, members)]
@@ -125,18 +128,18 @@ def _to_ask(work: Work, call: Call, members: Collection[Member]) -> list[Person]
 
 @tells
 def for_message(work: Work, message: Message) -> Standing | None:
-    """Return the call that a message speaks of, or None when its reason is gone."""
+    """Return the survey for a message, or None if the message is obsolete."""
     call = rows.get(work.session, work.sig.id, message.object_id)
     is_true = _is_true(work, message, call)
     return standing(work, [call])[0] if is_true else None
 
 
-# The message in the channel that shows the call.
+# The survey's post in the channel.
 announcement_of = earlier(lambda message: _channel_key(message.object_id))
 
 
 def _is_true(work: Work, message: Message, call: Call) -> bool:
-    """Whether a message is still true when it is sent."""
+    """Return whether a message is still relevant at the time of sending."""
     if message.kind in _IN_PRIVATE:
         readers = {each.user_id for each in _to_ask(work, call, work.roster())}
         return call.is_open(work.now) and message.recipient in readers
@@ -157,7 +160,7 @@ def _plan(work: Work, call: Call) -> Plan:
 
 
 def _asked(work: Work, call: Call) -> Iterator[Message]:
-    """Yield the question and one reminder to each who speaks for a silent cluster."""
+    """Yield the question and one reminder for each cluster that has not answered."""
     (asked, reminded), stamp = _IN_PRIVATE, int(call.closes_at.timestamp())
     when = (asked, work.now, "asked"), (reminded, call.reminded_at, f"reminder:{stamp}")
     for each in _to_ask(work, call, work.roster()):
@@ -168,10 +171,10 @@ def _asked(work: Work, call: Call) -> Iterator[Message]:
 
 
 def _told(work: Work, call: Call) -> Iterator[Message]:
-    """Yield what the channel sees: the question; at the end, what came in, and files.
+    """Yield the channel messages: the announcement, then the results and files.
 
-    The question stands there once, and is kept up to date. A call that ends with its
-    last day ends at midnight: what came in is told in the morning.
+    The announcement is posted once and kept up to date. If the survey closes at
+    midnight, the results are held until the morning.
     """
     channel = sigs.get(work.session, work.sig.id).channel_id
     if channel is None:
@@ -205,28 +208,30 @@ def _channel_key(call_id: int) -> str:
     return f"call:{call_id}:channel"
 
 
-_WHAT = "What do you want to ask?"
-_TWICE = "You ask this already. /sig ask list shows who has answered."
+_WHAT = "Please enter your question or theme."
+_TWICE = "There's already an open survey with this question. See it with /sig ask list."
 
 
 @reads(Permission.ASK_CLUSTERS)
 def begun(work: Asked, *, text: str) -> Beginning:
-    """Return what the form for a new call begins with, where ``text`` was typed."""
+    """Return the initial values for the new survey form, parsed from ``text``."""
     return rules.begun(text, work.today)
 
 
 @reads(Permission.ASK_CLUSTERS)
 def draft(work: Asked, *, values: Values) -> Draft:
-    """Return what would be sent, and to whom; nothing is sent yet."""
+    """Return a preview of the survey and its recipients, without sending anything."""
     call = _read(work, "", values)
-    voices, active = asked_in_private(work.roster()), work.active_clusters()
+    representatives, active = asked_in_private(work.roster()), work.active_clusters()
     boxes = mailboxes.of_group(work.session, work.sig.id).values()
     mailed = {each.member.place.cluster_id for each in boxes if each.agreed_at}
     return Draft(
         call=call,
         last_day=call.last_day(work.sig.zone),
         asked={
-            each.name: voices[each.id].person.user_id if each.id in voices else None
+            each.name: representatives[each.id].person.user_id
+            if each.id in representatives
+            else None
             for each in active
         },
         by_mail=[each.name for each in active if each.id in mailed],
@@ -235,10 +240,10 @@ def draft(work: Asked, *, values: Values) -> Draft:
 
 @saves(Permission.ASK_CLUSTERS)
 def ask(work: Asked, *, nonce: str, values: Values) -> Standing:
-    """Ask the voice of each cluster in private; the same form again is one call."""
-    sigs.lock(work.session, work.sig.id)  # two forms with the same words are one too
-    if known := rows.first(work.session, work.sig.id, nonce=nonce):
-        return _seen(work, known)
+    """Send a survey to each cluster's representative; idempotent per ``nonce``."""
+    sigs.lock(work.session, work.sig.id)  # also serialises the duplicate text check
+    if existing := rows.first(work.session, work.sig.id, nonce=nonce):
+        return _seen(work, existing)
     call = rows.add(work.session, work.sig.id, _read(work, nonce, values))
     work.log("asked", "call", call.id)
     replan(work, call)
@@ -247,19 +252,19 @@ def ask(work: Asked, *, nonce: str, values: Values) -> Standing:
 
 @reads(Permission.READ_STATUS)
 def listed(work: Asked) -> tuple[Standing, ...]:
-    """Return the calls of the group, the newest first."""
+    """Return the group's surveys, newest first."""
     return standing(work, rows.calls(work.session, work.sig.id), work.caller.actor)
 
 
 @reads(Permission.READ_STATUS)
 def shown(work: Asked, *, call_id: int) -> Standing:
-    """Return a call with what came in."""
+    """Return a survey with its answers."""
     return _seen(work, rows.get(work.session, work.sig.id, call_id))
 
 
 @reads(Permission.ANSWER_CALL)
 def sheet(work: Asked, *, call_id: int) -> Standing:
-    """Return a call that the caller's cluster can answer, with its last word."""
+    """Return a survey that the caller can answer, with their cluster's answer."""
     cluster_of(work)
     call = rows.get(work.session, work.sig.id, call_id)
     rules.require_open(call, work.now)
@@ -268,15 +273,15 @@ def sheet(work: Asked, *, call_id: int) -> Standing:
 
 @saves(Permission.ANSWER_CALL)
 def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
-    """Store what the caller's cluster says; its last word counts, whoever says it.
+    """Save the answer of the caller's cluster, replacing any earlier one.
 
-    Without words it has nothing this time.
+    Empty text means "nothing this time".
     """
     call = rows.lock(work.session, work.sig.id, call_id)
     rules.require_open(call, work.now)
     cluster = cluster_of(work)
     typed = Typed(values)
-    said = Answer(
+    new = Answer(
         cluster=cluster.key,
         text=typed.text("text", rules.ANSWER_LIMIT) or "",
         is_named=bool(typed.choices("name", (rules.NAMED,))),
@@ -285,8 +290,8 @@ def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
     )
     typed.require()
     before = _seen(work, call).own
-    if before is None or replace(before, said_at=said.said_at) != said:
-        rows.say(work.session, call.id, said, cluster_id=cluster.id)
+    if before is None or replace(before, said_at=new.said_at) != new:
+        rows.say(work.session, call.id, new, cluster_id=cluster.id)
         call = rows.get(work.session, work.sig.id, call_id)
         changed(work, call, "answered")
     return _seen(work, call)
@@ -294,7 +299,7 @@ def answer(work: Asked, *, call_id: int, values: Values) -> Standing:
 
 @saves(Permission.ASK_CLUSTERS)
 def extend(work: Asked, *, call_id: int, values: Values) -> Standing:
-    """Set another last day; a call that was over takes answers again."""
+    """Change the closing date, reopening the survey if it has closed."""
     typed = Typed(values)
     day = rules.read_day(typed, work.today)
     typed.require()
@@ -304,7 +309,7 @@ def extend(work: Asked, *, call_id: int, values: Values) -> Standing:
 
 @saves(Permission.ASK_CLUSTERS)
 def end(work: Asked, *, call_id: int) -> Standing:
-    """End a call now; the channel sees what came in. Ended twice is once."""
+    """Close a survey now and post the results; idempotent."""
     call = rows.lock(work.session, work.sig.id, call_id)
     closes_at = min(work.now, call.closes_at)
     return _save(work, call, replace(call, closes_at=closes_at), "ended")
@@ -312,7 +317,7 @@ def end(work: Asked, *, call_id: int) -> Standing:
 
 @saves(Permission.ASK_CLUSTERS)
 def withdraw(work: Asked, *, call_id: int) -> Standing:
-    """Take a call back: nobody is asked or told any more. What was said is kept."""
+    """Withdraw a survey, cancelling its messages but keeping the answers."""
     call = rows.lock(work.session, work.sig.id, call_id)
     return _save(work, call, replace(call, is_withdrawn=True), "withdrawn")
 
@@ -330,8 +335,8 @@ def _read(work: Asked, nonce: str, values: Values) -> Call:
     kind = typed.choice("kind", (rules.PRACTICES, rules.QUESTION))
     text = typed.line("text", rules.TEXT_LIMIT, missing=_WHAT) or ""
     day = rules.read_day(typed, work.today)
-    known = rows.open_calls(work.session, work.sig.id, work.now)
-    if text.casefold() in {each.text.casefold() for each in known}:
+    open_surveys = rows.open_calls(work.session, work.sig.id, work.now)
+    if text.casefold() in {each.text.casefold() for each in open_surveys}:
         typed.complain("text", _TWICE)
     typed.require()
     return Call(

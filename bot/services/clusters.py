@@ -1,4 +1,4 @@
-"""The register of clusters: list, show, add, edit."""
+"""Cluster register use cases: list, show, add and edit."""
 
 from dataclasses import replace
 
@@ -16,7 +16,6 @@ from bot.services.work import Asked, reads, saves
 from storage import clusters as rows
 from storage import networks as network_rows
 from storage.database import alone
-from storage.practices.indexing import reindex
 
 _KEY = 40
 
@@ -24,10 +23,10 @@ _KEY = 40
 @reads(Permission.READ_GROUP)
 def listed(work: Asked) -> ClusterList:
     """Return all clusters of the group."""
-    found = work.clusters()
-    active = sum(not rules.is_former(each) for each in found)
+    clusters = work.clusters()
+    active = sum(not rules.is_former(each) for each in clusters)
     return ClusterList(
-        clusters=rules.ordered(found),
+        clusters=rules.ordered(clusters),
         note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
         may_add=work.may(Permission.MANAGE_CLUSTERS),
     )
@@ -35,52 +34,51 @@ def listed(work: Asked) -> ClusterList:
 
 @reads(Permission.READ_GROUP)
 def find(work: Asked, *, name: str) -> ClusterCard:
-    """Return the cluster that somebody means: by key, name, acronym or a part.
+    """Find a cluster by key, name, acronym or part of one.
 
-    Where a former cluster has the same name as one of now, that one is meant.
+    An active cluster wins over a former one with the same name.
     """
-    known = rules.ordered(work.clusters())
-    words = [(word, e.name, e) for e in known for word in (e.key, *e.called)]
-    of_now = [
+    clusters = rules.ordered(work.clusters())
+    words = [(word, e.name, e) for e in clusters for word in (e.key, *e.called)]
+    current = [
         (word, title, each)
         for word, title, each in words
         if not rules.is_former(each) and names.are_same(name, word)
     ]
-    return _card(work, find_in("cluster", name, of_now or words))
+    return _card(work, find_in("cluster", name, current or words))
 
 
 @reads(Permission.READ_GROUP)
 def read(work: Asked, *, record_id: int) -> ClusterCard:
-    """Return one cluster of the group."""
     return _card(work, rows.cluster(work.session, work.sig.id, record_id))
 
 
 @reads(Permission.READ_GROUP)
 def own(work: Asked) -> ClusterCard:
-    """Return the cluster that the caller speaks for."""
+    """Return the caller's own cluster."""
     cluster_id = work.caller.actor.cluster_id
     if cluster_id is None:
         raise NotFoundError(
-            "Which one? Type its name after it, such as: /sig clusters edit Medtech."
+            "Which cluster? Add its name, for example: /sig clusters edit Medtech."
         )
     return _card(work, rows.cluster(work.session, work.sig.id, cluster_id))
 
 
 @reads(Permission.READ_GROUP)
 def networks(work: Asked) -> tuple[Network, ...]:
-    """Return the networks that a profile can name."""
+    """Return the networks that a profile can refer to."""
     return network_rows.networks(work.session, work.sig.id)
 
 
 @reads(Permission.READ_GROUP)
 def editable(work: Asked, *, record_id: int) -> Cluster:
-    """Return a cluster that the caller may change: their own, or any as a leader."""
+    """Return a cluster that the caller may edit: their own, or any for a leader."""
     return _editable(work, rows.cluster(work.session, work.sig.id, record_id))
 
 
 @saves(Permission.MANAGE_CLUSTERS)
 def add(work: Asked, *, nonce: str, typed: Values) -> Cluster:
-    """Add a cluster from the first step of the form; the same nonce adds it once."""
+    """Add a cluster from step 1 of the form; idempotent per ``nonce``."""
     alone(work.session)
     form, sig_id = Typed(typed), work.sig.id
     new = rules.read_basics(form, rules.BLANK)
@@ -98,7 +96,7 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Cluster:
 def edit_basics(
     work: Asked, *, record_id: int, version: int, typed: Values
 ) -> Edited[Cluster]:
-    """Save the first step of the form: name, place, kind."""
+    """Save step 1 of the form: name, location and type."""
     alone(work.session)
     form = Typed(typed)
     stored = _editable(work, rows.lock(work.session, work.sig.id, record_id))
@@ -111,11 +109,11 @@ def edit_basics(
 def edit_profile(
     work: Asked, *, record_id: int, version: int, typed: Values
 ) -> Edited[Cluster]:
-    """Save the second step of the form: the profile."""
+    """Save step 2 of the form: the profile."""
     form = Typed(typed)
     stored = _editable(work, rows.lock(work.session, work.sig.id, record_id))
-    known = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
-    changed = rules.read_profile(form, stored, networks=known, today=work.today)
+    slugs = {each.slug for each in network_rows.networks(work.session, work.sig.id)}
+    changed = rules.read_profile(form, stored, networks=slugs, today=work.today)
     form.require()
     return _save(work, stored, changed, version=version)
 
@@ -136,18 +134,16 @@ def _save(
     work: Asked, stored: Cluster, changed: Cluster, *, version: int
 ) -> Edited[Cluster]:
     if changed == stored:
-        return Edited(stored=stored)  # nothing new, or the same save twice
+        return Edited(stored=stored)  # no change, or a repeated submission
     if stored.version != version:
         return Edited(stored=stored, typed=changed)
     rows.update_cluster(work.session, work.sig.id, changed)
-    if changed.name != stored.name:
-        reindex(work.session, work.sig.id)
     work.log("edited", "cluster", changed.id)
     return Edited(stored=rows.cluster(work.session, work.sig.id, changed.id))
 
 
 def _check_names(work: Asked, form: Typed, cluster: Cluster) -> None:
-    """Let a form pass that says no name which another cluster has already."""
+    """Validate the form, rejecting names that another cluster already has."""
     others = [
         (name, each)
         for each in work.clusters()
@@ -157,10 +153,10 @@ def _check_names(work: Asked, form: Typed, cluster: Cluster) -> None:
     ]
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
-        if value and (found := names.same_as(value, others)):
-            past = ", a former cluster" if rules.is_former(found) else ""
-            said = f"This reads the same as {found.name}{past}."
-            form.complain(field, f"{said} See /sig clusters show {found.key}.")
+        if value and (duplicate := names.same_as(value, others)):
+            past = ", a former cluster" if rules.is_former(duplicate) else ""
+            message = f"This name is already used by {duplicate.name}{past}."
+            form.complain(field, f"{message} See /sig clusters show {duplicate.key}.")
     form.require()
 
 

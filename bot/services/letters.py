@@ -1,7 +1,7 @@
-"""E-mails to those who take part by them: each question once, and once before its end.
+"""Schedules emails to subscribers: each request once, plus a reminder.
 
-They follow from what is open, so no feature has to think of them. Like every message
-they are rows of the outbox, and say what is true when they are sent.
+The emails are derived from whatever is open, so features do not need to send them. Like
+all messages, they go through the outbox and are rendered at sending time.
 """
 
 from collections.abc import Iterator
@@ -29,12 +29,12 @@ from storage.practices import follow_up
 _SOON = timedelta(days=2)
 _DAY = timedelta(days=1)
 _MONDAY, _MORNING = 0, 9
-# What is sent because somebody has just asked for it, and how long its link works.
+# Emails sent on request, and how long their links remain valid.
 _ASKED_FOR = {Purpose.AGREE: GRACE, Purpose.DATA: _DAY, Purpose.SETTINGS: GRACE}
 
 
 def write(work: Work, person_id: int, purpose: Purpose) -> None:
-    """Send what somebody asked for; once a day, however often they ask."""
+    """Send a requested email, at most once a day."""
     if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
         matter = Matter(purpose, work.now + _DAY)
         stamp = f"{work.today}:{_mark(box)}"
@@ -42,18 +42,18 @@ def write(work: Work, person_id: int, purpose: Purpose) -> None:
 
 
 def welcome(work: Work, person_id: int) -> None:
-    """Send somebody who has just agreed the meetings that the others know."""
+    """Send a new subscriber the meeting invitations already announced."""
     if box := mailboxes.of_group(work.session, work.sig.id).get(person_id):
         calendars.catch_up(work, Guest(member=box.member, email=box.address))
 
 
 def plan_all(db: Database, clock: Clock) -> None:
-    """Plan what has not been asked yet; write only where there is something."""
+    """Enqueue any emails that are due, opening a write transaction only if needed."""
     with db.read() as session:
-        known = [sigs.get(session, each) for each in mailboxes.groups(session)]
+        groups = [sigs.get(session, each) for each in mailboxes.groups(session)]
         new = [
             message
-            for sig in known
+            for sig in groups
             for box in mailboxes.of_group(session, sig.id).values()
             for message in _wanted(
                 Asked.by(Caller.of(sig, box.member), session, clock()), box
@@ -66,14 +66,14 @@ def plan_all(db: Database, clock: Clock) -> None:
 
 
 def mailbox_of(db: Database, message: Message) -> Mailbox | None:
-    """Return where an e-mail goes."""
+    """Return the mailbox that a message is addressed to."""
     with db.read() as session:
-        found = mailboxes.of_group(session, message.sig_id)
-    return found.get(calendars.person_of(message.recipient))
+        boxes = mailboxes.of_group(session, message.sig_id)
+    return boxes.get(calendars.person_of(message.recipient))
 
 
 def for_message(db: Database, message: Message, *, now: datetime) -> Letter | None:
-    """Return what an e-mail says; None when there is nothing to say any more."""
+    """Return an email's content, or None if it is obsolete."""
     box, purpose = mailbox_of(db, message), Purpose(message.key.split(":")[1])
     if box is None or (purpose in _ASKED_FOR and not message.key.endswith(_mark(box))):
         return None
@@ -87,9 +87,9 @@ def for_message(db: Database, message: Message, *, now: datetime) -> Letter | No
         asked = Matter(purpose, now + _ASKED_FOR[purpose])
         is_done = purpose is Purpose.AGREE and box.agreed_at
         return None if is_done else replace(letter, matters=[asked])
-    meant = purpose, message.object_id
-    found = [each for each in letter.matters if (each.purpose, each.about) == meant]
-    return replace(letter, matters=found) if found else None
+    target = purpose, message.object_id
+    matters = [each for each in letter.matters if (each.purpose, each.about) == target]
+    return replace(letter, matters=matters) if matters else None
 
 
 def _wanted(work: Asked, box: Mailbox) -> Iterator[Message]:
@@ -106,7 +106,7 @@ def _wanted(work: Asked, box: Mailbox) -> Iterator[Message]:
 
 
 def _open(work: Asked, box: Mailbox) -> Iterator[Matter]:
-    """Yield the polls, calls and ideas that wait for somebody who has agreed."""
+    """Yield the polls, surveys and ideas awaiting a subscriber's response."""
     session, actor = work.session, work.caller.actor
     if not box.agreed_at:
         return
@@ -128,14 +128,14 @@ def _open(work: Asked, box: Mailbox) -> Iterator[Matter]:
 
 
 def _summary(work: Asked, letter: Letter) -> Letter | None:
-    """Add meetings and own actions; a week in which nothing waits has no summary."""
-    found, actor = outlook.of(work), work.caller.actor
+    """Add meetings and own actions to a digest; return None if nothing is pending."""
+    upcoming, actor = outlook.of(work), work.caller.actor
     if not work.may(Permission.READ_MEETINGS):
-        found = Outlook()
-    meetings = [each for each in found.meetings if actor.may_attend(each.number)]
+        upcoming = Outlook()
+    meetings = [each for each in upcoming.meetings if actor.may_attend(each.number)]
     actions = [
         each
-        for each in found.actions
+        for each in upcoming.actions
         if actor.person_id in each.people or actor.cluster_id in each.clusters
     ]
     unanswered = [
@@ -143,17 +143,17 @@ def _summary(work: Asked, letter: Letter) -> Letter | None:
         for each in meetings
         if each.starts_at - work.now < GRACE
         and actor.person_id
-        not in {said.person_id for said in rsvps.of_meeting(work.session, each.id)}
+        not in {rsvp.person_id for rsvp in rsvps.of_meeting(work.session, each.id)}
     ]
     matters = [*unanswered, *letter.matters]
     if letter.purpose is Purpose.WEEK and not (matters or actions):
         return None
-    theirs = Outlook(meetings=meetings, actions=actions)
-    return replace(letter, matters=matters, outlook=theirs)
+    personal = Outlook(meetings=meetings, actions=actions)
+    return replace(letter, matters=matters, outlook=personal)
 
 
 def _mark(box: Mailbox) -> str:
-    """Return what changes with the address or the links, and gives neither away."""
+    """Return a hash that changes with the address or links but reveals neither."""
     return digest(box.secret)[:8]
 
 

@@ -1,4 +1,4 @@
-"""The register of networks: what is known around each, and the note of a contact."""
+"""The network register: cards, contact people and logging contacts."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -16,28 +16,28 @@ from bot.services.work import Asked, saves
 from storage import networks as rows
 
 _NOT_HERE = (
-    "This person is not in the group yet. Ask them to type /sig members in the group's "
-    "channel first."
+    "This person isn't in the group yet. Ask them to join by typing /sig in the "
+    "group's channel."
 )
-_EXTERNAL = "An external cannot keep contact for the group. Please choose a member."
+_EXTERNAL = "A guest can't be the contact person. Please select a member."
 
 
 @saves(Permission.RECORD_CONTACT)
 def note_contact(
     work: Asked, *, record_id: int, version: int, typed: Values
 ) -> Edited[Network]:
-    """Note when the group last spoke with a network, and what comes next."""
+    """Log the group's latest contact with a network, and the next step."""
     form = Typed(typed)
     stored = rows.lock(work.session, work.sig.id, record_id)
     changed = rules.read_contact(form, stored, today=work.today)
     form.require()
     if changed.next_step == stored.next_step:
-        version = stored.version  # two who note a contact do not disagree
+        version = stored.version  # logging a date alone never conflicts
     return REGISTER.save(work, stored, changed, version=version, verb="noted contact")
 
 
 def _cards(work: Asked) -> Iterator[NetworkCard]:
-    """Yield first those that nobody has talked to for long."""
+    """Yield the network cards, those most overdue a contact first."""
     liaisons = rows.liaisons(work.session, work.sig.id)
     clusters = cluster_rules.ordered(work.active_clusters())
     for each in rules.ordered(rows.networks(work.session, work.sig.id), work.today):
@@ -52,20 +52,20 @@ def _cards(work: Asked) -> Iterator[NetworkCard]:
 
 
 def _with_liaison(work: Asked, form: Typed, network: Network) -> Network:
-    """Read who keeps contact: a Slack account of somebody in the group."""
+    """Read the contact person, who must be a member with a Slack account."""
     user_id = form.raw("liaison")
     if not user_id:
         kept = network.liaison_person_id
-        # Somebody known by role only has no account that the form could show.
+        # Keep a contact person without an account, since the form cannot show them.
         is_shown = kept in rows.liaisons(work.session, work.sig.id)
         return replace(network, liaison_person_id=None if is_shown else kept)
-    place = place_of(work, user_id)
-    if not place:
+    membership = place_of(work, user_id)
+    if not membership:
         form.complain("liaison", _NOT_HERE)
         return network
-    if place.role is Role.EXTERNAL:
+    if membership.role is Role.EXTERNAL:
         form.complain("liaison", _EXTERNAL)
-    return replace(network, liaison_person_id=place.person_id)
+    return replace(network, liaison_person_id=membership.person_id)
 
 
 REGISTER = Register(

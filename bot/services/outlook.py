@@ -1,4 +1,4 @@
-"""What lies ahead of a group, and its page in Slack that says so."""
+"""A group's upcoming meetings and open work, and the canvas that shows them."""
 
 from datetime import timedelta
 
@@ -20,14 +20,14 @@ _MAKING = timedelta(minutes=1)
 
 
 def of(work: Work) -> Outlook:
-    """Return what lies ahead."""
+    """Return the next meetings, open actions and latest edition."""
     session, sig_id = work.session, work.sig.id
-    known = meetings.all_meetings(session, sig_id)
-    ahead = [m for m in known if m.status in COMING and m.starts_at > work.now]
+    scheduled = meetings.all_meetings(session, sig_id)
+    upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
     to_do = common.those(work, lambda each: each.is_open)
     newest = reversed(editions.all_editions(session, sig_id))
     return Outlook(
-        meetings=sorted(ahead, key=lambda each: each.starts_at)[:_MEETINGS],
+        meetings=sorted(upcoming, key=lambda each: each.starts_at)[:_MEETINGS],
         actions=sorted(to_do, key=lambda each: each.action.place),
         edition=next(
             (e for e in newest if e.state is not EditionState.WITHDRAWN), None
@@ -37,13 +37,13 @@ def of(work: Work) -> Outlook:
 
 @reads(Permission.CHANGE_GROUP)
 def own_page(work: Asked) -> tuple[GroupPage, Outlook] | None:
-    """Return the page in the group's channel, if there is one, and what it says."""
+    """Return the group's canvas and its content, if it has one."""
     return _page(work)
 
 
 @saves(Permission.CHANGE_GROUP)
 def begin_page(work: Asked) -> tuple[GroupPage, Outlook] | None:
-    """Return a new page and what it says; None where the group has one."""
+    """Reserve a new canvas and return it with its content; None if one exists."""
     page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
     is_new = rows.begin(work.session, page, given_up=work.now - _MAKING)
     return (page, of(work)) if is_new else None
@@ -51,12 +51,12 @@ def begin_page(work: Asked) -> tuple[GroupPage, Outlook] | None:
 
 @reads(None)
 def free_channel(work: Asked) -> str | None:
-    """Return the channel whose canvas may take a text; none where that is the page."""
+    """Return the channel if its canvas is free, or None if it is the group's page."""
     return None if rows.page(work.session, work.sig.id) else work.sig.channel_id
 
 
 def page_of(db: Database, clock: Clock, sig: Sig) -> tuple[GroupPage, Outlook] | None:
-    """Return a page with what it should say; none in a channel that was left."""
+    """Return a group's canvas and content; None if the group has changed channel."""
     with db.read() as session:
         return _page(Work(session=session, sig=sig, now=clock()))
 
@@ -67,6 +67,6 @@ def _page(work: Work) -> tuple[GroupPage, Outlook] | None:
 
 
 def note_page(db: Database, page: GroupPage) -> None:
-    """Note what Slack has made of a page."""
+    """Save a canvas's id and fingerprint after writing to Slack."""
     with db.begin() as session:
         rows.save(session, page)

@@ -28,12 +28,12 @@ def accounts(work: Asked) -> tuple[str, ...]:
 
 
 def index_of(work: Work, names: SlackNames) -> OwnerIndex:
-    """Return the index of everybody who can be given an action today."""
+    """Return the index of everyone who can currently be assigned an action."""
     return OwnerIndex(named_members(work, names), work.active_clusters())
 
 
 def named_members(work: Work, names: SlackNames) -> list[Member]:
-    """Return the group's current people, each under the name that Slack has."""
+    """Return the group's current members, with their Slack names filled in."""
     members = []
     for each in work.roster():
         name = names.get(each.person.user_id or "") or each.person.display_name
@@ -52,7 +52,7 @@ def key_of(owner: Owner, who: Directory) -> str:
 
 
 def label_of(owner: Owner) -> str:
-    """Return a name that tells candidates apart: a person with their cluster."""
+    """Return a label that distinguishes candidates: a person with their cluster."""
     if owner.person and owner.cluster:
         return f"{owner.name or 'Member'} ({owner.cluster.name})"
     return owner.name or "Member"

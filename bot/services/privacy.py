@@ -1,4 +1,4 @@
-"""Personal data: seen, taken, corrected, deleted, and kept no longer than needed."""
+"""Data rights (access, export, correction, erasure) and retention."""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
@@ -34,19 +34,19 @@ from storage.privacy import erasing, finding, redacting, register
 from storage.privacy.redacting import RowVersion
 from storage.whitepaper import editions
 
-_NOTHING = "This group has nothing stored about {}."
+_NOTHING = "This group hasn't stored any data about {}."
 
 
 def uses() -> Mapping[Use, Sequence[str]]:
-    """Return what may be stored about a person, by what it is for."""
+    """Return the kinds of personal data that may be stored, by purpose."""
     return register.uses()
 
 
 def subject(db: Database, origin: Origin) -> Caller:
-    """Return whose data it is; who has no place may ask for nothing but that.
+    """Return the data subject; a non-member gets no other permissions.
 
     Raises:
-        NotFoundError: nothing is stored about them.
+        NotFoundError: Nothing is stored about them.
     """
     with db.read() as session:
         sig = sig_of(session, origin)
@@ -60,7 +60,7 @@ def subject(db: Database, origin: Origin) -> Caller:
 
 
 def is_unwanted(db: Database, message: Message) -> bool:
-    """Whether it is a reminder to somebody who wants none."""
+    """Return whether a message is a reminder for someone who has opted out."""
     if message.kind not in REMINDERS:
         return False
     with db.read() as session:
@@ -70,49 +70,50 @@ def is_unwanted(db: Database, message: Message) -> bool:
 
 @reads(None, after_access=True)
 def copy(work: Asked) -> Copy:
-    """Return what the group has stored about the caller."""
+    """Return everything the group has stored about the caller."""
     return finding.copy(work.session, work.sig.id, work.caller.person)
 
 
 @saves(None, after_access=True)
 def send_link(work: Asked) -> None:
-    """Send the caller a link to their data: those in other e-mails get passed on."""
+    """Email the caller a separate link to their data, as other emails get forwarded."""
     letters.write(work, work.caller.person.id, Purpose.DATA)
 
 
 @reads(None, after_access=True)
 def choices(work: Asked) -> Choices:
-    """Return the caller's name and what they have agreed to."""
+    """Return the caller's name and consents."""
     person = members.person(work.session, work.caller.person.id)
-    said = finding.given(work.session, work.sig.id, person.id)
+    consents = finding.given(work.session, work.sig.id, person.id)
     return Choices(
-        name=person.display_name, said={**said, Consent.REMINDERS: person.is_reminded}
+        name=person.display_name,
+        said={**consents, Consent.REMINDERS: person.is_reminded},
     )
 
 
 @saves(None, after_access=True)
 def choose(work: Asked, *, name: str, said: Mapping[Consent, bool]) -> None:
-    """Correct the caller's name, and change what they say otherwise than before."""
+    """Update the caller's name, and any consents that have changed."""
     person = members.person(work.session, work.caller.person.id)
     form = Typed({"name": name})
     is_needed = said.get(Consent.NAME) or not person.user_id
-    missing = "Please write your name, or your role." if is_needed else ""
+    missing = "Please enter your name or role." if is_needed else ""
     name = form.line("name", NAME_LIMIT, missing=missing) or ""
     form.require()
     is_reminded = said.get(Consent.REMINDERS, person.is_reminded)
     members.save_person(
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
-    theirs = work.session, work.sig.id, person.id
-    for consent, was in finding.given(*theirs).items():
+    subject_key = work.session, work.sig.id, person.id
+    for consent, was in finding.given(*subject_key).items():
         if said.get(consent, was) == was:
             continue
         if consent is Consent.PRINT:
-            finding.withdraw(*theirs, work.today if was else None)
+            finding.withdraw(*subject_key, work.today if was else None)
         elif consent is Consent.NAME:
-            finding.name_printed(*theirs, is_printed=not was)
+            finding.name_printed(*subject_key, is_printed=not was)
         else:
-            finding.name_shown(*theirs, is_shown=not was)
+            finding.name_shown(*subject_key, is_shown=not was)
         work.log(
             f"{'withdrew' if was else 'gave'}_consent_{consent}", "person", person.id
         )
@@ -120,13 +121,13 @@ def choose(work: Asked, *, name: str, said: Mapping[Consent, bool]) -> None:
 
 @reads(Permission.MANAGE_MEMBERS)
 def people(work: Asked) -> Sequence[Person]:
-    """Return everybody of whom the group holds something."""
+    """Return everyone the group has stored data about."""
     return finding.people(work.session, work.sig.id)
 
 
 @reads(None, after_access=True)
 def preview(work: Asked, *, person_id: int, names: Collection[str] = ()) -> Preview:
-    """Return what deleting somebody does; ``names`` are what else they are called."""
+    """Return the effect of erasing someone; ``names`` are their other spellings."""
     session, sig_id, person = work.session, work.sig.id, _erasable(work, person_id)
     signs = _signs(work, person, names)
     goes, stays = finding.counted(session, sig_id, person)
@@ -151,7 +152,7 @@ def erase(
     person_id: int,
     names: Collection[str] = (),
 ) -> None:
-    """Delete the caller, or somebody who asked those who lead the group."""
+    """Erase the caller's data or, for a leader, someone else's on request."""
     with db.read() as session:
         work = Asked.by(caller, session, clock())
         signs = _signs(work, _erasable(work, person_id), names)
@@ -163,14 +164,14 @@ def erase(
 
 
 def _redact_texts(db: Database, sig_id: int, signs: Signs) -> set[RowVersion]:
-    """Take a person out of the texts in short transactions; return the rows done.
+    """Redact a person from all texts in short transactions; return the rows checked.
 
-    Searching is the slow part of a deletion, so it holds no lock. Memberships wait for
-    the last step: after a crash, the address to search for must still be there.
+    Searching is the slow part of an erasure, so it holds no lock. Memberships are left
+    to the final step, so that the address to search for survives a crash.
     """
     with db.read() as session:
-        found = redacting.batches(session, sig_id)
-        batches = [each for each in found if each.table.name != "membership"]
+        all_batches = redacting.batches(session, sig_id)
+        batches = [each for each in all_batches if each.table.name != "membership"]
     for batch in batches:
         with db.read() as session:
             has_traces = redacting.has_traces(session, batch, signs)
@@ -183,7 +184,7 @@ def _redact_texts(db: Database, sig_id: int, signs: Signs) -> set[RowVersion]:
 def _forget(
     work: Work, person: Person, signs: Signs, redacted: set[RowVersion]
 ) -> None:
-    """Take somebody out of the group, and out of what was written in the meantime."""
+    """Remove a person from the group and redact anything written since the search."""
     if members.place(work.session, work.sig.id, person.id):
         end_place(work, person.id)
     work.log("erased", "person", person.id)
@@ -193,11 +194,11 @@ def _forget(
 def _erasable(work: Asked, person_id: int) -> Person:
     if person_id != work.caller.person.id:
         work.require(Permission.MANAGE_MEMBERS)
-    known = {each.id: each for each in finding.people(work.session, work.sig.id)}
-    if person_id not in known:
+    by_id = {each.id: each for each in finding.people(work.session, work.sig.id)}
+    if person_id not in by_id:
         raise NotFoundError(_NOTHING.format("this person"))
     require_chair_left(work.roster(), person_id)
-    return known[person_id]
+    return by_id[person_id]
 
 
 def _signs(work: Work, person: Person, names: Collection[str]) -> Signs:
@@ -205,16 +206,16 @@ def _signs(work: Work, person: Person, names: Collection[str]) -> Signs:
     common = [work.sig.name, *(each.label for each in themes.themes(*group))]
     common += [each.name for each in clusters.clusters(*group)]
     common += [each.name for each in networks.networks(*group)]
-    found = full_names((person.display_name, *names), common=common)
-    found += filter(None, [finding.address(*group, person.id)])
-    return Signs(account=person.user_id or "", names=found)
+    identifiers = full_names((person.display_name, *names), common=common)
+    identifiers += filter(None, [finding.address(*group, person.id)])
+    return Signs(account=person.user_id or "", names=identifiers)
 
 
 Over = Mapping[Sig, Mapping[Period, int]]
 
 
 def over(db: Database, clock: Clock, keeping: Keeping) -> Over:
-    """Return how much of each group has been kept long enough."""
+    """Count each group's expired data by retention category."""
     with db.read() as session:
         return {
             sig: {
@@ -226,9 +227,9 @@ def over(db: Database, clock: Clock, keeping: Keeping) -> Over:
 
 
 def sweep(db: Database, clock: Clock, keeping: Keeping) -> Over:
-    """Delete that, and return what it was."""
-    found, limits = over(db, clock, keeping), _limits(keeping, clock())
-    for sig, counts in found.items():
+    """Delete expired data and return the counts."""
+    expired, limits = over(db, clock, keeping), _limits(keeping, clock())
+    for sig, counts in expired.items():
         if total := sum(counts.values()):
             with db.begin() as session:
                 work = Work(
@@ -238,17 +239,17 @@ def sweep(db: Database, clock: Clock, keeping: Keeping) -> Over:
                 _tell(work, total)
             if counts.get(Period.FORMER):
                 _forget_former(db, clock, sig, before=limits[Period.FORMER])
-    return found
+    return expired
 
 
 def rows_of(db: Database, sig: Sig) -> Mapping[str, int]:
-    """Return how many rows a group has in each table."""
+    """Return a group's row count in each table."""
     with db.read() as session:
         return erasing.of_group(session, sig.id)
 
 
 def erase_group(db: Database, sig: Sig) -> None:
-    """Delete a group with everything that belongs to it."""
+    """Delete a group and all its data."""
     with db.begin() as session:
         sigs.lock(session, sig.id)
         erasing.erase_group(session, sig.id)
@@ -267,13 +268,13 @@ def _delete(work: Work, limits: Mapping[Period, datetime]) -> None:
 
 
 def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) -> None:
-    """Delete the people who have been gone since ``before``, one at a time."""
+    """Erase the people who left before ``before``, one at a time."""
     with db.read() as session:
         work = Work(session=session, sig=sig, now=clock())
-        gone = [
+        former = [
             members.person(session, e) for e in erasing.gone(session, sig.id, before)
         ]
-        people = [(each, _signs(work, each, ())) for each in gone]
+        people = [(each, _signs(work, each, ())) for each in former]
     for person, signs in people:
         redacted = _redact_texts(db, sig.id, signs)
         with db.begin() as session:
@@ -283,7 +284,7 @@ def _forget_former(db: Database, clock: Clock, sig: Sig, *, before: datetime) ->
 
 
 def _tell(work: Work, total: int) -> None:
-    """Tell the secretariat, else the chair; once in a month."""
+    """Notify the secretariat, or else the chair, at most once a month."""
     sig = work.sig
     if reader := members.first_with(work.session, sig.id, [Role.SECRETARIAT], LEADERS):
         key = f"retention:{sig.id}:{work.today:%Y-%m}"

@@ -1,4 +1,4 @@
-"""The figures of a year, for members and for the operator."""
+"""The annual report, for members and the administrator."""
 
 from dataclasses import replace
 
@@ -14,16 +14,16 @@ from storage.database import Database
 
 @reads(Permission.READ_STATUS)
 def read(work: Asked, *, year: str = "") -> YearReport:
-    """Return the figures of a year, as it was typed; of the present one without."""
+    """Return the report for the year entered, or the current year."""
     return _counted(work, year)
 
 
 def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearReport:
-    """Return the figures of a year, for the operator.
+    """Return a year's report without a permission check, for the command line.
 
     Raises:
-        NotFoundError: there is no such group.
-        InvalidInputError: that is no year, or not yet.
+        NotFoundError: The group does not exist.
+        InvalidInputError: The year is invalid or in the future.
     """
     with db.read() as session:
         return _counted(Work(session=session, sig=sig, now=clock()), year)
@@ -32,6 +32,6 @@ def read_for(db: Database, clock: Clock, *, sig: Sig, year: str = "") -> YearRep
 def _counted(work: Work, year: str) -> YearReport:
     wanted = read_year(year, work.today)
     records = rows.records(work.session, sig_rows.get(work.session, work.sig.id))
-    # Where no bot is running, nothing has marked past meetings as held.
+    # If the bot is not running, past meetings have not been marked as held.
     meetings = tuple(each.at(work.now) for each in records.meetings)
     return count_year(replace(records, meetings=meetings), wanted, today=work.today)

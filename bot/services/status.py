@@ -1,4 +1,4 @@
-"""How a group is doing, as one caller may see it."""
+"""A group's status, filtered by the caller's permissions."""
 
 from bot.domain.outbox import SHOWN, LogLine
 from bot.domain.permissions import Permission
@@ -22,22 +22,22 @@ from storage.practices.outlines import outlines
 
 @reads(Permission.READ_STATUS)
 def read(work: Asked) -> Status:
-    """Return how the group is doing now.
+    """Return the group's current status.
 
-    What concerns single people and the bot's own work is only for those who manage
-    members.
+    Details about individuals and message delivery are only included for those who
+    manage members.
     """
     sig, day = sig_rows.get(work.session, work.sig.id), work.today
     group = work.session, sig.id
-    known = outlines(*group)
-    material = rows.paper_material(work.session, sig, known)
+    summaries = outlines(*group)
+    material = rows.paper_material(work.session, sig, summaries)
     practices = tuple(
         PracticeState(
             number=each.practice.number or 0,
             status=each.status,
             cluster_id=each.practice.cluster_id,
         )
-        for each in known
+        for each in summaries
     )
     return Status(
         sig=sig,
@@ -57,9 +57,9 @@ def read(work: Asked) -> Status:
 
 @reads(Permission.READ_DELIVERY)
 def delivery_log(work: Asked) -> tuple[Delivery, tuple[LogLine, ...]]:
-    """Return the figures of the messages of thirty days, and the last of them."""
-    asked = work.session, work.sig.id, work.now
-    return rows.delivery(*asked), rows.latest(*asked, limit=SHOWN)
+    """Return the delivery statistics for 30 days and the latest messages."""
+    scope = work.session, work.sig.id, work.now
+    return rows.delivery(*scope), rows.latest(*scope, limit=SHOWN)
 
 
 def _for_leaders(work: Asked) -> ForLeaders:

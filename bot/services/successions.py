@@ -1,4 +1,4 @@
-"""Merging, splitting, renaming and replacing clusters; and taking it back."""
+"""Merging, splitting, renaming and replacing clusters, and undoing these changes."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -37,16 +37,15 @@ from storage import networks as network_rows
 from storage import outbox, sigs
 from storage import successions as rows
 from storage.database import alone
-from storage.practices.indexing import reindex
 
-# After a week it is no news any more that clusters became one.
+# An announcement that could not be sent within a week is dropped.
 _USEFUL = timedelta(days=7)
 _MAX_KEY = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What the form offers: the clusters that exist, and the present day."""
+    """The data behind the merge form: the active clusters and today's date."""
 
     clusters: tuple[Cluster, ...]
     today: date
@@ -54,90 +53,89 @@ class Choices:
 
 @reads(Permission.MERGE_CLUSTERS)
 def choices(work: Asked) -> Choices:
-    """Return what the form offers."""
     return Choices(clusters=work.active_clusters(), today=work.today)
 
 
 @reads(Permission.MERGE_CLUSTERS)
 def preview(work: Asked, *, plan: Plan) -> Preview:
-    """Return what a plan would do; nothing is changed."""
+    """Return a plan's effects without changing anything."""
     return _look(work, tidied(plan))[1]
 
 
 @saves(Permission.MERGE_CLUSTERS)
 def commit(work: Asked, *, plan: Plan, nonce: str, digest: str) -> Succession | Preview:
-    """Carry a plan out as a whole, and tell the channel; the same nonce does it once.
+    """Apply a plan atomically and announce it; idempotent per ``nonce``.
 
-    ``digest`` is that of the preview which was agreed to. When something has changed
-    since, nothing is done and the new preview is returned.
+    ``digest`` identifies the preview that was confirmed. If anything has changed since,
+    nothing is applied and a new preview is returned.
     """
-    alone(work.session)  # two people may do this at once, and names must stay free
+    alone(work.session)  # concurrent changes must not create duplicate names
     sigs.lock_gently(work.session, work.sig.id)
-    if known := rows.first(work.session, work.sig.id, nonce=nonce):
-        return known
+    if existing := rows.first(work.session, work.sig.id, nonce=nonce):
+        return existing
     plan = tidied(plan)
-    parties, seen = _look(work, plan)
-    if seen.digest != digest:
-        return seen
+    parties, current = _look(work, plan)
+    if current.digest != digest:
+        return current
     with asking_for_owners(work, f"succession:{nonce}"):
-        made = _carry_out(work, plan, parties, nonce)
-    _follow(work, made, MessageKind.CLUSTERS_CHANGED, made.kind.value)
-    return made
+        succession = _carry_out(work, plan, parties, nonce)
+    _follow(work, succession, MessageKind.CLUSTERS_CHANGED, succession.kind.value)
+    return succession
 
 
 @saves(Permission.MERGE_CLUSTERS)
 def undo(work: Asked, *, succession_id: int) -> Succession:
-    """Take a succession back as if it had never been; again changes nothing."""
-    alone(work.session)  # a name that comes back must be free
+    """Undo a succession completely; idempotent."""
+    alone(work.session)  # a restored name must still be unique
     sigs.lock_gently(work.session, work.sig.id)
-    known = rows.get(work.session, work.sig.id, succession_id)
-    if known.undone_at is not None:
-        return known
+    succession = rows.get(work.session, work.sig.id, succession_id)
+    if succession.undone_at is not None:
+        return succession
     lineage = rows.lineage(work.session, work.sig.id)
-    if reason := _obstacle(work, known, lineage):
+    if reason := _obstacle(work, succession, lineage):
         raise InvalidTransitionError(reason)
-    undone = rows.restore(work.session, work.sig.id, known, now=work.now)
+    undone = rows.restore(work.session, work.sig.id, succession, now=work.now)
     _follow(work, undone, MessageKind.CLUSTERS_RESTORED, "undone")
     return undone
 
 
 @reads(Permission.READ_GROUP)
 def listed(work: Asked, *, limit: int, offset: int = 0) -> Page:
-    """Return past successions, newest first, with what speaks against undoing each."""
+    """Return past successions, newest first, with any obstacle to undoing each."""
     may_undo = work.may(Permission.MERGE_CLUSTERS)
-    known = rows.all_successions(work.session, work.sig.id, undone=True)[::-1]
-    offset = offset if 0 <= offset < len(known) else 0
+    history = rows.all_successions(work.session, work.sig.id, undone=True)[::-1]
+    offset = offset if 0 <= offset < len(history) else 0
     lineage = rows.lineage(work.session, work.sig.id)
     items = []
-    for each in known[offset : offset + limit]:
+    for each in history[offset : offset + limit]:
         is_asked = may_undo and each.undone_at is None
         reason = _obstacle(work, each, lineage) if is_asked else ""
         can_undo = is_asked and not reason
         items.append(Listed(succession=each, obstacle=reason, can_undo=can_undo))
-    return Page(items=tuple(items), offset=offset, total=len(known))
+    return Page(items=tuple(items), offset=offset, total=len(history))
 
 
 @tells
 def for_message(work: Work, message: Message) -> Succession | None:
-    """Return what a message speaks of, or None when its reason is gone.
+    """Return the succession for a message, or None if the message is obsolete.
 
-    What was undone before anybody heard of it is no news, and neither is its undoing.
+    If a change is undone before it was announced, neither message is sent.
     """
     is_undoing = message.kind is MessageKind.CLUSTERS_RESTORED
-    found = rows.get(work.session, work.sig.id, message.object_id)
-    first = outbox.by_key(work.session, _key(found, MessageKind.CLUSTERS_CHANGED))
-    # One that is just being sent is heard of before its undoing.
-    told = {MessageState.SENT, MessageState.CLAIMED}
-    was_told = first is not None and first.state in told
-    is_news = was_told if is_undoing else found.undone_at is None
-    return found if is_news else None
+    succession = rows.get(work.session, work.sig.id, message.object_id)
+    first = outbox.by_key(work.session, _key(succession, MessageKind.CLUSTERS_CHANGED))
+    # An announcement that is being sent right now counts as sent.
+    sent_states = {MessageState.SENT, MessageState.CLAIMED}
+    was_announced = first is not None and first.state in sent_states
+    is_news = was_announced if is_undoing else succession.undone_at is None
+    return succession if is_news else None
 
 
 def _look(work: Asked, plan: Plan) -> tuple[Parties, Preview]:
-    """Check a plan and find out what it would change."""
+    """Validate a plan and compute its preview."""
     session, sig_id = work.session, work.sig.id
-    lineage, known = rows.lineage(session, sig_id), work.clusters()
-    parties = check(plan, known, lineage, today=work.today)
+    lineage, clusters = rows.lineage(session, sig_id), work.clusters()
+    parties = check(plan, clusters, lineage, today=work.today)
     old = parties.predecessors
     names = {each.slug: each.name for each in network_rows.networks(session, sig_id)}
     stock = replace(
@@ -146,12 +144,12 @@ def _look(work: Asked, plan: Plan) -> tuple[Parties, Preview]:
         hubs=joined_hubs(old),
     )
     new_names = (*(each.name for each in parties.existing), *plan.new)
-    # How the paper will name one of the clusters that end.
-    imagined = _made(work, plan, old, {f"\0{at}": e for at, e in enumerate(new_names)})
-    after = Lineage((*lineage.successions, imagined), lineage.names)
+    # A trial succession shows how the paper will name an ending cluster.
+    trial = _made(work, plan, old, {f"\0{at}": e for at, e in enumerate(new_names)})
+    after = Lineage((*lineage.successions, trial), lineage.names)
     return parties, Preview(
         kind=plan.kind,
-        effective_on=imagined.effective_on,
+        effective_on=trial.effective_on,
         old_names=tuple(each.name for each in old),
         new_names=new_names,
         voices_before=len(old) + len(parties.existing),
@@ -164,7 +162,7 @@ def _look(work: Asked, plan: Plan) -> tuple[Parties, Preview]:
 def _made(
     work: Asked, plan: Plan, old: Sequence[Cluster], new: Mapping[str, str]
 ) -> Succession:
-    """Return the succession of a plan; ``new`` are the names of those that follow."""
+    """Build a plan's succession; ``new`` maps successor keys to names."""
     parts = (
         Part(
             predecessor=e.key,
@@ -177,7 +175,7 @@ def _made(
     )
     return Succession(
         kind=plan.kind,
-        effective_on=plan.effective_on or work.today,  # checked: it is there
+        effective_on=plan.effective_on or work.today,  # validated as present
         note=plan.note,
         parts=tuple(parts),
         made_by=work.actor_id,
@@ -194,26 +192,25 @@ def _carry_out(work: Asked, plan: Plan, parties: Parties, nonce: str) -> Success
         created.append(cluster_rows.add_cluster(session, sig_id, cluster))
     new, ids = (*parties.existing, *created), [each.id for each in created]
     moved = rows.move(session, sig_id, plan, old=old, new=new, created=ids)
-    made = _made(work, plan, old, {each.key: each.name for each in new})
-    return rows.add(session, sig_id, replace(made, nonce=nonce), moved=moved)
+    succession = _made(work, plan, old, {each.key: each.name for each in new})
+    return rows.add(session, sig_id, replace(succession, nonce=nonce), moved=moved)
 
 
 def _obstacle(work: Asked, succession: Succession, lineage: Lineage) -> str:
-    """Return what speaks against undoing it, if anything does."""
+    """Return why a succession cannot be undone, or an empty string."""
     if not rows.is_made_here(work.session, succession.id):
         return IMPORTED
-    found = rows.dependents(work.session, succession, lineage=lineage)
-    return why_not(found) or name_problem(succession, work.clusters())
+    dependents = rows.dependents(work.session, succession, lineage=lineage)
+    return why_not(dependents) or name_problem(succession, work.clusters())
 
 
-def _key(made: Succession, kind: MessageKind) -> str:
+def _key(succession: Succession, kind: MessageKind) -> str:
     is_undoing = kind is MessageKind.CLUSTERS_RESTORED
-    return f"succession:{made.id}:{'undone:' if is_undoing else ''}channel"
+    return f"succession:{succession.id}:{'undone:' if is_undoing else ''}channel"
 
 
-def _follow(work: Asked, made: Succession, kind: MessageKind, verb: str) -> None:
-    """Bring in step what depends on clusters, and tell the channel once."""
-    reindex(work.session, work.sig.id)
+def _follow(work: Asked, succession: Succession, kind: MessageKind, verb: str) -> None:
+    """Update what depends on the clusters, and announce the change once."""
     replan(work)
-    work.log(verb, "succession", made.id)
-    work.announce(kind, made.id, key=_key(made, kind), until=_USEFUL)
+    work.log(verb, "succession", succession.id)
+    work.announce(kind, succession.id, key=_key(succession, kind), until=_USEFUL)

@@ -1,4 +1,4 @@
-"""Keeps what somebody types into a larger form, until it is sent."""
+"""Stores unsubmitted input from larger forms."""
 
 from datetime import timedelta
 
@@ -13,27 +13,27 @@ _KEPT = timedelta(days=30)
 
 @reads(None)
 def find(work: Asked, *, form: str) -> Typed:
-    """Return what the caller typed into a form and did not send."""
+    """Return the caller's unsubmitted input for a form."""
     _, typed = rows.find(work.session, work.caller.person.id, work.sig.id, form)
     return typed
 
 
 @saves(None)
 def keep(work: Asked, *, form: str, view: str, typed: Typed) -> None:
-    """Keep what the caller types; what comes late of a form that was sent is not."""
-    place = (work.session, work.caller.person.id, work.sig.id, form)
-    known, before = rows.find(*place)
-    if typed and (known != view or before):
-        rows.keep(*place, view=view, typed={**before, **typed})
+    """Save the caller's input, ignoring late events from a form already submitted."""
+    key = (work.session, work.caller.person.id, work.sig.id, form)
+    stored_view, before = rows.find(*key)
+    if typed and (stored_view != view or before):
+        rows.keep(*key, view=view, typed={**before, **typed})
 
 
 @saves(None)
 def forget(work: Asked, *, view: str) -> None:
-    """Forget what stood in a modal that the caller has sent."""
+    """Discard the draft of a modal that the caller has submitted."""
     rows.forget(work.session, work.caller.person.id, view)
 
 
 def forget_old(db: Database, clock: Clock) -> None:
-    """Delete what nobody has gone on with for a month."""
+    """Delete drafts that have not been touched for 30 days."""
     with db.begin() as session:
         rows.forget_before(session, clock() - _KEPT)

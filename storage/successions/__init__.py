@@ -1,4 +1,4 @@
-"""Successions of clusters: what became of which, what moved, and the way back."""
+"""Cluster successions: their history, the rows they moved, and undo."""
 
 from storage.successions.loading import (
     all_successions,

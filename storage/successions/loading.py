@@ -1,4 +1,4 @@
-"""Successions read, what clusters have, and what would be lost or wrong without one."""
+"""Reads successions, what clusters own, and what depends on a succession."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
@@ -60,7 +60,7 @@ _ACTIONS = Query(
 _SECTIONS = Query(lambda row: row.title, SectionRow, "position")
 OPEN = (ActionStatus.OPEN, ActionStatus.IN_PROGRESS, ActionStatus.BLOCKED)
 _COMING = (MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
-# What only a cluster itself can have said, and the number of what it was about.
+# Responses that only the cluster itself can give, with the number of their subject.
 _SAYING: Mapping[Holding, tuple[Any, Any, Kind | None]] = {
     Holding.BALLOTS: (BallotRow, DecisionRow.number, Kind.DECISION),
     Holding.POSITIONS: (
@@ -75,15 +75,15 @@ _SAYING: Mapping[Holding, tuple[Any, Any, Kind | None]] = {
 def all_successions(
     session: Session, sig_id: int, *, undone: bool = False
 ) -> tuple[Succession, ...]:
-    """Return the successions of a group in the order in which they were made.
+    """Return a group's successions in order of creation.
 
-    Those that were taken back only if ``undone``.
+    Undone ones are included only if ``undone`` is set.
     """
     return _load(session, sig_id, **{} if undone else {"undone_at": None})
 
 
 def lineage(session: Session, sig_id: int) -> Lineage:
-    """Return who follows whom in a group, with the names of its clusters."""
+    """Return a group's cluster lineage, with the current cluster names."""
     names = {row.key: row.name for row in CLUSTERS.rows(session, sig_id=sig_id)}
     return Lineage(all_successions(session, sig_id), names)
 
@@ -94,18 +94,18 @@ def _load(session: Session, sig_id: int, **where: Any) -> tuple[Succession, ...]
     return tuple(record_of(Succession, row, parts=parts[row.id]) for row in rows)
 
 
-_NONE = "There is no such change of clusters in this group."
+_NONE = "I can't find that cluster change in this group."
 _KEPT = Records(SuccessionRow, _load, _NONE)
 get, first = _KEPT.get, _KEPT.first
 
 
 def is_made_here(session: Session, succession_id: int) -> bool:
-    """Whether it is known what a succession moved: one of a file moved nothing."""
+    """Return whether a succession recorded what it moved; imported ones did not."""
     return bool(column(session, SuccessionRow.id, id=succession_id, moved=Not(None)))
 
 
 def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> Stock:
-    """Return what clusters have; their networks and hubs are in their profiles."""
+    """Return what these clusters own, except for networks and hubs."""
     people = partial(MEMBERS.rows, session, sig_id=sig_id, state=PersonState.ACTIVE)
     theirs = partial(column, session, cluster_id=cluster_ids)
     return Stock(
@@ -120,12 +120,13 @@ def stock(session: Session, sig_id: int, cluster_ids: Collection[int]) -> Stock:
 
 @dataclass(frozen=True, slots=True)
 class Link:
-    """A column that names a cluster, and how its rows move when that ends.
+    """A column that refers to a cluster, and how its rows move on a succession.
 
-    ``identity`` is the column by which the record of what moved knows a row; ``number``
-    and ``kind`` are what people call it. What is open ``moves``, never what is past.
-    It ``stays`` without an heir, because such a row cannot be without a cluster or
-    should not lose it; ``is_personal`` where people choose anew after a split.
+    ``identity`` is the column that identifies a row in the undo record. ``number`` and
+    ``kind`` form its user-facing reference. ``moves`` selects the rows to transfer:
+    open ones, never historical ones. With ``stays``, a row keeps its cluster if there
+    is no heir, because it cannot or should not be without one. ``is_personal`` marks
+    rows for which people select a cluster again after a split.
     """
 
     column: Any
@@ -139,11 +140,11 @@ class Link:
 
 @cache
 def links() -> Mapping[Holding, Link]:
-    """Return what can belong to a cluster."""
+    """Return the link for each kind of item that a cluster can own."""
     coming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_COMING))
     always, places = sa.true(), MembershipRow
     return {
-        # A draft is nobody's practice yet: it is submitted for the new cluster.
+        # Only drafts move, since they will be submitted for the new cluster.
         Holding.PRACTICES: Link(
             PracticeRow.cluster_id,
             number=PracticeRow.number,
@@ -186,18 +187,18 @@ def links() -> Mapping[Holding, Link]:
 def dependents(
     session: Session, succession: Succession, *, lineage: Lineage
 ) -> tuple[Dependent, ...]:
-    """Return what depends on a succession.
+    """Return the records that depend on a succession.
 
-    On a cluster that it made everything depends that it did not bring along itself;
-    on one that was there before, what is newer than the succession. What a cluster
-    said would be gone with it.
+    For a cluster it created, that is everything it did not move there itself, including
+    responses that an undo would delete. For an existing cluster, it is everything newer
+    than the succession.
     """
     row = session.get_one(SuccessionRow, succession.id, populate_existing=True)
     moved, later = row.moved or {}, lineage.later_than(succession)
     created = list(moved.get("created", ()))
     ids = column(session, SuccessionPartRow.successor_id, succession_id=row.id)
     names = tuple(name for each in later for name in each.new_names)
-    found = [Dependent(holding=Holding.SUCCESSIONS, count=len(later), names=names)]
+    result = [Dependent(holding=Holding.SUCCESSIONS, count=len(later), names=names)]
     for holding, link in links().items():
         table = link.column.class_
         identity = getattr(table, link.identity)
@@ -209,12 +210,12 @@ def dependents(
             sa.or_(link.column.in_(created), is_newer),
             identity.not_in(brought(moved, holding)),
         )
-        found.append(_counted(session, holding, query.order_by(identity), link.kind))
-    for holding, (said, number, kind) in _SAYING.items():
-        query = sa.select(number).join_from(number.class_, said)
-        query = query.where(said.cluster_id.in_(created)).order_by(number)
-        found.append(_counted(session, holding, query, kind))
-    return tuple(each for each in found if each.count)
+        result.append(_counted(session, holding, query.order_by(identity), link.kind))
+    for holding, (response, number, kind) in _SAYING.items():
+        query = sa.select(number).join_from(number.class_, response)
+        query = query.where(response.cluster_id.in_(created)).order_by(number)
+        result.append(_counted(session, holding, query, kind))
+    return tuple(each for each in result if each.count)
 
 
 def brought(moved: Mapping[str, Any], holding: Holding) -> list[int]:

@@ -1,4 +1,4 @@
-"""Carrying a succession out, with a record of what moved, and taking it back."""
+"""Applies a succession, recording what it moved, and undoes it."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import asdict
@@ -37,7 +37,7 @@ from storage.tables.columns import Json
 def add(
     session: Session, sig_id: int, succession: Succession, *, moved: Json | None = None
 ) -> Succession:
-    """Store a succession; the clusters that it ends are no longer active."""
+    """Store a succession and mark its predecessors as merged."""
     more = {"sig_id": sig_id, "moved": moved}
     new_id = insert_record(session, SuccessionRow, succession, **more)
     ids = {row.key: row.id for row in CLUSTERS.rows(session, sig_id=sig_id)}
@@ -60,32 +60,32 @@ def move(
     new: Sequence[Cluster],
     created: Collection[int],
 ) -> Json:
-    """Give what the old clusters have to the heir and return what was changed."""
+    """Transfer the old clusters' items to the heir and return the undo record."""
     ids = [cluster.id for cluster in old]
-    taker, left = heir(plan.kind, new, plan.heir), plan.left
+    successor, left = heir(plan.kind, new, plan.heir), plan.left
     is_split = plan.kind is SuccessionKind.SPLIT
     moved: Json = {"created": sorted(created), "rows": {}, "co_owned": []}
     for holding, link in links().items():
-        to = taker.id if taker and not (is_split and link.is_personal) else None
+        to = successor.id if successor and not (is_split and link.is_personal) else None
         if link.moves is not None and (to or not link.stays):
             moved["rows"][holding.key] = _move_rows(
                 session, link, ids, to=to, left=left
             )
     session.flush()
-    if taker:
+    if successor:
         inherited = brought(moved, Holding.ACTIONS)
-        moved["co_owned"] = _move_co_owners(session, ids, taker.id, inherited)
-    going_on = (each for each in new if each.id not in created)
-    moved["profiles"] = [_join_profile(session, sig_id, e, old) for e in going_on]
+        moved["co_owned"] = _move_co_owners(session, ids, successor.id, inherited)
+    existing = (each for each in new if each.id not in created)
+    moved["profiles"] = [_join_profile(session, sig_id, e, old) for e in existing]
     return moved
 
 
 def restore(
     session: Session, sig_id: int, succession: Succession, *, now: datetime
 ) -> Succession:
-    """Put everything back that a succession moved; what it made is gone again.
+    """Undo a succession: move its rows back and delete the clusters it created.
 
-    What somebody moved on since stays where it is now.
+    Rows that have been reassigned since are left unchanged.
     """
     moved = column(session, SuccessionRow.moved, id=succession.id)[0] or {}
     for holding, link in links().items():
@@ -95,9 +95,9 @@ def restore(
         _restore_profile(session, profile)
     _set_status(session, sig_id, succession, OrganisationStatus.ACTIVE)
     revise_rows(session, SuccessionRow, {"undone_at": now}, id=succession.id)
-    made = column(session, ClusterRow.organisation_id, id=moved.get("created", []))
-    delete_rows(session, OrganisationRow, id=made)  # its cluster goes with it
-    session.expire_all()  # the database itself forgot the clusters that are gone
+    created = column(session, ClusterRow.organisation_id, id=moved.get("created", []))
+    delete_rows(session, OrganisationRow, id=created)  # cascades to the cluster
+    session.expire_all()  # the cascade happened in the database
     return get(session, sig_id, succession.id)
 
 
@@ -116,16 +116,16 @@ def _move_rows(
     to: int | None,
     left: Collection[int],
 ) -> list[list[int | None]]:
-    table, name, found = link.column.class_, link.column.key, []
+    table, name, changes = link.column.class_, link.column.key, []
     query = select(table).where(link.column.in_(ids), link.moves)
     query = query.order_by(getattr(table, link.identity))
     for row in session.exec(query.execution_options(populate_existing=True)).all():
         target = None if table is ActionItemRow and row.number in left else to
-        found.append([getattr(row, link.identity), getattr(row, name), target])
+        changes.append([getattr(row, link.identity), getattr(row, name), target])
         setattr(row, name, target)
         if hasattr(row, "version"):
-            row.version += 1  # a form that was opened before says so
-    return found
+            row.version += 1  # makes open forms detect the change
+    return changes
 
 
 def _restore_rows(
@@ -133,7 +133,7 @@ def _restore_rows(
 ) -> None:
     table, name = link.column.class_, link.column.key
     change = revise_rows if hasattr(table, "version") else update_rows
-    # A person has places in other groups too.
+    # A person may also have memberships in other groups.
     ours = {"sig_id": sig_id} if hasattr(table, "sig_id") else {}
     for row_id, before, after in rows:
         unmoved = {link.identity: row_id, name: after}
@@ -143,9 +143,9 @@ def _restore_rows(
 def _move_co_owners(
     session: Session, ids: Collection[int], to: int, inherited: Collection[int]
 ) -> list[dict[str, Any]]:
-    """Let the heir help where one of the old clusters did, once in each action.
+    """Make the heir a co-owner wherever an old cluster was, once per action.
 
-    What it owns since it inherited it, it does not help with as well.
+    It does not also co-own actions that it has inherited as owner.
     """
     is_its_own = sa.and_(
         col(ActionCoOwnerRow.cluster_id) == to,
@@ -161,24 +161,26 @@ def _move_co_owners(
         )
         .order_by(col(ActionItemRow.id), col(ActionCoOwnerRow.position))
     )
-    found: dict[int, dict[str, Any]] = {}
+    by_action: dict[int, dict[str, Any]] = {}
     for row, action in session.exec(query).all():
-        if action.id not in found:
+        if action.id not in by_action:
             added = action.owner_cluster_id != to and not _helps(session, action.id, to)
-            found[action.id] = {
+            by_action[action.id] = {
                 "action": action.id,
                 "to": to,
                 "removed": [],
                 "added": added,
             }
-        found[action.id]["removed"].append([row.cluster_id, row.position])
+        by_action[action.id]["removed"].append([row.cluster_id, row.position])
         session.delete(row)
     session.flush()
-    for record in found.values():
+    for record in by_action.values():
         if record["added"]:
-            helper = {"cluster_id": to, "position": record["removed"][0][1]}
-            insert_row(session, ActionCoOwnerRow, action_id=record["action"], **helper)
-    return list(found.values())
+            co_owner = {"cluster_id": to, "position": record["removed"][0][1]}
+            insert_row(
+                session, ActionCoOwnerRow, action_id=record["action"], **co_owner
+            )
+    return list(by_action.values())
 
 
 def _helps(session: Session, action_id: int, cluster_id: int) -> bool:
@@ -193,23 +195,23 @@ def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -
             continue
         if record["added"]:
             delete_rows(session, ActionCoOwnerRow, cluster_id=record["to"], **of)
-        for old, place in record["removed"]:
+        for old, position in record["removed"]:
             if not _helps(session, record["action"], old):
                 insert_row(
-                    session, ActionCoOwnerRow, cluster_id=old, position=place, **of
+                    session, ActionCoOwnerRow, cluster_id=old, position=position, **of
                 )
 
 
 def _join_profile(
     session: Session, sig_id: int, cluster: Cluster, old: Sequence[Cluster]
 ) -> Json:
-    """Add the networks and hubs of the old clusters to one that goes on."""
+    """Add the old clusters' networks and hubs to an existing successor."""
     slugs = [each for each in joined_networks(old) if each not in cluster.networks]
     ids = network_ids(session, sig_id, slugs)
     first = len(cluster.networks)
     session.add_all(
-        ClusterNetworkRow(cluster_id=cluster.id, network_id=each, position=place)
-        for place, each in enumerate(ids, start=first)
+        ClusterNetworkRow(cluster_id=cluster.id, network_id=each, position=position)
+        for position, each in enumerate(ids, start=first)
     )
     row = session.get_one(ClusterRow, cluster.id, populate_existing=True)
     known = {hub["city"].casefold() for hub in row.hubs}

@@ -1,4 +1,4 @@
-"""A call as a message: the question in private, how it stands, what came in."""
+"""Survey messages: the question, progress and results."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
@@ -21,76 +21,79 @@ EXTEND = "call_extend"
 WITHDRAW = "call_withdraw"
 NOTHING_SAID = "Nothing this time"
 _EFFORT = {
-    False: "A sentence is enough.",
-    True: "Three short questions: what you do, where, and what came of it.",
+    False: "One sentence is enough.",
+    True: "There are three short questions: what you do, where, and with what result.",
 }
 _QUESTION = 700
 _ANSWER = 2500
 _NAMES = 500
 _BLOCKS = 40
 _ENDS = Sure(
-    "End it now?", "Nobody can answer any more. The channel sees it.", "Yes", "No"
+    "Close the survey?",
+    "No more answers will be accepted, and the results will be posted in the channel.",
+    "Yes",
+    "No",
 )
 _TAKES_BACK = Sure(
-    "Take it back?",
-    "Nobody is asked any more, and nothing is told in the channel.",
+    "Withdraw the survey?",
+    "The survey will close without an announcement.",
     "Yes",
     "No",
 )
 
 
 def value(found: Standing) -> str:
-    """Return what a button carries: the call and its group."""
+    """Return a button value that identifies the survey and its group."""
     return f"{found.call.id}:{found.sig_id}"
 
 
 def question(found: Standing) -> Post:
-    """Ask somebody, in private, for their cluster."""
+    """Return the direct message that asks someone to answer for their cluster."""
     effort = _EFFORT[found.call.is_for_practices]
     text = (
-        f"*The group asks your cluster:*\n{_quoted(found)}\n"
-        f"{effort} You can answer until {until(found)}."
+        f"*A question for your cluster:*\n{_quoted(found)}\n{effort} Please answer by "
+        f"{until(found)}."
     )
     return paragraph(text, _answer(found), _nothing(found))
 
 
 def reminder(found: Standing) -> Post:
-    """Ask somebody whose cluster has said nothing yet."""
+    """Return the reminder for a cluster that has not answered."""
     text = (
-        f"*Your cluster has not answered yet:*\n{_quoted(found)}\n"
-        f"There is time until {until(found)}, and I do not ask again."
+        f"*Your cluster hasn't answered yet:*\n{_quoted(found)}\nPlease answer by "
+        f"{until(found)}. This is the only reminder."
     )
     return paragraph(text, _answer(found), _nothing(found))
 
 
 def announcement(found: Standing) -> Post:
-    """Return what stands in the channel: how many answered, never who is silent."""
-    text = f"*The clusters are asked:* {named(found)}\n{standing(found)}"
+    """Return the channel post, which counts answers but never names non-responders."""
+    text = f"*Survey for all clusters:* {named(found)}\n{standing(found)}"
     return paragraph(text, _answer(found)) if found.is_open else paragraph(text)
 
 
 def result(found: Standing) -> Post:
-    """Tell the channel what came in."""
-    head = f"*What came in:* {named(found)}\n{taking_part(found)}"
+    """Return the channel post with the results."""
+    head = f"*Survey results:* {named(found)}\n{taking_part(found)}"
     return Post.of(head, _said(found))
 
 
 def card(found: Standing) -> Post:
-    """Show a call to one reader; what came in is for all once it is over."""
+    """Show a survey to one reader; everyone sees the results once it has closed."""
     head = f"{named(found)}\n{standing(found)}"
-    said: Content = f"Your cluster: {_own(found)}" if found.own else ""
+    answers: Content = f"Your cluster's answer: {_own(found)}" if found.own else ""
     if found.may_lead or not found.is_open or found.call.is_for_practices:
-        said = _said(found)
-    return Post.of(head, said, _buttons(found))
+        answers = _said(found)
+    return Post.of(head, answers, _buttons(found))
 
 
 def listing(known: Sequence[Standing], *, offset: int = 0) -> Post:
-    """List the calls, a page at a time."""
+    """Return one page of the survey list."""
     if not known:
-        return paragraph("Nothing was asked yet. The chair asks with `/sig ask`.")
+        return paragraph("No surveys yet. The chair can start one with `/sig ask`.")
     page = pages.Page(known, offset)
     rows = [
-        section(f"{named(each)}\n{standing(each)}", button("Show", SHOW, value(each)))
+        section(f"{named(each)}\n{standing(each)}", button("View", SHOW, value(each)))
         for each in page.entries
     ]
     head = f"*{count(page.total, 'question')}*{page.shown}"
@@ -98,133 +101,133 @@ def listing(known: Sequence[Standing], *, offset: int = 0) -> Post:
 
 
 def sent(found: Standing) -> Post:
-    """Say that a call is on its way."""
+    """Confirm that a survey has been sent."""
     return paragraph(
-        f"Sent: {named(found)}\nThe channel sees how many have answered, and what came "
-        f"in after {until(found)}. `/sig ask list` shows it at any time."
+        f"Survey sent: {named(found)}\nThe channel will see how many clusters have "
+        f"answered, and I'll post the results after {until(found)}."
     )
 
 
 def answered(found: Standing) -> Post:
-    """Say that an answer is in."""
+    """Confirm that an answer has been saved."""
     text = (
-        f"Thank you! Your cluster's answer is in: {_own(found)}\n"
-        f"You can change it until {until(found)}."
+        f"Thank you! Your cluster's answer has been saved: {_own(found)}\nYou can "
+        f"change it until {until(found)}."
     )
     return paragraph(text, _answer(found))
 
 
 def waiting(found: Standing) -> Block:
-    """Return the line of Home that asks somebody for their cluster."""
-    text = f"*The group asks you:* {named(found)}\nUntil {until(found)}"
+    """Return the Home row that asks someone to answer for their cluster."""
+    text = f"*Survey for your cluster:* {named(found)}\nAnswer by {until(found)}"
     return section(text, _answer(found))
 
 
 def progress(found: Standing) -> Block:
-    """Return the line of Home that tells the chair how many have answered."""
+    """Return the Home row that shows the chair how many clusters have answered."""
     text = f":speech_balloon: {named(found)}\n{standing(found)}"
-    return section(text, button("Show", SHOW, value(found)))
+    return section(text, button("View", SHOW, value(found)))
 
 
 def named(found: Standing) -> str:
-    """Return what is asked, escaped."""
+    """Return the escaped question or theme."""
     text = cut(mrkdwn(found.call.text), _QUESTION)
     return f"Practices about {text}" if found.call.is_for_practices else f"“{text}”"
 
 
 def until(found: Standing) -> str:
-    """Return the last day in words, with its weekday."""
+    """Return the closing date with its weekday."""
     return f"{WEEKDAYS[found.last_day.weekday()]}, {long_date(found.last_day)}"
 
 
 def standing(found: Standing) -> str:
-    """Say how many clusters have answered, and until when they can."""
+    """Describe the response count and the closing date."""
     if found.call.is_withdrawn:
-        return "This question was taken back."
+        return "This survey has been withdrawn."
     if found.is_open:
-        return f"{taking_part(found)[:-1]}, until {until(found)}."
-    return f"{taking_part(found)} The time for answers is over."
+        return f"{taking_part(found)} Open until {until(found)}."
+    return f"{taking_part(found)} The survey is closed."
 
 
 def taking_part(found: Standing) -> str:
-    """Say how many clusters have answered."""
+    """Describe how many clusters have answered."""
     return f"{len(found.said)} of {count(found.seats, 'cluster')} answered."
 
 
-def _quoted(found: Standing) -> str:
-    text = cut(mrkdwn(found.call.text), _QUESTION)
+def _quoted(survey: Standing) -> str:
+    text = cut(mrkdwn(survey.call.text), _QUESTION)
     return (
-        f">Who has a practice about {text}?"
-        if found.call.is_for_practices
+        f">Do you have a practice to share about {text}?"
+        if survey.call.is_for_practices
         else f">{text}"
     )
 
 
-def _nothing(found: Standing) -> ButtonElement:
-    return button("We have nothing this time", NOTHING, value(found))
+def _nothing(survey: Standing) -> ButtonElement:
+    return button("Nothing this time", NOTHING, value(survey))
 
 
-def _answer(found: Standing) -> ButtonElement:
-    """Return the button that opens the form: that of a practice, or of an answer."""
-    if found.call.is_for_practices:
-        return button("Share a practice", SHARE, value(found), style="primary")
-    if found.own is not None:
-        return button("Change your answer", ANSWER, value(found))
-    return button("Answer", ANSWER, value(found), style="primary")
+def _answer(survey: Standing) -> ButtonElement:
+    """Return the button that opens the practice form or the answer form."""
+    if survey.call.is_for_practices:
+        return button("Share a practice", SHARE, value(survey), style="primary")
+    if survey.own is not None:
+        return button("Change answer", ANSWER, value(survey))
+    return button("Answer", ANSWER, value(survey), style="primary")
 
 
-def _own(found: Standing) -> str:
-    text = found.own.text if found.own else ""
+def _own(survey: Standing) -> str:
+    text = survey.own.text if survey.own else ""
     return f"“{cut(mrkdwn(text), _QUESTION)}”" if text else NOTHING_SAID.lower()
 
 
-def _said(found: Standing) -> list[str]:
-    """Return the answers: counted where clusters could say the same, else listed."""
-    lines = [_line(found, each) for each in found.wordings if each.is_short]
-    listed = [_line(found, each) for each in found.wordings if not each.is_short]
+def _said(survey: Standing) -> list[str]:
+    """Return the result lines: short answers with percentages, long ones as a list."""
+    lines = [_line(survey, each) for each in survey.wordings if each.is_short]
+    listed = [_line(survey, each) for each in survey.wordings if not each.is_short]
     if lines and listed:
-        lines.append("*In more words*")
-    said = _brought(found) if found.call.is_for_practices else [*lines, *listed]
-    return packed(said)[:_BLOCKS]
+        lines.append("*Longer answers*")
+    result = _brought(survey) if survey.call.is_for_practices else [*lines, *listed]
+    return packed(result)[:_BLOCKS]
 
 
-def _brought(found: Standing) -> Iterator[str]:
-    """Yield what was shared, with its number, and who has nothing this time."""
-    for each in found.call.practices:
-        by = f" ({mrkdwn(found.names[each.cluster])})" if each.cluster else ""
+def _brought(survey: Standing) -> Iterator[str]:
+    """Yield the practices shared, then the clusters with nothing to share."""
+    for each in survey.call.practices:
+        by = f" ({mrkdwn(survey.names[each.cluster])})" if each.cluster else ""
         yield f"• *{each.ref}* {mrkdwn(each.title)}{by}"
-    shared = {each.cluster for each in found.call.practices}
-    others = [each.cluster for each in found.said if each.cluster not in shared]
+    shared = {each.cluster for each in survey.call.practices}
+    others = [each.cluster for each in survey.said if each.cluster not in shared]
     if others:
-        yield f"_{NOTHING_SAID}:_ {', '.join(_speakers(found, others))}"
+        yield f"_{NOTHING_SAID}:_ {', '.join(_speakers(survey, others))}"
 
 
-def _line(found: Standing, said: Wording) -> str:
-    """Return an answer with its clusters, and the people who agreed to be named."""
-    text = mrkdwn(" ".join(said.text.split()))
-    who = cut(", ".join(_speakers(found, said.clusters)), _NAMES)
-    if not said.is_short:
+def _line(survey: Standing, wording: Wording) -> str:
+    """Format an answer with its clusters and any respondents who agreed to be named."""
+    text = mrkdwn(" ".join(wording.text.split()))
+    who = cut(", ".join(_speakers(survey, wording.clusters)), _NAMES)
+    if not wording.is_short:
         return f"• {cut(text, _ANSWER)} ({who})"
-    share = found.percent(len(said.clusters))
+    share = survey.percent(len(wording.clusters))
     return f"*{share} %* {text or f'_{NOTHING_SAID}_'} ({who})"
 
 
-def _speakers(found: Standing, clusters: Iterable[str]) -> Iterator[str]:
-    people = {each.cluster: each.person_id for each in found.said}
+def _speakers(survey: Standing, clusters: Iterable[str]) -> Iterator[str]:
+    people = {each.cluster: each.person_id for each in survey.said}
     for key in clusters:
-        account = found.named.get(people[key] or 0)
+        account = survey.named.get(people[key] or 0)
         by = f": <@{account}>" if account else ""
-        yield f"{mrkdwn(found.names.get(key, key))}{by}"
+        yield f"{mrkdwn(survey.names.get(key, key))}{by}"
 
 
-def _buttons(found: Standing) -> Iterator[ButtonElement]:
-    if found.may_answer:
-        yield _answer(found)
-    if found.is_waiting:
-        yield _nothing(found)
-    if not found.may_lead or found.call.is_withdrawn:
+def _buttons(survey: Standing) -> Iterator[ButtonElement]:
+    if survey.may_answer:
+        yield _answer(survey)
+    if survey.is_waiting:
+        yield _nothing(survey)
+    if not survey.may_lead or survey.call.is_withdrawn:
         return
-    if found.is_open:
-        yield button("End it now", END, value(found), sure=_ENDS)
-    yield button("Give more time", EXTEND, value(found))
-    yield button("Take it back", WITHDRAW, value(found), sure=_TAKES_BACK)
+    if survey.is_open:
+        yield button("Close survey", END, value(survey), sure=_ENDS)
+    yield button("Extend deadline", EXTEND, value(survey))
+    yield button("Withdraw survey", WITHDRAW, value(survey), sure=_TAKES_BACK)

@@ -1,4 +1,4 @@
-"""What came in as a table, and as a picture with percentages."""
+"""Survey results as a spreadsheet and a bar chart."""
 
 from collections.abc import Sequence
 
@@ -11,39 +11,41 @@ from templates.charts import Panel, Series
 from templates.files import File, spreadsheet
 from templates.text import cut
 
-_COLUMNS = ("Answer", "Clusters", "Percent", "Which")
-_IN_MORE_WORDS = "Answers in more words"
+_COLUMNS = ("Answer", "Clusters", "Percent", "Cluster names")
+_IN_MORE_WORDS = "Longer answers"
 _ROWS = 20
 _DESCRIPTION = 1000
 _TITLE = 60
 
 
 def files(found: Standing) -> tuple[File, ...]:
-    """Make the picture, where it can be drawn, and the table; of practices neither."""
+    """Return the chart, if available, and the table; none for a call for practices."""
     if found.call.is_for_practices or not found.said:
         return ()
     name, title = f"answers-{found.call.id}", cut(found.call.text, _TITLE)
-    made = File(
+    table_file = File(
         name=f"{name}.csv",
         title=f"{title} (table)",
         content=table(found),
         description="The answers as a table.",
     )
     try:
-        picture = chart(found)
-    except UnavailableError:  # the typesetter is not installed; the message says it all
-        return (made,)
-    drawn = File(
+        image = chart(found)
+    except (
+        UnavailableError
+    ):  # the typesetter is not installed; the message has the same figures
+        return (table_file,)
+    chart_file = File(
         name=f"{name}.png",
-        title=f"{title} (picture)",
-        content=picture,
+        title=f"{title} (chart)",
+        content=image,
         description=in_words(found),
     )
-    return drawn, made
+    return chart_file, table_file
 
 
 def table(found: Standing) -> bytes:
-    """Return the answers for a spreadsheet; no cell is a formula."""
+    """Return the answers as CSV, with formulas escaped."""
     rows = []
     for each in found.wordings:
         number, text = len(each.clusters), each.text or NOTHING_SAID
@@ -53,15 +55,15 @@ def table(found: Standing) -> bytes:
 
 
 def chart(found: Standing) -> bytes:
-    """Return how many of those who answered said what, as a picture (PNG).
+    """Return a PNG bar chart of each answer's share of the respondents.
 
     Raises:
-        UnavailableError: the typesetter is not installed.
+        UnavailableError: The typesetter is not installed.
     """
     shares = _shares(found)
     percents = [found.percent(number) for _, number in shares]
     panel = Panel(
-        title="Of the clusters that answered",
+        title="Share of responding clusters",
         series=[Series(label="percent", values=percents)],
         of=100,
         unit=" %",
@@ -76,16 +78,16 @@ def chart(found: Standing) -> bytes:
 
 
 def in_words(found: Standing) -> str:
-    """Say what the picture shows; Slack takes 1,000 characters."""
-    said = [f"{found.percent(number)} % {name}" for name, number in _shares(found)]
-    return cut(f"{taking_part(found)} {'; '.join(said)}.", _DESCRIPTION)
+    """Return the chart's alt text, within Slack's limit of 1,000 characters."""
+    parts = [f"{found.percent(number)} % {name}" for name, number in _shares(found)]
+    return cut(f"{taking_part(found)} {'; '.join(parts)}.", _DESCRIPTION)
 
 
-def _shares(found: Standing) -> Sequence[tuple[str, int]]:
-    """Return each answer with its clusters; long ones are one figure together."""
-    counted = [each for each in found.wordings if each.is_short]
+def _shares(survey: Standing) -> Sequence[tuple[str, int]]:
+    """Return the cluster count per answer, with long answers grouped together."""
+    counted = [each for each in survey.wordings if each.is_short]
     shown, others = counted[:_ROWS], counted[_ROWS:]
-    others += [each for each in found.wordings if not each.is_short]
+    others += [each for each in survey.wordings if not each.is_short]
     named = [(each.text or NOTHING_SAID, len(each.clusters)) for each in shown]
     rest = sum(len(each.clusters) for each in others)
     return [*named, (_IN_MORE_WORDS, rest)] if others else named

@@ -1,4 +1,4 @@
-"""The forms of calls: the question, what will be sent, an answer, another last day."""
+"""Survey modals: new survey, preview, answer and deadline extension."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -21,23 +21,24 @@ SEND = "call_send"
 SAY = "call_say"
 MORE_TIME = "call_more_time"
 _KINDS = {
-    QUESTION: "An answer in their own words",
-    PRACTICES: "Practices about a theme",
+    QUESTION: "An answer to a question",
+    PRACTICES: "Practices on a theme",
 }
 _EXAMPLE = "What would help you most next year?"
 _NOTE = (
-    "Nobody is written to at night. Whoever is silent is reminded once. The channel "
-    "sees how many have answered and, in the end, what came in."
+    "I won't message anyone at night, and I'll send one reminder to those who haven't "
+    "answered. The channel will see the number of answers and, at the end, the "
+    "results."
 )
 _NAME = 150
 
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """What a form is about.
+    """State of a survey modal.
 
-    ``nonce`` makes a repeated submission the same call. ``kind``, ``text`` and
-    ``until`` are what was typed, where that is only shown.
+    ``nonce`` makes a repeated submission idempotent. ``kind``, ``text`` and ``until``
+    carry the input through the read-only preview.
     """
 
     sig_id: Annotated[int, Under("g")] = 0
@@ -49,18 +50,18 @@ class Form(Remembered):
 
     @property
     def values(self) -> Values:
-        """What was typed, as the form had it."""
+        """The input as form values."""
         return {"kind": self.kind, "text": self.text, "until": self.until}
 
 
 def new(about: Form, begun: Beginning) -> View:
-    """Return the form for a new call."""
+    """Return the modal for a new survey."""
     kind = PRACTICES if begun.is_for_practices else QUESTION
     blocks = (
-        forms.radios("kind", "What do you ask for?", _KINDS, kind, required=True),
+        forms.radios("kind", "What are you asking for?", _KINDS, kind, required=True),
         forms.text(
             "text",
-            "Your question, or the theme",
+            "Question or theme",
             begun.text,
             limit=rules.TEXT_LIMIT,
             placeholder=_EXAMPLE,
@@ -68,53 +69,58 @@ def new(about: Form, begun: Beginning) -> View:
         ),
         _until(begun.until),
     )
-    return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Go on")
+    return forms.modal(NEW, about, blocks, title="Ask all clusters", submit="Preview")
 
 
 def preview(about: Form, draft: Draft) -> View:
-    """Show what will be sent, and to whom, before it is."""
-    ways = [(name, f"<@{account}>") for name, account in draft.asked.items() if account]
-    ways += [(name, "by e-mail") for name in draft.by_mail]
-    asked = [f"• {mrkdwn(cut(name, _NAME))}: {way}" for name, way in ways]
-    lost = [name for name in draft.asked if name not in dict(ways)]
+    """Return the preview of the survey and its recipients."""
+    contacts = [
+        (name, f"<@{account}>") for name, account in draft.asked.items() if account
+    ]
+    contacts += [(name, "by email") for name in draft.by_mail]
+    asked = [f"• {mrkdwn(cut(name, _NAME))}: {way}" for name, way in contacts]
+    unreachable = [name for name in draft.asked if name not in dict(contacts)]
     until = long_date(draft.last_day)
-    head = f"One private message each, to answer until {until}:"
-    asks = "Practices about " if draft.call.is_for_practices else ""
-    lines = [f">{asks}{mrkdwn(draft.call.text)}", head, *asked]
-    names = ", ".join(mrkdwn(cut(name, _NAME)) for name in lost)
-    warning = f":warning: *I can write to nobody of:* {names}. See `/sig members`."
-    shown = packed(lines), warning if lost else "", forms.note(_NOTE)
-    title = "This will be sent"
-    return forms.modal(SEND, about, shown, title=title, submit="Send", close="Back")
+    head = f"Each of these people will be asked privately to answer by {until}:"
+    prefix = "Practices about " if draft.call.is_for_practices else ""
+    lines = [f">{prefix}{mrkdwn(draft.call.text)}", head, *asked]
+    names = ", ".join(mrkdwn(cut(name, _NAME)) for name in unreachable)
+    warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
+    blocks = packed(lines), warning if unreachable else "", forms.note(_NOTE)
+    title = "Preview survey"
+    return forms.modal(SEND, about, blocks, title=title, submit="Send", close="Back")
 
 
 def answer(about: Form, found: Standing) -> View:
-    """Return the form in which somebody answers for their cluster."""
-    own, named = found.own, {NAMED: "It may stand beside the answer"}
+    """Return the modal for answering on behalf of a cluster."""
+    own, named = found.own, {NAMED: "Show my name next to the answer"}
     blocks = (
         f"*{mrkdwn(found.call.text)}*",
         forms.text(
             "text",
-            "The answer of your cluster",
+            "Your cluster's answer",
             own.text if own else "",
             limit=rules.ANSWER_LIMIT,
             lines=True,
-            hint="A few words can be counted. Nothing this time? Leave it empty.",
+            hint=(
+                "Short answers are easier to compare. Leave this blank if you have "
+                "nothing to add."
+            ),
         ),
         forms.ticks("name", "Your name", named, named if own and own.is_named else ()),
         forms.note(
-            "The group reads the answer with the name of your cluster. You can change "
-            f"it until {calls.until(found)}; the last one counts."
+            "The group will see the answer with your cluster's name. You can change "
+            f"it until {calls.until(found)}; only the latest answer counts."
         ),
     )
     return forms.modal(SAY, about, blocks, title="Your answer", submit="Send")
 
 
 def more_time(about: Form, found: Standing) -> View:
-    """Return the form for another last day."""
-    shown = calls.named(found), _until(found.last_day)
-    return forms.modal(MORE_TIME, about, shown, title="Give more time")
+    """Return the modal for changing the closing date."""
+    blocks = calls.named(found), _until(found.last_day)
+    return forms.modal(MORE_TIME, about, blocks, title="Extend deadline")
 
 
 def _until(day: date) -> Block:
-    return forms.day("until", "Until", day, required=True)
+    return forms.day("until", "Closing date", day, required=True)

@@ -1,4 +1,4 @@
-"""Messages about people: the list, one person, proposals, invitations, warnings."""
+"""Member messages: list, card, cluster proposals, invitations and warnings."""
 
 from datetime import date
 
@@ -33,7 +33,7 @@ LET_END = "members_external_let_end"
 
 
 def proposed(news: News) -> Post:
-    """Ask the leaders to confirm a new cluster's vote, or say what was decided."""
+    """Ask the chair to confirm a new cluster's vote, or show the decision."""
     proposal = news.proposal
     text = (
         f"{_who(news.proposer.user_id)} has joined *{mrkdwn(news.sig.name)}* with a "
@@ -60,7 +60,7 @@ def _proposal_value(proposal: Proposal) -> str:
 
 
 def decided(news: News) -> Post:
-    """Tell a newcomer what was decided about the cluster they added."""
+    """Notify a new member of the decision about the cluster they added."""
     group = mrkdwn(news.sig.name)
     if news.proposal.state is ProposalState.ACCEPTED and news.cluster is not None:
         text = f"*{mrkdwn(news.cluster.name)}* now has a vote in *{group}*."
@@ -82,18 +82,18 @@ def decided_for_actor(news: News) -> Post:
             f"*{name}* has been removed. {who} can choose another cluster."
         )
     name = mrkdwn(news.cluster.name if news.cluster else "")
-    return paragraph(f"*{name}* now has a vote. I've told {who}.")
+    return paragraph(f"*{name}* now has a vote. I've notified {who}.")
 
 
 def invited(about: Guest) -> Post:
-    """Tell an external what they are invited for, with what they can do."""
+    """Return a guest's invitation, with buttons for what they can do."""
     sig, entry = about.sig, about.entry
-    place = entry.member.place
+    membership = entry.member.place
     text = (
-        f"*You are invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
-        f"{mrkdwn(place.purpose)}\n{_limits(entry)}"
+        f"*You've been invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
+        f"{mrkdwn(membership.purpose)}\n{_limits(entry)}"
     )
-    if not place.may_submit:
+    if not membership.may_submit:
         return paragraph(text)
     value = sig.id
     share = button("Share a practice", SHARE, value, style="primary")
@@ -102,66 +102,71 @@ def invited(about: Guest) -> Post:
 
 
 def ending(about: Guest) -> Post:
-    """Warn whoever answers for an external that their access ends soon."""
+    """Warn a guest's sponsor that the guest's access is about to expire."""
     entry, sig = about.entry, about.sig
-    place = entry.member.place
-    last = place.expires_on or date.min
+    membership = entry.member.place
+    last = membership.expires_on or date.min
     from_where = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
     text = (
-        f"The access of {_who(entry.member.person.user_id)}{from_where} to "
-        f"*{mrkdwn(sig.name)}* ends on {long_date(last)}. "
-        f"Invited by {_sponsor(entry)} for: {mrkdwn(place.purpose)}"
+        f"Guest access to *{mrkdwn(sig.name)}* for "
+        f"{_who(entry.member.person.user_id)}{from_where} ends on {long_date(last)}. "
+        f"They were invited by {_sponsor(entry)} for: {mrkdwn(membership.purpose)}"
     )
-    value = f"{sig.id}:{place.person_id}:{last.isoformat()}"
+    value = f"{sig.id}:{membership.person_id}:{last.isoformat()}"
     longer = button("Extend by 6 months", EXTEND, value)
-    let_end = button("Let it end", LET_END, value)
+    let_end = button("Let it expire", LET_END, value)
     return paragraph(text, longer, let_end)
 
 
 def stays(entry: Entry, *, is_longer: bool) -> Post:
-    """Say how long an external stays now."""
+    """Confirm when a guest's access now ends."""
     who = _who(entry.member.person.user_id)
     last = long_date(entry.member.place.expires_on or date.min)
-    text = f"{who} stays until {last}."
+    text = f"Access for {who} has been extended until {last}."
     if not is_longer:
-        text = f"The access of {who} ends on {last} by itself. There is nothing to do."
+        text = f"Access for {who} will end automatically on {last}."
     return paragraph(text)
 
 
 def chair_gone(about: Chairless) -> Post:
-    """Raise the matter of a group without a chair."""
-    channel = f"<#{about.sig.channel_id}>" if about.sig.channel_id else "its channel"
+    """Report that the group no longer has a chair."""
+    channel = (
+        f"<#{about.sig.channel_id}>" if about.sig.channel_id else "the group's channel"
+    )
     text = (
-        f"The account of the chair of *{mrkdwn(about.sig.name)}* was deactivated, and "
-        "there is no other chair. "
+        f"*{mrkdwn(about.sig.name)}* no longer has a chair, because the chair's Slack "
+        "account has been deactivated. "
     )
     if about.can_appoint:
-        text += f"Please appoint one: type `/sig members change` in {channel}."
+        text += f"To appoint a new one, type `/sig members change` in {channel}."
     else:
-        text += (
-            f"Please ask an admin of this workspace to type `/sig setup` in {channel}."
-        )
+        text += f"Please ask a workspace admin to type `/sig setup` in {channel}."
     return paragraph(text)
 
 
 def read_ids(value: str) -> tuple[int, int, str]:
-    """Read group, row and version or last day of a button."""
+    """Parse a button value into group id, object id, and version or end date."""
     sig_id, object_id, rest = value.split(":", 2)
     return int(sig_id), int(object_id), rest
 
 
 def meetings_of(place: Membership, all_of_them: str) -> str:
-    """Name the meetings that an external is invited to."""
+    """List the meetings that a guest is invited to."""
     if place.meetings is None:
         return all_of_them
     return ", ".join(f"M-{number}" for number in place.meetings)
 
 
 def _limits(entry: Entry) -> str:
-    place = entry.member.place
-    until = f" until {long_date(place.expires_on)}" if place.expires_on else ""
-    meetings = meetings_of(place, "all meetings")
-    return f"You take part{until}: {meetings}, and the practices that are public."
+    membership = entry.member.place
+    until = (
+        f" until {long_date(membership.expires_on)}" if membership.expires_on else ""
+    )
+    meetings = meetings_of(membership, "all meetings")
+    return (
+        f"You have access{until} to {meetings or 'no meetings'} and to the group's "
+        "public practices."
+    )
 
 
 def _sponsor(entry: Entry) -> str:
@@ -169,13 +174,17 @@ def _sponsor(entry: Entry) -> str:
 
 
 def _cluster(news: News) -> str:
-    given = news.proposal.cluster
-    parts = f"*{mrkdwn(given.name)}*", country(given.country), address(given.website)
+    proposed_cluster = news.proposal.cluster
+    parts = (
+        f"*{mrkdwn(proposed_cluster.name)}*",
+        country(proposed_cluster.country),
+        address(proposed_cluster.website),
+    )
     return ", ".join(filter(None, parts))
 
 
 def _who(user_id: str | None) -> str:
-    return f"<@{user_id}>" if user_id else "somebody"
+    return f"<@{user_id}>" if user_id else "someone"
 
 
 BEFORE, AFTER = pages.turns("members")
@@ -190,126 +199,132 @@ PAGE = 15
 _NAME = 110
 _KIND = 40
 _KINDS = {str(each): each.word for each in OrganisationKind}
-# So many lines of the longest names fit into one section.
+# The number of maximum-length lines that fit in one section block.
 _LINES = 8
 _CONSEQUENCES = (
-    "They see nothing for members any more and come back only when somebody puts them "
-    "back. Their practices stay."
+    "They'll lose access to members-only content and can't rejoin unless they're "
+    "restored. Their practices will be kept."
 )
-# Asks for a person in a way that Slack turns into an account.
+# Asks for a mention, which Slack resolves to an account.
 WHO_IS_MEANT = (
-    "Whom do you mean? Type @ and choose the person, for example "
-    "`/sig members show @name`. `/sig members` lists everybody."
+    "Who do you mean? Type @ and select the person, for example `/sig members show "
+    "@name`."
 )
 
 
 def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Post:
-    """List people by cluster, a page at a time."""
+    """Return one page of the member list, grouped by cluster."""
     entries = roster.entries
     if not entries:
-        said = f"I find nobody for “{mrkdwn(only[:60])}”." if only else "Nobody yet."
-        return paragraph(f"{said} Type `/sig members` for everybody.")
+        message = (
+            f"No one matches “{mrkdwn(only[:60])}”." if only else "No members yet."
+        )
+        return paragraph(f"{message} Type `/sig members` to see everyone.")
     page = pages.Page(entries, offset, PAGE)
-    many = count(page.total, "person", "people") + page.shown
-    head = f"*{many}* in {mrkdwn(sig.name)}. More on one: `/sig members show @name`."
+    total = count(page.total, "person", "people") + page.shown
+    head = (
+        f"*{total}* in {mrkdwn(sig.name)}. For details, type `/sig members show @name`."
+    )
     groups: dict[str, list[str]] = {}
     for entry in page.entries:
         groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
     parts = [
         "\n".join(lines[start : start + _LINES])
-        for name, found in groups.items()
-        for lines in [[f"*{name}*", *found]]
+        for name, rows in groups.items()
+        for lines in [[f"*{name}*", *rows]]
         for start in range(0, len(lines), _LINES)
     ]
     buttons = page.buttons("members", lambda at: f"{at}:{only}")
     if roster.may_manage:
-        buttons.append(button("Change a role or cluster", CHANGE, 0))
+        buttons.append(button("Change role or cluster", CHANGE, 0))
     if roster.may_invite:
-        buttons.append(button("Invite an external", INVITE, 0))
+        buttons.append(button("Invite a guest", INVITE, 0))
     return Post.of(head, parts, buttons, text=spoken(head, *parts))
 
 
 def card(shown: Card) -> Post:
-    """Show one person, with what the reader may do about it."""
+    """Return a member's card, with the actions available to the reader."""
     entry = shown.entry
-    place, person = entry.member.place, entry.member.person
+    membership, person = entry.member.place, entry.member.person
     lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
-    lines.append(f"In the group since {long_date(entry.member.joined_at.date())}")
-    if place.role is Role.EXTERNAL:
+    lines.append(f"Joined on {long_date(entry.member.joined_at.date())}")
+    if membership.role is Role.EXTERNAL:
         lines += _terms(entry, _kind(entry))
     text = "\n".join(lines)
     buttons = []
-    if shown.may_manage and person.user_id and place.role is not Role.EXTERNAL:
-        buttons.append(button("Change", CHANGE_ONE, person.user_id))
-    if shown.may_invite and person.user_id and place.role is Role.EXTERNAL:
-        buttons.append(button("Change", INVITATION, person.id))
+    if shown.may_manage and person.user_id and membership.role is not Role.EXTERNAL:
+        buttons.append(button("Edit", CHANGE_ONE, person.user_id))
+    if shown.may_invite and person.user_id and membership.role is Role.EXTERNAL:
+        buttons.append(button("Edit", INVITATION, person.id))
     if shown.may_manage:
         buttons.append(_remove(entry))
     return paragraph(text, *buttons)
 
 
 def changed(entry: Entry) -> Post:
-    """Confirm what somebody is now."""
-    text = f"{_name(entry.member)} is *{_role(entry)}* now"
-    text += f" for {mrkdwn(entry.cluster.name)}." if entry.cluster else "."
+    """Confirm a member's new role and cluster."""
+    text = f"{_name(entry.member)} now has the role *{_role(entry)}*"
+    text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
     if entry.cluster is not None and not entry.is_voting:
-        text += " Its vote is with somebody else of that cluster."
+        text += " Someone else votes for that cluster."
     return paragraph(text)
 
 
 def invitation_stands(entry: Entry) -> Post:
-    """Confirm an invitation to whoever sent it."""
+    """Confirm an invitation to its sender."""
     text = "\n".join(
-        [f"{_name(entry.member)} is invited; I tell them.", *_terms(entry)]
+        [f"{_name(entry.member)} has been invited. I'll let them know.", *_terms(entry)]
     )
-    text += "\nA week before the last day I ask whether they should go on."
+    text += "\nA week before their access ends, I'll ask whether to extend it."
     return paragraph(text)
 
 
 def ask_to_remove(entry: Entry) -> Post:
-    """Ask before somebody is taken out."""
+    """Ask for confirmation before removing a member."""
     text = (
-        f"Take {_name(entry.member)} ({_role(entry)}) out of the group? {_CONSEQUENCES}"
+        f"Remove {_name(entry.member)} ({_role(entry)}) from the group? {_CONSEQUENCES}"
     )
     return paragraph(text, _remove(entry))
 
 
 def removed(member: Member) -> Post:
-    """Say that somebody is out, with the way back."""
-    text = f"{_name(member)} is not in the group any more. Their practices stay."
-    return paragraph(text, button("Put back", PUT_BACK, member.person.id))
+    """Confirm a removal, with a button to undo it."""
+    text = (
+        f"{_name(member)} has been removed from the group. Their practices have been "
+        "kept."
+    )
+    return paragraph(text, button("Undo", PUT_BACK, member.person.id))
 
 
 def ask_to_leave(sig: Sig) -> Post:
-    """Ask before somebody leaves."""
+    """Ask for confirmation before leaving the group."""
     text = (
-        f"Leave *{mrkdwn(sig.name)}*? You get no messages from me any more and lose "
-        "your place. Your practices stay with the group under the name of the "
-        "organisation. You can come back: type a command here again."
+        f"Leave *{mrkdwn(sig.name)}*? You'll lose your role and I'll stop messaging "
+        "you. The group will keep your practices under your organisation's name. To "
+        "rejoin, just use any Convenor command here."
     )
-    return paragraph(text, button("Leave the group", LEAVE, sig.id, style="danger"))
+    return paragraph(text, button("Leave group", LEAVE, sig.id, style="danger"))
 
 
 def left(sig: Sig) -> Post:
-    """Say goodbye."""
-    return paragraph(f"You have left *{mrkdwn(sig.name)}*. Thank you for taking part.")
+    return paragraph(f"You've left *{mrkdwn(sig.name)}*. Thank you for taking part.")
 
 
 def speaks_already(name: str) -> Post:
-    """Answer somebody who wants to choose a cluster and has one."""
+    """Reply to someone who tries to choose a cluster but already has one."""
     return paragraph(
-        f"You speak for *{mrkdwn(name)}* already. The chair can change it: "
-        "`/sig members change`."
+        f"You already belong to *{mrkdwn(name)}*. Ask the chair if that needs to "
+        "change."
     )
 
 
 def _heading(entry: Entry) -> str:
     if entry.member.place.role is Role.EXTERNAL:
-        return "Externals"
+        return "Guests"
     if entry.cluster is None:
-        return "Without a cluster"
+        return "No cluster"
     return cut(mrkdwn(entry.cluster.name), _NAME)
 
 
@@ -322,7 +337,7 @@ def _line(entry: Entry) -> str:
 
 
 def _represented(entry: Entry) -> tuple[str, ...]:
-    """Return what an external stands for: it tells apart those without an account."""
+    """Return a guest's affiliation, which distinguishes guests without an account."""
     sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else ""
     last = entry.member.place.expires_on
     return (
@@ -334,7 +349,7 @@ def _represented(entry: Entry) -> tuple[str, ...]:
 
 
 def _kind(entry: Entry) -> str:
-    """Return the sort of organisation in words; "other" says nothing."""
+    """Return the organisation type's label, or nothing for "other"."""
     if entry.kind in {"", OrganisationKind.OTHER}:
         return ""
     return inside(look_up(_KINDS, entry.kind))
@@ -342,33 +357,36 @@ def _kind(entry: Entry) -> str:
 
 def _role(entry: Entry) -> str:
     role = labels.ROLES[entry.member.place.role]
-    return f"{role}, votes for the cluster" if entry.is_voting else role
+    return f"{role}, cluster representative" if entry.is_voting else role
 
 
 def _terms(entry: Entry, kind: str = "") -> list[str]:
-    place = entry.member.place
-    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "nobody named"
+    membership = entry.member.place
+    sponsor = mrkdwn(entry.sponsor.name) if entry.sponsor else "not specified"
+    last = membership.expires_on
     return [
-        f"Organisation: {mrkdwn(entry.organisation) or 'not named'}",
-        *([f"Kind of organisation: {mrkdwn(kind)}"] if kind else []),
+        f"Organisation: {mrkdwn(entry.organisation) or 'not specified'}",
+        *([f"Type of organisation: {mrkdwn(kind)}"] if kind else []),
         f"Invited by: {sponsor}",
-        f"What for: {mrkdwn(place.purpose) or 'not said'}",
-        f"Last day: {long_date(place.expires_on) if place.expires_on else 'none'}",
-        f"Meetings: {meetings_of(place, 'all of them') or 'none'}",
-        f"May share practices: {'yes' if place.may_submit else 'no'}",
+        f"Purpose: {mrkdwn(membership.purpose) or 'not specified'}",
+        f"Access ends: {long_date(last) if last else 'no end date'}",
+        f"Meetings: {meetings_of(membership, 'all') or 'none'}",
+        f"Can share practices: {'yes' if membership.may_submit else 'no'}",
     ]
 
 
 def read_page(value: str) -> tuple[int, str]:
-    """Read which page of which people a button is about."""
+    """Parse a paging button's value into offset and filter."""
     offset, _, only = value.partition(":")
     return int(offset), only
 
 
 def _remove(entry: Entry) -> ButtonElement:
-    """A button that asks first: on a phone it lies under the thumb."""
-    sure = Sure("Take them out?", _CONSEQUENCES, "Take out", "Cancel", is_danger=True)
-    return button("Take out", REMOVE, entry.member.person.id, sure=sure, style="danger")
+    """Return a Remove button with a confirmation, as it is easy to tap by accident."""
+    sure = Sure(
+        "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
+    )
+    return button("Remove", REMOVE, entry.member.person.id, sure=sure, style="danger")
 
 
 def _name(member: Member) -> str:

@@ -1,4 +1,4 @@
-"""Forms about people: the welcome, their places, and the invitation of an external."""
+"""Member modals: welcome, role changes and guest invitations."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -33,17 +33,18 @@ WHO = "members_change_who"
 CHANGE = "members_change_form"
 INVITE = "members_invite_form"
 CLUSTER_FIND = "members_cluster_find"
-_TYPE = "Type a few letters of its name"
+_TYPE = "Start typing the cluster's name"
 _NONE = {"0": "No cluster"}
 
 
 @dataclass(frozen=True, kw_only=True)
 class About(Remembered):
-    """What a form is about.
+    """State of a member modal.
 
-    ``user`` and ``team`` are the account, where it is chosen; ``version`` is that of
-    the place that was seen, 0 for none. ``asked`` is what a newcomer typed or pressed,
-    to go on with afterwards: nothing, or empty where it was too long to be kept.
+    ``user`` and ``team`` identify the selected account. ``version`` is the membership's
+    version when the modal opened, or 0 if there was none. ``asked`` is the request to
+    resume after a newcomer joins: None if there is none, empty if it was too long to
+    store.
     """
 
     sig_id: Annotated[int, Under("g")]
@@ -55,96 +56,108 @@ class About(Remembered):
 
 
 def who(about: About) -> View:
-    """Ask whose place is to change."""
+    """Return the modal for selecting whose role to change."""
     person = forms.person(
         "person",
-        "Who?",
+        "Person",
         None,
-        placeholder="Choose a person",
-        hint="Somebody who is not in the group yet comes in that way.",
+        placeholder="Select a person",
+        hint="If they aren't in the group yet, they'll be added.",
         required=True,
     )
-    return forms.modal(WHO, about, person, title="Change a place", submit="Next")
+    return forms.modal(
+        WHO, about, person, title="Change role or cluster", submit="Next"
+    )
 
 
 def change(about: About, *, entry: Entry | None, clusters: Sequence[Cluster]) -> View:
-    """Ask what somebody is to be; ``entry`` is what they are."""
-    place, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
-    is_now = f"is {labels.ROLES[place.role]} now" if place else "is new in the group"
+    """Return the role and cluster modal; ``entry`` is the current membership."""
+    membership, cluster = (entry.member.place, entry.cluster) if entry else (None, None)
+    is_now = (
+        f"currently has the role {labels.ROLES[membership.role]}"
+        if membership
+        else "is new to the group"
+    )
     roles = dict(labels.ROLES)
-    del roles[Role.EXTERNAL]  # externals are invited
-    chosen = place.role if place and place.role in roles else Role.MEMBER
+    del roles[Role.EXTERNAL]  # guests are added by invitation
+    chosen = membership.role if membership and membership.role in roles else Role.MEMBER
     blocks = (
-        f"<@{about.user}> {is_now}. A cluster has one vote: its member's.",
+        (
+            f"<@{about.user}> {is_now}. Each cluster has one vote, cast by its "
+            "representative."
+        ),
         forms.menu("role", "Role", roles, chosen, placeholder=None, required=True),
         cluster_menu(
             "cluster",
-            "Cluster they speak for",
+            "Cluster",
             named(clusters, cluster) | _NONE,
             str(cluster.id) if cluster else "0",
             action_id=CLUSTER_FIND,
-            hint="Secretariat and observers speak for none.",
+            hint="The secretariat and observers don't represent a cluster.",
         ),
     )
-    return forms.modal(CHANGE, about, blocks, title="Change a place")
+    return forms.modal(CHANGE, about, blocks, title="Change role or cluster")
 
 
 def invite(about: About, form: InvitationForm) -> View:
-    """Ask for an external and what they are invited for."""
+    """Return the modal for inviting a guest or editing an invitation."""
     entry = form.entry
-    place = entry.member.place if entry else None
+    membership = entry.member.place if entry else None
     sponsor = entry.sponsor if entry else None
     sponsors = named(form.sponsors, sponsor)
     only = next(iter(sponsors)) if len(sponsors) == 1 else None
-    last = (place.expires_on if place else None) or form.usual_end
+    last = (membership.expires_on if membership else None) or form.usual_end
     latest = long_date(form.latest_end)
     blocks = (
         _person(about, entry),
         cluster_menu(
             "sponsor",
-            "Which cluster invites them?",
+            "Inviting cluster",
             sponsors,
             str(sponsor.id) if sponsor else only,
             action_id=CLUSTER_FIND,
         ),
         forms.text(
             "organisation",
-            "Their organisation",
+            "Guest's organisation",
             entry.organisation if entry else "",
             limit=ORGANISATION_LIMIT,
             required=True,
         ),
         forms.text(
             "purpose",
-            "What do they take part for?",
-            place.purpose if place else "",
+            "Purpose of the invitation",
+            membership.purpose if membership else "",
             limit=PURPOSE_LIMIT,
-            hint=f"One sentence, up to {PURPOSE_LIMIT} characters. They read it too.",
+            hint=(
+                f"One sentence, up to {PURPOSE_LIMIT} characters. The guest will see "
+                "this."
+            ),
             required=True,
         ),
         forms.day(
             "expires_on",
-            "Last day",
+            "Last day of access",
             last,
-            hint=f"Until {latest} at most. I ask you a week before.",
+            hint=f"{latest} at the latest. I'll remind you a week before.",
             required=True,
         ),
         forms.text(
             "meetings",
-            "Only these meetings",
-            meetings_of(place, "") if place else "",
+            "Limit to these meetings",
+            meetings_of(membership, "") if membership else "",
             limit=MEETINGS_LIMIT,
-            hint="For example M-4, M-7. Leave it empty for all of them.",
+            hint="For example M-4, M-7. Leave blank for all meetings.",
         ),
         forms.radios(
             "may_submit",
-            "May they share practices?",
+            "Can they share practices?",
             {"yes": "Yes", "no": "No"},
-            "no" if place and not place.may_submit else "yes",
+            "no" if membership and not membership.may_submit else "yes",
             required=True,
         ),
     )
-    title = "Invitation" if entry else "Invite an external"
+    title = "Edit invitation" if entry else "Invite a guest"
     submit = "Save" if entry else "Invite"
     view = forms.modal(INVITE, about, blocks, title=title, submit=submit)
     return Growing(view, Terms)
@@ -152,19 +165,19 @@ def invite(about: About, form: InvitationForm) -> View:
 
 def _person(about: About, entry: Entry | None) -> Block:
     if entry is not None:
-        return section(f"Invitation of <@{about.user}>")
+        return section(f"Invitation for <@{about.user}>")
     return forms.person(
         "person",
-        "Whom do you invite?",
+        "Who would you like to invite?",
         about.user,
-        placeholder="Choose a person",
-        hint="A guest, or somebody of another organisation who is in a shared channel.",
+        placeholder="Select a person",
+        hint="A Slack guest, or someone from another organisation in a shared channel.",
         required=True,
     )
 
 
 def named(clusters: Iterable[Cluster], known: Cluster | None = None) -> dict[str, str]:
-    """Return the names of clusters, and of one that may not be among them any more."""
+    """Return cluster names by id, including ``known`` even if no longer listed."""
     names = {str(each.id): each.name for each in clusters}
     return names | ({str(known.id): known.name} if known else {})
 
@@ -178,32 +191,32 @@ def cluster_menu(
     action_id: str,
     hint: str | None = None,
 ) -> InputBlock:
-    """Ask for a cluster; a list that is too long for a menu is searched."""
+    """Return a cluster menu, or a search field if there are too many clusters."""
     more: More = {"hint": hint, "required": True}
     if len(words) <= MOST:
         return forms.menu(name, label, words, chosen, placeholder=_TYPE, **more)
-    found = option(chosen, words[chosen]) if chosen else None
-    return forms.search(name, label, action_id, found, placeholder=_TYPE, **more)
+    selected = option(chosen, words[chosen]) if chosen else None
+    return forms.search(name, label, action_id, selected, placeholder=_TYPE, **more)
 
 
 def cluster_options(
     clusters: Sequence[Cluster], last: Words = NOTHING
 ) -> list[dict[str, Any]]:
-    """Return the answer to somebody who types in a menu of many clusters."""
-    found = [(str(each.id), each.name) for each in clusters[: MOST - len(last)]]
-    return [option(*each).to_dict() for each in (*found, *last.items())]
+    """Return the options for a cluster search, followed by ``last``."""
+    pairs = [(str(each.id), each.name) for each in clusters[: MOST - len(last)]]
+    return [option(*each).to_dict() for each in (*pairs, *last.items())]
 
 
 def options(
     clusters: Sequence[Cluster], view: Mapping[str, Any]
 ) -> list[dict[str, Any]]:
-    """Return that answer for one of these forms."""
+    """Return the cluster search options for the role or invitation modal."""
     is_change = view["callback_id"] == CHANGE
     return cluster_options(clusters, _NONE if is_change else NOTHING)
 
 
 def read_about(view: Mapping[str, Any]) -> About:
-    """Read what the view is about."""
+    """Read the modal's state from its private metadata."""
     return replace(About.read(view), asked=forms.unpacked(view).get("a"))
 
 
@@ -212,18 +225,21 @@ NOT_LISTED = "members_not_listed"
 CLUSTER_SEARCH = "members_cluster_search"
 UNLISTED = "unlisted"
 NONE = "none"
-ASKED_AGAIN = "You are in. Please type your command once more: it was too long to keep."
+ASKED_AGAIN = (
+    "You've joined the group. Your command was too long to save, so please enter it "
+    "again."
+)
 _REMEMBERED = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
 _META_LIMIT = 3000
 _LAST = {
-    UNLISTED: "My cluster is not listed",
-    NONE: "I do not speak for a cluster",
+    UNLISTED: "My cluster isn't listed",
+    NONE: "I don't represent a cluster",
 }
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chosen:
-    """What somebody answered; ``cluster_id`` is None for none of the list."""
+    """The cluster selected; ``cluster_id`` is None if it is not a listed one."""
 
     cluster_id: int | None = None
     is_unlisted: bool = False
@@ -237,33 +253,37 @@ def view(
     chairs: Sequence[Person] | None,
     is_new: bool,
 ) -> View:
-    """Return the modal; no ``clusters`` asks for none, no ``chairs``: no notice."""
+    """Return the welcome modal.
+
+    The cluster question is omitted if ``clusters`` is None, and the privacy notice if
+    ``chairs`` is None.
+    """
     name = mrkdwn(group)
-    head = f"*Welcome to the group: {name}.*" if is_new else f"*{name}*"
-    question = "" if clusters is None else "One question before you go on."
-    shown = (
+    head = f"*Welcome to {name}.*" if is_new else f"*{name}*"
+    question = "" if clusters is None else "One quick question before you continue."
+    blocks = (
         f"{head} {question}",
         None if clusters is None else ask_cluster(clusters),
         None if chairs is None else privacy.short(about.sig_id),
     )
-    title = "Welcome" if is_new else "Before you go on"
-    return _remembering(WELCOME, about, shown, title, "Join" if is_new else "Go on")
+    title = "Welcome" if is_new else "Before you continue"
+    return _remembering(WELCOME, about, blocks, title, "Join" if is_new else "Continue")
 
 
 def ask_cluster(clusters: Sequence[Cluster]) -> InputBlock:
-    """Ask which cluster somebody speaks for."""
+    """Return the input for selecting one's cluster."""
     words = named(clusters) | _LAST
-    asks = "Which cluster do you speak for?"
+    asks = "Which cluster do you represent?"
     chosen = None if clusters else UNLISTED
     return cluster_menu("cluster", asks, words, chosen, action_id=CLUSTER_SEARCH)
 
 
 def not_listed(about: About) -> View:
-    """Return the second step, for a cluster that is not in the list."""
+    """Return the second step, for adding an unlisted cluster."""
     text = "*Add your cluster.* You can take part straight away."
     blocks = (
         text,
-        forms.text("name", "Name of the cluster", "", limit=NAME_LIMIT, required=True),
+        forms.text("name", "Cluster name", "", limit=NAME_LIMIT, required=True),
         forms.country(None, placeholder=None, required=True),
         forms.text(
             "website", "Website", "", limit=ADDRESS_LIMIT, placeholder="https://"
@@ -273,12 +293,11 @@ def not_listed(about: About) -> View:
 
 
 def found(clusters: Sequence[Cluster]) -> list[dict[str, Any]]:
-    """Return the answer to somebody who types in the menu of many clusters."""
+    """Return the cluster search options for the welcome modal."""
     return cluster_options(clusters, _LAST)
 
 
 def read_chosen(view: Mapping[str, Any]) -> Chosen:
-    """Read which cluster somebody chose."""
     value = str(forms.read_typed(view).get("cluster") or NONE)
     if value.isdecimal():
         return Chosen(cluster_id=int(value))
@@ -286,7 +305,7 @@ def read_chosen(view: Mapping[str, Any]) -> Chosen:
 
 
 def greeting(cluster: Cluster | None, *, voter: str | None, is_added: bool) -> str:
-    """Welcome a new member; ``voter`` is somebody else who votes for their cluster."""
+    """Welcome a new member; ``voter`` is their cluster's existing representative."""
     if cluster is None:
         return "Welcome! You've joined the group."
     name = mrkdwn(cluster.name)
@@ -301,7 +320,7 @@ def greeting(cluster: Cluster | None, *, voter: str | None, is_added: bool) -> s
 def come_in(
     cluster: Cluster | None, *, voter: str | None, has_proposed: bool, sig_id: int = 0
 ) -> Post:
-    """Return the greeting as a message, with a first thing to do in that group."""
+    """Return the greeting as a message, with a button for a first step."""
     text = greeting(cluster, voter=voter, is_added=has_proposed)
     share = home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
     return paragraph(text, *([share] if sig_id else []))
@@ -310,7 +329,7 @@ def come_in(
 def _remembering(
     callback_id: str, about: About, blocks: Content, title: str, submit: str
 ) -> View:
-    """Return a view; a command too long for what it can remember is dropped."""
+    """Return a modal, dropping the pending request if it exceeds the metadata limit."""
     meta = forms.written(about, _REMEMBERED)
     if size(forms.packed(meta)) > _META_LIMIT:
         meta |= {"a": {}}

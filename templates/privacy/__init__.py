@@ -1,4 +1,4 @@
-"""`/sig privacy`: the notice, and what one can do with one's data."""
+"""`/sig privacy`: the privacy notice and views for exercising data rights."""
 
 import json
 from collections.abc import Mapping, Sequence
@@ -22,108 +22,132 @@ READ, MINE = "privacy_read", "privacy_mine"
 SHOW, SEND, CHOOSE = "privacy_show", "privacy_send", "privacy_choose"
 PREVIEW, OTHER, ERASE = "privacy_preview", "privacy_other", "privacy_erase"
 SHORT = (
-    "*Your data in this group:* I keep your Slack id and what you answer here, to run "
-    "the group. You can see it, correct it or have it deleted."
+    "*Your data:* I store your Slack ID and what you enter here so that the group can "
+    "run. You can view, correct or delete it at any time."
 )
 _SURE = Sure(
-    "Delete for good?", "This cannot be undone.", "Delete", "Keep", is_danger=True
+    "Delete permanently?", "This can't be undone.", "Delete", "Cancel", is_danger=True
 )
 _IN_MENU = 100
 
-_NOT_TAKEN = "Slack did not take the files. Please try again, or ask the chair."
+_NOT_TAKEN = (
+    "The files couldn't be uploaded to Slack. Please try again, or ask the chair."
+)
 SENDING = Sending(
-    coming="It comes to you in our direct messages.",
-    making="Putting your data together…",
-    done="Your data, for you alone.",
+    coming="I'll send it to you in a direct message.",
+    making="Preparing your data…",
+    done="Here's your data. Only you can see it.",
     refused=_NOT_TAKEN,
     uncertain=_NOT_TAKEN,
-    nowhere="I cannot write to you directly. Please ask the chair.",
+    nowhere="I can't send you a direct message. Please ask the chair.",
 )
 
 
 def short(sig_id: int) -> SectionBlock:
-    """Say in one line what happens with somebody's data; the rest is a press away."""
+    """Return the one-line privacy notice, with a button for the full text."""
     return section(SHORT, button("Read more", READ, sig_id))
 
 
 def notice(parts: Parts, chairs: Sequence[Person], *buttons: ButtonElement) -> Post:
-    """Return the notice, with whom to ask."""
+    """Return the full privacy notice, naming the chairs as contacts."""
     contacts = [f"<@{each.user_id}>" for each in chairs if each.user_id]
-    asking = " or ".join(contacts) or "the chair of the group"
+    asking = " or ".join(contacts) or "the group's chair"
     return _post(parts, *buttons, last=f"Questions? Ask {asking}.")
 
 
 def rights(sig_id: int, *, leads: bool) -> Sequence[ButtonElement]:
-    """Return a button for each right."""
-    offered = {SHOW: "See my data", CHOOSE: "Correct and choose", PREVIEW: "Delete me"}
-    offered |= {OTHER: "Delete somebody who asked"} if leads else {}
-    return [button(said, action, sig_id) for action, said in offered.items()]
+    """Return a button for each data right."""
+    offered = {
+        SHOW: "View my data",
+        CHOOSE: "Name and consent",
+        PREVIEW: "Delete my data",
+    }
+    offered |= {OTHER: "Delete someone's data"} if leads else {}
+    return [button(label, action, sig_id) for action, label in offered.items()]
 
 
 def stored(found: Copy, sig_id: int) -> Post:
-    """Show what there is; the files have all of it."""
-    return _post(words.overview(found), button("Send me all of it", SEND, sig_id))
+    """Return a summary of a person's data, with a button for the full copy."""
+    return _post(words.overview(found), button("Send me a full copy", SEND, sig_id))
 
 
 def files(group: str, found: Copy) -> Sequence[File]:
-    """Return the copy: to read, and for programs."""
+    """Return a person's data as a text file and a JSON file."""
     text = "\n".join([f"Your data in {group}", *words.lines(words.stored(found)), ""])
-    made = {"my-data.txt": text.encode(), "my-data.json": words.as_json(group, found)}
-    return [File(name=name, title=name, content=data) for name, data in made.items()]
+    contents = {
+        "my-data.txt": text.encode(),
+        "my-data.json": words.as_json(group, found),
+    }
+    return [
+        File(name=name, title=name, content=data) for name, data in contents.items()
+    ]
 
 
 def choices_form(about: About, found: Choices) -> View:
-    """Ask for the name and each consent; the form remembers which it offers."""
+    """Return the name and consent modal; its metadata lists the consents offered."""
     offered = {str(each): each.word for each in found.said}
     ticked = [each for each, is_given in found.said.items() if is_given]
     blocks = (
         forms.text("name", "Your name", found.name, limit=NAME_LIMIT),
-        forms.ticks("consents", "What I may do", offered, ticked),
-        forms.note(f"{words.ELSEWHERE} E-mails: `/sig mail`. Texts: `/practice mine`."),
+        forms.ticks("consents", "I allow Convenor to", offered, ticked),
+        forms.note(
+            f"{words.ELSEWHERE} Manage emails with `/sig mail` and your practices "
+            "with `/practice mine`."
+        ),
     )
     meta = {"c": about.channel, "g": about.record_id, "offered": [*offered]}
-    return forms.modal(CHOOSE, meta, blocks, title="Correct and choose")
+    return forms.modal(CHOOSE, meta, blocks, title="Name and consent")
 
 
 def read_choices(view: Mapping[str, Any]) -> Mapping[Consent, bool]:
-    """Read what was said to each consent that was offered."""
+    """Return whether each consent offered was ticked."""
     ticked = forms.read_typed(view).get("consents") or ()
     return {Consent(each): each in ticked for each in forms.unpacked(view)["offered"]}
 
 
 def other_form(about: About, people: Sequence[Person]) -> View:
-    """Ask who wants to be deleted; Slack's own menu has no deactivated accounts."""
+    """Return the modal for selecting whose data to delete.
+
+    It has a second menu because Slack's user picker omits deactivated accounts.
+    """
     listed = sorted(people, key=lambda e: bool(e.user_id) and e.state == "active")
     names = {
         str(e.id): e.display_name or e.user_id or str(e.key) for e in listed[:_IN_MENU]
     }
-    hint = "First and last name, as in minutes. Several: with commas between them."
+    hint = (
+        "First and last name, as written in the minutes. Separate several with commas."
+    )
     blocks = (
-        forms.person("account", "Who, in Slack", None),
-        forms.menu("person", "Or without Slack", names, None),
-        forms.text("names", "Other spellings", None, limit=200, hint=hint),
+        forms.person("account", "Slack account", None),
+        forms.menu("person", "Or someone not on Slack", names, None),
+        forms.text(
+            "names", "Other spellings of their name", None, limit=200, hint=hint
+        ),
     )
     meta = {"c": about.channel, "g": about.record_id}
-    return forms.modal(OTHER, meta, blocks, title="Delete somebody", submit="Preview")
+    return forms.modal(
+        OTHER, meta, blocks, title="Delete someone's data", submit="Preview"
+    )
 
 
 def preview(parts: Parts, sig_id: int, person: Person, names: Sequence[str]) -> Post:
-    """Show what deleting does, with the button that does it."""
+    """Return the erasure preview with the Delete button."""
     value = json.dumps({"g": sig_id, "p": person.id, "n": names}, ensure_ascii=False)
     who = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
     erase = button("Delete", ERASE, value, sure=_SURE, style="danger")
-    return _post(parts, erase, last=f"Delete the data of {who}?")
+    return _post(parts, erase, last=f"Delete all data about {who}?")
 
 
 def swept(total: int) -> Post:
-    """Tell the secretariat that what was over has gone."""
+    """Notify the secretariat that expired data has been deleted."""
     return paragraph(
-        f"I deleted {count(total, 'entry', 'entries')} kept long enough. I "
-        "look each night and tell you once a month; `/sig privacy` has the periods."
+        f"I've deleted {count(total, 'expired entry', 'expired entries')}. I check "
+        "every night and report once a month. See `/sig privacy` for the retention "
+        "periods."
     )
 
 
 def _post(parts: Parts, *buttons: ButtonElement, last: str = "") -> Post:
-    said = [f"*{head}:* {mrkdwn(text)}" for head, text in parts.items()]
-    said += [last] if last else []
-    return Post(text="\n".join(said), blocks=blocks_of(said, buttons))
+    lines = [f"*{head}:* {mrkdwn(text)}" for head, text in parts.items()]
+    lines += [last] if last else []
+    return Post(text="\n".join(lines), blocks=blocks_of(lines, buttons))

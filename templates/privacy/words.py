@@ -1,7 +1,7 @@
-"""What is said about personal data, as plain text by heading: for Slack and the web.
+"""Privacy texts as plain text by heading, for both Slack and the web.
 
-The notice is that of GDPR, article 13. Whoever lets it say that more is kept without
-being asked for changes ``NOTICE_VERSION``, and everybody is shown it once more.
+The notice follows GDPR Article 13. If it is changed to cover more data collected
+without consent, bump ``NOTICE_VERSION`` so that everyone sees it again.
 """
 
 import json
@@ -15,9 +15,15 @@ from templates.documents.words import sentence_case
 
 Parts = Mapping[str, str]
 Uses = Mapping[Use, Sequence[str]]
-DELETED = "The data is deleted. My old messages lose the name in the next minutes."
-CHOSEN = "Saved. It holds from now on, and for the paper from its next draft."
-ELSEWHERE = "The chair corrects your role and your cluster."
+DELETED = (
+    "The data has been deleted. I'll remove the name from my earlier messages in the "
+    "next few minutes."
+)
+CHOSEN = (
+    "Saved. Your choices apply from now on, including to the next draft of the white "
+    "paper."
+)
+ELSEWHERE = "To correct your role or cluster, ask the chair."
 _TELLING = (
     *("user_id", "display_name", "zone", "role", "title", "cluster", "email"),
     *("meeting", "answer", "text"),
@@ -32,30 +38,42 @@ def notice(group: str, uses: Uses, keeping: Keeping) -> Parts:
         for period, days in keeping.days.items()
     )
     return {
-        "Who is responsible": f"{group}, through its chair. Slack and whoever runs "
-        "Convenor for the group store the data for it; Slack may do so outside Europe.",
-        "What is stored": "what you write in forms and commands here, as listed below. "
-        "No messages of the channel; an e-mail address only if you get e-mails. "
-        "Please write nothing about patients.",
+        "Who is responsible": (
+            f"{group}, represented by its chair. Slack and the group's Convenor "
+            "administrator store the data on its behalf. Slack may store it outside "
+            "Europe."
+        ),
+        "What is stored": (
+            "what you enter in Convenor's forms and commands, as listed below. "
+            "Channel messages are not stored, and your email address is stored only "
+            "if you receive emails. Please do not enter any information about "
+            "patients."
+        ),
         **{use.word: f"{'; '.join(listed)}." for use, listed in uses.items()},
-        "Why": "to run the group, which is its legitimate interest. Printing your text "
-        "or your name needs your consent, which you can take back at any time.",
-        "How long": f"while you are in the group. {periods}Practices that your cluster "
-        "shared stay with the group under the name of the organisation. A published "
-        "paper cannot be called back.",
-        "Your rights": "see what is stored about you, get a copy, have it corrected or "
-        "deleted, object, or complain to your data protection authority.",
+        "Why": (
+            "to run the group, which is its legitimate interest. Publishing your text "
+            "or your name requires your consent, which you can withdraw at any time."
+        ),
+        "How long": (
+            f"for as long as you are in the group. {periods}Practices shared by your "
+            "cluster remain with the group under the organisation's name. A white "
+            "paper cannot be recalled once it has been published."
+        ),
+        "Your rights": (
+            "you can view your data, get a copy, have it corrected or deleted, object "
+            "to its use, or complain to your data protection authority."
+        ),
     }
 
 
 def overview(found: Copy) -> Parts:
-    """Say how much there is of each kind, with a few entries that one knows again."""
+    """Return a count for each kind of data, with a few recognisable examples."""
     parts = {}
     for what, rows in found.items():
-        known = [*dict.fromkeys(filter(None, map(_known_by, rows)))]
-        said = "; ".join(known[:_FEW]) + ("; and more" if known[_FEW:] else "")
-        if said:
-            parts[sentence_case(_counted({what: len(rows)}))] = said
+        examples = [*dict.fromkeys(filter(None, map(_known_by, rows)))]
+        text = "; ".join(examples[:_FEW]) + ("; and more" if examples[_FEW:] else "")
+        if text:
+            parts[sentence_case(_counted({what: len(rows)}))] = text
         else:
             parts[sentence_case(what)] = str(len(rows))
     return parts
@@ -68,7 +86,7 @@ def _known_by(row: Mapping[str, Any]) -> str:
 
 
 def stored(found: Copy) -> Parts:
-    """Return everything, a line for each entry."""
+    """Return all stored data, one line per entry."""
     return {
         f"{sentence_case(what)} ({len(rows)})": "".join(
             "\n• " + "; ".join(_fact(*each) for each in _in_order(row)) for row in rows
@@ -78,36 +96,51 @@ def stored(found: Copy) -> Parts:
 
 
 def lines(parts: Parts) -> Sequence[str]:
-    """Return the same as lines."""
+    """Flatten headed parts into lines."""
     return "\n".join(f"{head}: {text}" for head, text in parts.items()).split("\n")
 
 
 def as_json(group: str, found: Copy) -> bytes:
-    """Return the copy for programs (GDPR, article 20)."""
-    whole = {"group": group, "data": found}
-    return json.dumps(whole, ensure_ascii=False, indent=2, default=str).encode()
+    """Return the machine-readable copy (GDPR Article 20)."""
+    document = {"group": group, "data": found}
+    return json.dumps(document, ensure_ascii=False, indent=2, default=str).encode()
 
 
 def preview(found: Preview, keeping: Keeping) -> Parts:
-    """Say what goes, what stays, and why."""
+    """Describe what an erasure deletes, what it keeps, and why."""
     names = "".join(f", “{each}”" for each in found.names)
-    made = "each night and " if keeping.is_nightly else "only "
-    backups = f"My backups, made {made}before an update, stay {keeping.backups} days."
+    schedule = "every night and " if keeping.is_nightly else "only "
+    backups = (
+        f"My backups, made {schedule}before an update, are kept for {keeping.backups} "
+        "days."
+    )
     parts = {
-        "What goes": f"{_counted(found.goes)}. The place in the group ends.",
-        "Taken out of all texts and my own messages": f"mentions in Slack{names}. "
-        "File names are included. A first name alone or a misspelling stays.",
-        "What stays, without the name": found.stays
-        and f"{_counted(found.stays)}. A shared practice belongs to its cluster, the "
-        "rest to the group's record; the log keeps a pseudonym.",
-        "What is published": found.published
-        and f"edition {', '.join(found.published)} keeps its text with the name. The "
-        "next one is without it.",
-        "Other groups here": found.is_elsewhere
-        and "they keep what they have, with Slack id and name. Please ask in each.",
-        "Out of my reach": "pictures, files and e-mails that went out, the direct "
-        f"messages with me, and what people wrote in Slack. {backups} Whoever runs the "
-        "server may have other copies.",
+        "What will be deleted": f"{_counted(found.goes)}. Membership will end.",
+        "Removed from all texts and my own messages": (
+            f"Slack mentions{names}. This includes file names, but not misspellings "
+            "or a first name on its own."
+        ),
+        "Kept without the name": found.stays
+        and (
+            f"{_counted(found.stays)}. Shared practices belong to their cluster, and "
+            "the rest is part of the group's records. The audit log will use a "
+            "pseudonym."
+        ),
+        "Already published": found.published
+        and (
+            f"the name will remain in edition {', '.join(found.published)}, but won't "
+            "appear in future editions."
+        ),
+        "Other groups in this workspace": found.is_elsewhere
+        and (
+            "they will keep their own data, including the Slack ID and name. Please "
+            "request deletion in each group."
+        ),
+        "What I can't delete": (
+            "images, files and emails already sent, direct messages with me, and "
+            f"what people have written in Slack. {backups} The server's administrator "
+            "may have other copies."
+        ),
     }
     return {head: str(text) for head, text in parts.items() if text}
 

@@ -1,4 +1,4 @@
-"""What the bot says about a group and its channel: settings, offers, notices."""
+"""Messages about a group and its channel: settings, offers to move, notices."""
 
 import json
 from collections.abc import Sequence
@@ -19,22 +19,21 @@ MOVE = "sig_setup_move"
 TAKE_OVER = "sig_setup_take_over"
 _MAX_OFFERS = 20
 NOT_A_CHANNEL = (
-    "Type this in the channel that should be the home of the group. In a conversation "
-    "of a few people I cannot set one up."
+    "I can't set up a group in a direct message. Please run this in the channel the "
+    "group will use."
 )
 INVITE_ME = (
-    "I am not in this channel, so I could not post here. Type /invite @Convenor, then "
-    "/sig setup again."
+    "I'm not in this channel yet. Type /invite @Convenor, then run /sig setup again."
 )
 INVITE_ME_THERE = (
-    "I am not in that channel yet. Type /invite @Convenor in it, then press the button "
-    "again; or leave this empty."
+    "I'm not in that channel yet. Type /invite @Convenor there and try again, or "
+    "leave this blank."
 )
 NOT_PRIVATE = (
-    "Others can read that channel. Please choose a private one that is not shared with "
-    "another workspace, or leave this empty."
+    "Other people can read that channel. Please select a private one that isn't "
+    "shared with another workspace, or leave this blank."
 )
-ARCHIVED = "That channel is archived. Please choose another one, or leave this empty."
+ARCHIVED = "That channel is archived. Please select another one, or leave this blank."
 SAVED = ":white_check_mark: Saved."
 
 
@@ -45,49 +44,54 @@ def overview(
     note: str = "",
     can_change: bool = True,
 ) -> View:
-    """Show the settings of a group, each part with a button to change it."""
+    """Return the settings overview, with an Edit button for each section."""
     texts = summary(typed_of(sig), objectives_since=objectives_since)
     parts = [
-        section(text, button("Change", CHANGE, step), block_id=f"part_{step}")
+        section(text, button("Edit", CHANGE, step), block_id=f"part_{step}")
         for step, text in enumerate(texts, start=1)
     ]
-    shown = note, parts if can_change else texts, SHARED if sig.is_shared else ""
-    return showing("Settings", shown, meta=json.dumps({"c": sig.channel_id}))
+    blocks = note, parts if can_change else texts, SHARED if sig.is_shared else ""
+    return showing("Settings", blocks, meta=json.dumps({"c": sig.channel_id}))
 
 
 def taken(sig: Sig, typed: Typed, *, may_change: bool) -> View:
-    """Tell somebody that another was quicker, and keep what they had typed."""
+    """Report that someone else set up the channel first, repeating the user's input."""
     name = mrkdwn(sig.name)
-    said = (
-        f":warning: *Somebody has just set this channel up.* It is home of *{name}* "
-        "now; these are its settings. "
+    notice = (
+        f":warning: *Someone has just set up a group in this channel:* *{name}*. "
+        "These are its settings. "
     )
-    said += (
+    notice += (
         "You can change them here."
         if may_change
-        else "If something should be different, ask its chair."
+        else "If anything needs changing, ask its chair."
     )
-    shown = overview(sig, note=said, can_change=may_change)
+    settings = overview(sig, note=notice, can_change=may_change)
     different = any(typed.get(each) != typed_of(sig)[each] for each in FIELDS)
-    kept = ["*What you typed* was not saved. Here it is, to copy:", summary(typed)[0]]
-    both = shown.blocks, kept if different else None
-    return showing("Set up already", both, meta=shown.private_metadata)
+    unsaved = [
+        "*Your entries weren't saved.* You can copy them from here:",
+        summary(typed)[0],
+    ]
+    blocks = settings.blocks, unsaved if different else None
+    return showing("Already set up", blocks, meta=settings.private_metadata)
 
 
 def changed_meanwhile(sig: Sig, step: int) -> str:
-    """Say what somebody else saved while a form was open."""
+    """Return the edit conflict warning, with the settings as now saved."""
     return (
-        ":warning: *Somebody else changed these settings since you opened the form.* "
-        "What you typed is still below. *Save* puts it in the place of what is saved "
-        f"now; *Back* leaves that as it is.\n{summary(typed_of(sig))[step - 1]}"
+        ":warning: *Someone else changed these settings while you were editing.* "
+        "Select *Save* to overwrite them with your changes below, or *Back* to keep "
+        f"their version:\n{summary(typed_of(sig))[step - 1]}"
     )
 
 
 def offer(sigs: Sequence[Sig], *, may_found: bool) -> Post:
-    """Offer groups without a usable channel, and a new one to those who may."""
-    text = "Shall this channel be the home of a group that has none I can post in?"
+    """Offer to move a group without a usable channel here, or to create a new one."""
+    text = (
+        "Would you like to move a group here? I can no longer post in the channel of:"
+    )
     rows = [
-        section(f"*{mrkdwn(sig.name)}*", button("Move it here", MOVE, sig.id))
+        section(f"*{mrkdwn(sig.name)}*", button("Move here", MOVE, sig.id))
         for sig in sigs[:_MAX_OFFERS]
     ]
     new = row(button("Set up a new group", FOUND), block_id="new")
@@ -95,53 +99,53 @@ def offer(sigs: Sequence[Sig], *, may_found: bool) -> Post:
 
 
 def offer_chair(sig: Sig) -> Post:
-    """Offer an admin the chair of a group that nobody leads."""
+    """Invite a workspace admin to chair a group that has no chair."""
     text = (
-        f"*{mrkdwn(sig.name)}* lives here, but nobody leads it. As an admin of this "
-        "workspace you can become its chair, and name others afterwards."
+        f"*{mrkdwn(sig.name)}* uses this channel but has no chair. As a workspace "
+        "admin, you can become its chair and then appoint others."
     )
-    return paragraph(text, button("Become the chair", TAKE_OVER))
+    return paragraph(text, button("Become chair", TAKE_OVER))
 
 
 def moved(sig: Sig) -> Post:
-    """Tell whoever moved a group that it is here with all it has."""
+    """Confirm that a group has moved to this channel."""
     return paragraph(
-        f"*{mrkdwn(sig.name)}* lives here now, with everything it has. What waited for "
-        "the old channel is posted here."
+        f"*{mrkdwn(sig.name)}* has moved to this channel with all its data. I'll post "
+        "any pending messages here."
     )
 
 
 def took_over(sig: Sig) -> Post:
-    """Tell a new chair where to go on."""
+    """Confirm the takeover and point the new chair to the next steps."""
     return paragraph(
-        f"You are chair of *{mrkdwn(sig.name)}* now. `/sig setup` shows its settings, "
-        "`/sig members` its people."
+        f"You're now the chair of *{mrkdwn(sig.name)}*. Use `/sig setup` for its "
+        "settings and `/sig members` for its members."
     )
 
 
 _AGAIN = (
-    "Or type `/sig setup` in another channel that I am in: I offer to move the group "
-    "there, with everything it has."
+    "Alternatively, type `/sig setup` in another channel I'm in to move the group "
+    "there with all its data."
 )
-_WAITS = "Nothing is lost: what I have to say there waits."
+_WAITS = "Nothing has been lost, and I'm holding my messages for now."
 
 
 def greeting() -> Post:
-    """Say what the bot does and how to set it up."""
+    """Introduce the bot and explain how to set up a group."""
     return paragraph(
-        "*Hello, I am Convenor.* I help a special interest group with its meetings, "
-        "action items, best practices and white paper. To start a group in this "
-        "channel, an admin or owner of the workspace presses the button or types "
-        "`/sig setup`. Until then I'll stay quiet.",
+        "*Hello, I'm Convenor.* I help special interest groups with their meetings, "
+        "action items, best practices and white paper. A workspace admin or owner can "
+        "start a group in this channel with the button below or `/sig setup`. Until "
+        "then, I'll stay quiet.",
         button("Set up a group", FOUND, style="primary"),
     )
 
 
 def home(sig: Sig) -> Post:
-    """Tell the channel that it is home to a group now."""
+    """Announce the new group in its channel."""
     return paragraph(
-        f"*This channel is now home of {mrkdwn(sig.name)}.* Press *Start* to join. "
-        "If you already have a description of a project (Word, PDF or slides), just "
+        f"*{mrkdwn(sig.name)} has been set up in this channel.* Select *Start* to "
+        "join. If you already have a project description (Word, PDF or slides), just "
         "send it to me in a direct message.",
         home_buttons.start(sig.id),
         home_buttons.button("Share a practice", home_buttons.PROPOSE, sig.id),
@@ -149,47 +153,46 @@ def home(sig: Sig) -> Post:
 
 
 def archived(sig: Sig) -> Post:
-    """Tell those who lead a group that its channel was archived."""
+    """Notify the chair and secretariat that the channel was archived."""
     return paragraph(
-        f"The channel of *{mrkdwn(sig.name)}*, <#{sig.channel_id}>, was archived, so I "
-        f"cannot post there. {_WAITS} To go on there, bring the channel back (in its "
-        f"settings: *Unarchive*) and make sure that I am in it. {_AGAIN}"
+        f"The channel for *{mrkdwn(sig.name)}*, <#{sig.channel_id}>, has been "
+        f"archived, so I can't post there. {_WAITS} To keep using it, select "
+        f"*Unarchive* in its settings and make sure I'm still in it. {_AGAIN}"
     )
 
 
 def deleted(sig: Sig) -> Post:
-    """Tell those who lead a group that its channel is gone."""
+    """Notify the chair and secretariat that the channel was deleted."""
     return paragraph(
-        f"The channel of *{mrkdwn(sig.name)}* was deleted. {_WAITS} Type `/sig setup` "
-        "in another channel that I am in: I offer to move the group there, with "
-        "everything it has."
+        f"The channel for *{mrkdwn(sig.name)}* has been deleted. {_WAITS} Type `/sig "
+        "setup` in another channel I'm in to move the group there with all its data."
     )
 
 
 def left(sig: Sig) -> Post:
-    """Tell those who lead a group that the bot is no longer in its channel."""
+    """Notify the chair and secretariat that the bot was removed from the channel."""
     return paragraph(
-        f"I am no longer in the channel of *{mrkdwn(sig.name)}*, <#{sig.channel_id}>. "
-        f"{_WAITS} To go on there, type `/invite @Convenor` in it. {_AGAIN}"
+        f"I'm no longer in the channel for *{mrkdwn(sig.name)}*, <#{sig.channel_id}>. "
+        f"{_WAITS} To keep using it, type `/invite @Convenor` there. {_AGAIN}"
     )
 
 
 def shared(sig: Sig) -> Post:
-    """Tell those who lead a group that others can read its channel now."""
+    """Notify the chair and secretariat that the channel is now shared."""
     return paragraph(
-        f"The channel of *{mrkdwn(sig.name)}*, <#{sig.channel_id}>, is now shared with "
-        "another workspace: people there can read what is posted in it, also what I "
-        "post. I recognise them: whoever is not invited as an external can change "
-        "nothing and is shown nothing that is for members only. There is nothing you "
-        "have to do."
+        f"The channel for *{mrkdwn(sig.name)}*, <#{sig.channel_id}>, is now shared "
+        "with another workspace, so people there can read everything posted in it, "
+        "including my messages. Unless you invite them as guests, they can't change "
+        "anything, and I won't show them members-only content. You don't need to do "
+        "anything."
     )
 
 
 def chairs_channel_lost(sig: Sig) -> Post:
-    """Tell those who lead a group that their own channel cannot be used."""
+    """Notify the chair and secretariat that their private channel is unusable."""
     return paragraph(
-        f"I no longer use the private channel of those who lead *{mrkdwn(sig.name)}*: "
-        "it was archived, deleted or shared with another workspace, or I was removed "
-        "from it. I write to each of you instead. `/sig setup` in the group's channel "
-        "lets you choose another one."
+        f"I can no longer use the chairs' private channel for *{mrkdwn(sig.name)}*: "
+        "it has been archived, deleted or shared with another workspace, or I've "
+        "been removed from it. I'll message each of you directly instead. To select "
+        "another one, type `/sig setup` in the group's channel."
     )

@@ -1,4 +1,4 @@
-"""The setup form of a new group, and the forms for each part of its settings."""
+"""The setup modal for a new group, and a modal for each section of its settings."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
@@ -36,13 +36,13 @@ from templates.text import mrkdwn
 ZONE = "sig_zone"
 _SEARCH = "Type to search"
 _NEW_LICENCE = (
-    " If you change it, practices shared under another one stay out of the paper until "
-    "their authors agree to the new one."
+    " If you change it, practices shared under another licence will be left out of "
+    "the white paper until their authors agree to the new one."
 )
 
 
 def asking(names: Iterable[str], typed: Typed) -> Iterator[InputBlock]:
-    """Yield the inputs of these settings, each with what was typed so far."""
+    """Yield the inputs for the named settings, prefilled from ``typed``."""
     for name in names:
         if name == "holiday_countries":
             yield from _holidays(typed.get(name) or ())
@@ -72,7 +72,7 @@ def _input(of: Declared, value: str) -> InputBlock:
 
 
 def _menu(of: Declared, value: str) -> InputBlock:
-    """Ask for the licence or the language of the paper; what it has stays on offer."""
+    """Return the licence or language menu, always including the current value."""
     name, label = of.attribute, of.label.text
     if name == "licence":
         words = {e: labels.LICENCES.get(e, e) for e in (*LICENCES, value) if e}
@@ -80,10 +80,10 @@ def _menu(of: Declared, value: str) -> InputBlock:
         return fields.ask(
             of, value, words=words, placeholder=None, hint=hint, required=True
         )
-    known: Groups = LANGUAGES_BY_PLACE
+    groups: Groups = LANGUAGES_BY_PLACE
     if value and value not in LANGUAGES:
-        known = {"As it is": {value: value}, **known}
-    return forms.menu(name, label, known, value, placeholder=_SEARCH, required=True)
+        groups = {"Current setting": {value: value}, **groups}
+    return forms.menu(name, label, groups, value, placeholder=_SEARCH, required=True)
 
 
 def _holidays(codes: Iterable[str]) -> list[InputBlock]:
@@ -102,7 +102,7 @@ def _holidays(codes: Iterable[str]) -> list[InputBlock]:
 def _private_channel(chosen: str) -> InputBlock:
     select = ConversationSelectElement(
         action_id=forms.VALUE,
-        placeholder="Choose a private channel",
+        placeholder="Select a private channel",
         initial_conversation=chosen or None,
         filter=ConversationFilter(
             include=["private"], exclude_external_shared_channels=True
@@ -110,21 +110,23 @@ def _private_channel(chosen: str) -> InputBlock:
     )
     return forms.field(
         "chairs_channel_id",
-        "Private channel of those who lead",
+        "Chairs' private channel",
         select,
-        hint="For what is not for everybody yet. I have to be in it: type "
-        "/invite @Convenor there first. Without one I write to each of you.",
+        hint=(
+            "For messages to the chair and secretariat. Type /invite @Convenor there "
+            "first. If you leave this blank, I'll message each of you directly."
+        ),
     )
 
 
 def zone(chosen: str, *, hint: str, label: str = "Time zone") -> InputBlock:
-    """Return the menu of time zones, which is searched by the names of cities."""
+    """Return the time zone menu, searchable by city."""
     return forms.search(
         "zone",
         label,
         ZONE,
         zone_option(chosen) if chosen else None,
-        placeholder="Type the name of a large city",
+        placeholder="Type the name of a major city",
         least=1,
         hint=hint,
         required=True,
@@ -132,72 +134,74 @@ def zone(chosen: str, *, hint: str, label: str = "Time zone") -> InputBlock:
 
 
 def zone_option(zone: str) -> Option:
-    """Return a time zone as an option."""
     return option(zone, zone.replace("_", " "))
 
 
 def text_of(typed: Typed, name: str) -> str:
-    """Return what was typed into a field."""
+    """Return a field's input as a string."""
     value = typed.get(name)
     return value if isinstance(value, str) else ""
 
 
 SHARED = (
-    ":information_source: This channel is shared with another workspace: its people "
-    "can read what is posted here. I recognise them: whoever is not invited as an "
-    "external can change nothing."
+    ":information_source: This channel is shared with another workspace, so people "
+    "there can read what's posted here. They can't change anything unless you invite "
+    "them as guests."
 )
 _UNUSUAL = (
-    "\n:information_source: Most groups have {} to {} clusters: enough for a vote, few "
-    "enough to hear everybody. Yours may differ."
+    "\n:information_source: Most groups have {} to {} clusters: enough to hold a "
+    "vote, but few enough for everyone to be heard. Yours can be different."
 ).format(*USUAL_CLUSTERS)
-# Setup is the first of these; the others may still be open from an earlier release.
+# Only the first is opened now; modals from an earlier release may still submit the
+# others.
 SETUP = tuple(f"sig_setup_{number}" for number in range(1, len(STEPS) + 1))
 SETTINGS = tuple(f"sig_settings_{number}" for number in range(1, len(STEPS) + 1))
 BACK = "sig_setup_back"
 OVERVIEW = "sig_settings_back"
 _DEFAULTS = (
-    "You'll be the chair. Everything else has a default, such as your time zone ({}), "
-    "and `/sig setup` changes it at any time."
+    "You'll be the chair. I'll use defaults for everything else, including your time "
+    "zone ({}). You can change them at any time with `/sig setup`."
 )
 
 
 def summary(typed: Typed, *, objectives_since: date | None = None) -> list[str]:
-    """Return what was typed, a text for each step of the form, escaped."""
-    said = {name: text_of(typed, name) for name in FIELDS}
+    """Return an escaped summary of each settings section."""
+    values = {name: text_of(typed, name) for name in FIELDS}
     since = f"* (since {long_date(objectives_since)})*" if objectives_since else ""
     about = (
-        f"*Name:* {mrkdwn(said['name']) or '_nothing yet_'}\n"
-        f"*What it is for{since}:* {mrkdwn(said['objectives']) or '_nothing yet_'}"
+        f"*Name:* {mrkdwn(values['name']) or '_not set_'}\n"
+        f"*Objectives{since}:* {mrkdwn(values['objectives']) or '_not set_'}"
     )
-    channel = said["chairs_channel_id"]
-    alone = "no channel of their own; I write to each of them"
-    leading = f"*Those who lead:* {f'<#{channel}>' if channel.isalnum() else alone}"
+    channel = values["chairs_channel_id"]
+    alone = "none (I send direct messages instead)"
+    leading = (
+        f"*Chairs' private channel:* {f'<#{channel}>' if channel.isalnum() else alone}"
+    )
     holidays = typed.get("holiday_countries") or ()
-    return [about, _paper_and_size(said), _times(said, holidays), leading]
+    return [about, _paper_and_size(values), _times(values, holidays), leading]
 
 
-def _paper_and_size(said: Mapping[str, str]) -> str:
-    """Say these, with a remark on an unusual number of clusters."""
-    licence, code = said["licence"], said["language"]
-    low, high = said["min_clusters"], said["max_clusters"]
+def _paper_and_size(values: Mapping[str, str]) -> str:
+    """Summarise the paper, size and quorum settings, noting an unusual size."""
+    licence, code = values["licence"], values["language"]
+    low, high = values["min_clusters"], values["max_clusters"]
     paper = f"{labels.LICENCES.get(licence, licence)}, in {LANGUAGES.get(code, code)}"
     are_numbers = low.isdecimal() and high.isdecimal()
     is_unusual = are_numbers and not is_usual_size(int(low), int(high))
     return (
         f"*White paper:* {mrkdwn(paper)}\n"
-        f"*Expected:* {mrkdwn(f'{low} to {high} clusters')}\n"
-        f"*Quorum:* {mrkdwn(said['quorum_percent'])} % of the clusters"
+        f"*Expected size:* {mrkdwn(f'{low} to {high} clusters')}\n"
+        f"*Quorum:* {mrkdwn(values['quorum_percent'])}% of clusters"
         f"{_UNUSUAL if is_unusual else ''}"
     )
 
 
-def _times(said: Mapping[str, str], holidays: Iterable[str]) -> str:
+def _times(values: Mapping[str, str], holidays: Iterable[str]) -> str:
     countries = ", ".join(COUNTRIES.get(code, code) for code in holidays)
-    start, end = said["quiet_from"], said["quiet_until"]
-    quiet = "none" if start == end else f"{start} to {end}, in everybody's own zone"
+    start, end = values["quiet_from"], values["quiet_until"]
+    quiet = "none" if start == end else f"{start} to {end}, in each person's time zone"
     return (
-        f"*Home time zone:* {mrkdwn(said['zone'])}\n"
+        f"*Time zone:* {mrkdwn(values['zone'])}\n"
         f"*Public holidays to avoid:* {mrkdwn(countries) or 'none'}\n"
         f"*Quiet hours:* {mrkdwn(quiet)}"
     )
@@ -205,9 +209,9 @@ def _times(said: Mapping[str, str], holidays: Iterable[str]) -> str:
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """The setup form, or one part of the settings; ``step`` counts from 1.
+    """State of the setup modal or a settings modal; ``step`` counts from 1.
 
-    ``version`` is that of the settings when they were opened. ``is_shared`` says that
+    ``version`` is the settings' version when the modal opened. ``is_shared`` is set if
     the channel is shared with another workspace.
     """
 
@@ -223,12 +227,12 @@ class Form(Remembered):
         return STEPS[self.step - 1]
 
     def at(self, step: int) -> "Form":
-        """Return the form at another step."""
+        """Return a copy for another step."""
         return replace(self, step=step)
 
 
 def setup(form: Form) -> View:
-    """Return the form for a new group; it remembers the defaults it does not ask."""
+    """Return the setup modal; its metadata carries the defaults it does not show."""
     blocks = (
         asking(STEPS[0], form.typed),
         forms.note(_DEFAULTS.format(mrkdwn(text_of(form.typed, "zone")))),
@@ -239,15 +243,15 @@ def setup(form: Form) -> View:
 
 
 def settings(form: Form, *, warning: str = "") -> View:
-    """Return a step alone, to change what is saved; the warning stands on top."""
-    asks = asking(form.fields, form.typed)
-    shown = warning, asks, row(button("Back", OVERVIEW), block_id="back")
+    """Return the modal for one settings section, with ``warning`` at the top."""
+    inputs = asking(form.fields, form.typed)
+    blocks = warning, inputs, row(button("Back", OVERVIEW), block_id="back")
     name, alone = SETTINGS[form.step - 1], replace(form, typed={})
-    return _modal(name, alone, shown, title="Settings", submit="Save")
+    return _modal(name, alone, blocks, title="Settings", submit="Save")
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
-    """Read a form with what was typed, on top of the values that it remembers."""
+    """Read the modal's state, with the input overriding the stored values."""
     callback_id = str(view.get("callback_id"))
     step = SETTINGS.index(callback_id) + 1 if callback_id in SETTINGS else 1
     typed = (forms.unpacked(view).get("t") or {}) | forms.read_typed(view)

@@ -1,4 +1,4 @@
-"""Successions in messages: told to the channel, confirmed, listed, undone."""
+"""Messages about cluster mergers: announcement, confirmation, history and undo."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
@@ -14,177 +14,182 @@ from templates.text import cut, mrkdwn
 KINDS: Mapping[SuccessionKind, tuple[str, str]] = {
     SuccessionKind.MERGER: (
         "Merger",
-        "Several clusters become one, or join one that goes on",
+        "Several clusters form a new one or join an existing one",
     ),
     SuccessionKind.SPLIT: ("Split", "One cluster becomes several"),
-    SuccessionKind.RENAME: ("New name", "A cluster goes on under another name"),
+    SuccessionKind.RENAME: ("Name change", "A cluster continues under a new name"),
     SuccessionKind.REPLACEMENT: (
         "Replacement",
-        "Another cluster takes the place of one",
+        "One cluster is replaced by another",
     ),
 }
 _FUTURE: Mapping[SuccessionKind, str] = {
-    SuccessionKind.MERGER: "{old} would be part of {new}",
-    SuccessionKind.SPLIT: "{old} would be split into {new}",
-    SuccessionKind.RENAME: "{old} would be called {new}",
-    SuccessionKind.REPLACEMENT: "{new} would take the place of {old}",
+    SuccessionKind.MERGER: "{old} will become part of {new}",
+    SuccessionKind.SPLIT: "{old} will be split into {new}",
+    SuccessionKind.RENAME: "{old} will be renamed {new}",
+    SuccessionKind.REPLACEMENT: "{new} will replace {old}",
 }
 _PAST: Mapping[SuccessionKind, str] = {
     SuccessionKind.MERGER: "{old} became part of {new}",
     SuccessionKind.SPLIT: "{old} was split into {new}",
-    SuccessionKind.RENAME: "{old} is now called {new}",
-    SuccessionKind.REPLACEMENT: "{new} took the place of {old}",
+    SuccessionKind.RENAME: "{old} was renamed {new}",
+    SuccessionKind.REPLACEMENT: "{new} replaced {old}",
 }
 _SHOWN = 12
 UNDO = "succession_undo"
 BEFORE, AFTER = pages.turns("succession")
 PAGE = 8
 USAGE = (
-    "`/sig merge` opens the form; `/sig merge list` shows what became of clusters and "
-    "takes the last step back where that is possible."
+    "Use `/sig merge` to merge, split, rename or replace clusters, and `/sig merge "
+    "list` to see past changes or undo one."
 )
-NO_CLUSTERS = (
-    "There are no clusters in this group yet. `/sig clusters` shows how to add one."
-)
+NO_CLUSTERS = "This group has no clusters yet. Add one with `/sig clusters add`."
 _VOTES = {
-    SuccessionKind.MERGER: "Together they have one vote from now on.",
-    SuccessionKind.SPLIT: "Each has a vote of its own. Whoever spoke for it: please "
-    "tell the chair or the secretariat for which cluster you speak now.",
+    SuccessionKind.MERGER: "They now share one vote.",
+    SuccessionKind.SPLIT: (
+        "Each has its own vote. If you represented the original cluster, please tell "
+        "the chair or secretariat which one you represent now."
+    ),
 }
 _NOTE = 400
 
 
 def headline(preview: Preview) -> str:
-    """Say in one sentence what is planned."""
-    said = _FUTURE[preview.kind].format(
+    """Summarise the planned change in one sentence."""
+    text = _FUTURE[preview.kind].format(
         old=names(preview.old_names), new=f"*{names(preview.new_names)}*"
     )
-    return f"{said}, since {long_date(preview.effective_on)}."
+    return f"{text}, with effect from {long_date(preview.effective_on)}."
 
 
 def happened(succession: Succession) -> str:
-    """Say in one sentence what happened, without a full stop."""
-    said = _PAST[succession.kind].format(
+    """Summarise a completed change in one sentence, without a full stop."""
+    text = _PAST[succession.kind].format(
         old=names(succession.old_names), new=f"*{names(succession.new_names)}*"
     )
-    return f"{said} on {long_date(succession.effective_on)}"
+    return f"{text} on {long_date(succession.effective_on)}"
 
 
 def names(found: Sequence[str]) -> str:
-    """Return names as a series, escaped; very many are counted."""
+    """Join escaped names into a list, truncating a long one with a count."""
     return series(some([*map(mrkdwn, found)], _SHOWN, "{} others"))
 
 
 def consequences(preview: Preview) -> Iterator[str]:
-    """Say what a plan would change, one plain sentence each."""
+    """Yield one sentence for each effect of a planned change."""
     is_split = preview.kind is SuccessionKind.SPLIT
     new, stock = names(preview.new_names), preview.stock
     yield _practices(preview)
     yield _votes(preview)
     if stock.people:
         yield (
-            f"{count(stock.people, 'person has', 'people have')} to choose anew "
-            "which cluster they speak for."
+            (
+                f"{count(stock.people, 'person', 'people')} will need to select their "
+                "cluster again."
+            )
             if is_split
-            else f"{count(stock.people, 'person speaks', 'people speak')} for {new} "
-            "from now on."
+            else f"{count(stock.people, 'person', 'people')} will represent {new}."
         )
-    taker = "the one you choose below" if is_split else new
+    successor = "the cluster you select below" if is_split else new
     if stock.actions:
-        many = count(len(stock.actions), "open action needs", "open actions need")
-        yield f"{many} a new owner: {taker}, unless you untick it below."
+        many = count(len(stock.actions), "open action item", "open action items")
+        yield f"{many} will be reassigned to {successor}, unless unticked below."
     if stock.sections:
         many = count(len(stock.sections), "section")
         yield (
-            f"{many} of the white paper would be written by {taker}: "
+            f"{many} of the white paper will be reassigned to {successor}: "
             f"{names(stock.sections)}."
         )
     if stock.externals:
-        many = count(stock.externals, "guest gets", "guests get")
-        yield f"{many} {taker} as sponsor."
+        many = count(stock.externals, "guest", "guests")
+        yield f"{many} will be sponsored by {successor}."
     if stock.offers:
-        many = count(stock.offers, "open need or offer", "open needs and offers")
-        yield f"{many} would be {taker}'s."
+        many = count(stock.offers, "open offer or request", "open offers and requests")
+        yield f"{many} will be transferred to {successor}."
     yield from _profile(preview, is_split=is_split, new=new)
-    yield "Past meetings, decisions and finished actions stay as they are."
-    yield "You can undo this until something new depends on it."
+    yield "Past meetings, decisions and completed action items won't change."
+    yield "You can undo this as long as nothing newer depends on it."
 
 
 def _practices(preview: Preview) -> str:
     number = preview.stock.practices
     if not number:
-        return "No practice is concerned."
-    keep = "keeps its old name" if number == 1 else "keep their old names"
+        return "No practices are affected."
+    keep = (
+        "will keep its original cluster name"
+        if number == 1
+        else "will keep their original cluster names"
+    )
     return f"{count(number, 'practice')} {keep}, as in “{mrkdwn(preview.sample)}”."
 
 
 def _votes(preview: Preview) -> str:
     before, after = preview.voices_before, preview.voices_after
     if before == after:
-        return "The number of seats and votes stays the same."
-    seats = "seats with one vote each become" if before > 1 else "seat becomes"
+        return "The number of votes won't change."
+    seats = "votes will become" if before > 1 else "vote will become"
     return f"{before} {seats} {after}."
 
 
 def _profile(preview: Preview, *, is_split: bool, new: str) -> Iterator[str]:
     stock = preview.stock
     if preview.kind is SuccessionKind.RENAME:
-        yield "Its profile, its networks and its hubs go along."
+        yield "Its profile, networks and hubs will be carried over."
         return
     if stock.networks:
-        takes = "takes" if len(preview.new_names) == 1 else "take"
-        yield f"{new} {takes} part in: {names(stock.networks)}."
+        yield f"{new} will be a member of: {names(stock.networks)}."
     if not stock.hubs:
         return
     cities = names([hub.city for hub in stock.hubs])
     if is_split:
-        yield f"Note in the new profiles who keeps which hub: {cities}."
+        yield f"You'll need to add these hubs to the new profiles: {cities}."
     else:
-        yield f"{new} has hubs in {cities}."
+        yield f"{new} will have hubs in {cities}."
 
 
 def announcement(succession: Succession) -> Post:
-    """Tell the channel that clusters changed."""
-    votes = _VOTES.get(succession.kind, "It has one vote, as before.")
+    """Announce a cluster change in the channel."""
+    votes = _VOTES.get(succession.kind, "It still has one vote.")
     return paragraph(
-        f"{happened(succession)}. What was collected under the old name keeps it. "
-        f"{votes}"
+        f"{happened(succession)}. Earlier contributions keep the original cluster "
+        f"name. {votes}"
     )
 
 
 def restoration(succession: Succession) -> Post:
-    """Tell the channel that it was taken back."""
+    """Announce in the channel that a change was undone."""
     return paragraph(
-        f"Taken back: {names(succession.old_names)} "
-        f"{_are(succession)} in the group again as before."
+        f"The change has been undone: {names(succession.old_names)} "
+        f"{_are(succession)} back in the group as before."
     )
 
 
 def confirmation(succession: Succession, *, sig_id: int) -> Post:
-    """Confirm privately what was done, with the way back."""
+    """Confirm a change privately, with an Undo button."""
     text = (
-        f"*Done.* {happened(succession)}. The channel is told. `/sig merge list` "
-        "shows this again."
+        f"*Done.* {happened(succession)}. I've announced it in the channel. You can "
+        "find it later with `/sig merge list`."
     )
     return paragraph(text, _undo_button(succession, sig_id))
 
 
 def undone(succession: Succession) -> Post:
-    """Confirm privately that it was taken back."""
+    """Confirm privately that a change was undone."""
     return paragraph(
-        f"*Undone.* {names(succession.old_names)} {_are(succession)} as before: "
-        "people, actions, sections and guests are back with their clusters."
+        f"*Undone.* {names(succession.old_names)} {_are(succession)} back, with the "
+        "same people, action items, sections and guests as before."
     )
 
 
 def listing(page: Page, *, sig_id: int) -> Post:
-    """List what became of clusters, newest first, a page at a time."""
+    """Return one page of cluster changes, newest first."""
     if not page.total:
         return paragraph(
-            "Nothing has become of any cluster yet. `/sig merge` opens the form."
+            "No clusters have been merged, split, renamed or replaced yet. To record "
+            "a change, use `/sig merge`."
         )
     lines = [_line(item) for item in page.items]
-    head = "*What became of clusters*"
+    head = "*Cluster changes*"
     if page.total > len(page.items):
         first = page.offset + 1
         head += f", {first} to {page.offset + len(page.items)} of {page.total}"
@@ -218,11 +223,13 @@ def _line(item: Listed) -> str:
 
 def _undo_button(succession: Succession, sig_id: int) -> ButtonElement:
     confirm = Sure(
-        title="Undo this?",
-        text="Everything goes back to where it was. A cluster that was made by this "
-        "goes away, with its profile. The channel is told.",
+        title="Undo this change?",
+        text=(
+            "Everything will be restored. Any cluster created by this change will be "
+            "deleted with its profile. I'll announce it in the channel."
+        ),
         yes="Undo",
-        no="Keep it",
+        no="Cancel",
     )
     return button("Undo", UNDO, sig_id, succession.id, sure=confirm)
 

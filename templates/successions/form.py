@@ -1,4 +1,4 @@
-"""The form of `/sig merge`: what should happen, then what that would mean."""
+"""The two-step `/sig merge` modal: describe the change, then preview its effects."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -19,6 +19,7 @@ from bot.domain.successions.plans import (
     tidied,
 )
 from templates import forms
+from templates.documents.words import count
 from templates.forms import Remembered, Under
 from templates.growing import Growing
 from templates.messages import SECTION_LIMIT, Content, button, row
@@ -31,18 +32,15 @@ STEP_2 = "succession_step_2"
 BACK = "succession_back"
 _ACTIONS = "actions_"
 _NOBODY = "nobody"
-# Metadata of a view holds 3,000 characters, so that what is typed has to be short.
+# A view's metadata holds only 3,000 characters, so the input has to be short.
 _MAX_NEW = 500
 # https://docs.slack.dev/reference/block-kit/block-elements/checkboxes-element
 _BOXES = 10
 _MAX_ACTIONS = 80
-_FIRST_NOTE = (
-    "*1 of 2.* Nothing happens yet: the next step shows what it would mean, and you "
-    "can come back from there."
-)
+_FIRST_NOTE = "*Step 1 of 2.* Nothing will change yet. You'll see a preview first."
 _CHANGED = (
-    ":warning: Something changed in the group while you were reading, and nothing has "
-    "been done. Please look again."
+    ":warning: Something in the group changed while this was open, so nothing has "
+    "been saved. Please check the updated preview."
 )
 _PLANNED = {
     "kind": "k",
@@ -59,10 +57,7 @@ _PLANNED = {
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """What a form is about.
-
-    ``digest`` is that of the preview which is shown.
-    """
+    """State of the merge modal; ``digest`` is the fingerprint of the preview shown."""
 
     nonce: Annotated[str, Under("n")] = ""
     sig_id: Annotated[int, Under("g")] = 0
@@ -71,14 +66,14 @@ class Form(Remembered):
 
 
 def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
-    """Return the first step: what happens to whom, and since when."""
+    """Return step 1: the type of change, the clusters and the date."""
     plan, groups = form.plan, _by_country(clusters)
     known = {str(each.id) for each in clusters}
     blocks = (
         forms.note(_FIRST_NOTE),
         forms.radios(
             "kind",
-            "What happens?",
+            "Type of change",
             {kind: name for kind, (name, _) in KINDS.items()},
             plan.kind,
             meaning={kind: meaning for kind, (_, meaning) in KINDS.items()},
@@ -86,42 +81,44 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
         ),
         forms.many(
             "predecessors",
-            "Which clusters end?",
+            "Which clusters will cease to exist?",
             groups,
             [each for each in map(str, plan.predecessors) if each in known],
-            placeholder="Choose",
+            placeholder="Select clusters",
             most=MAX_PREDECESSORS,
-            hint="What was collected under these names keeps them.",
+            hint="Their earlier contributions will keep these names.",
             required=True,
         ),
         forms.many(
             "successors",
-            "Which existing clusters go on?",
+            "Which existing clusters will take over?",
             groups,
             [each for each in map(str, plan.successors) if each in known],
-            placeholder="Choose",
+            placeholder="Select clusters",
             most=MAX_PREDECESSORS,
-            hint="Leave this empty when a new cluster begins.",
+            hint="Leave blank if a new cluster is being created.",
         ),
         forms.text(
             "new",
-            "Which new cluster?",
+            "Name of the new cluster",
             "\n".join(plan.new),
             limit=_MAX_NEW,
             lines=True,
-            hint="Name of the cluster that begins; for a split one name a line.",
+            hint="For a split, enter one name per line.",
         ),
         forms.country(
             plan.country,
-            placeholder="As before",
-            hint="Only needed for a new cluster where the old ones are in several "
-            "countries.",
+            placeholder="Same as before",
+            hint=(
+                "Only needed if a new cluster is formed from clusters in different "
+                "countries."
+            ),
         ),
         forms.day(
             "effective_on",
-            "Since when?",
+            "Effective date",
             plan.effective_on,
-            hint="The paper prints the year: (since 2021 part of ...).",
+            hint="The white paper will show the year, as in “since 2021 part of …”.",
             required=True,
         ),
     )
@@ -132,20 +129,23 @@ def step_1(form: Form, clusters: Sequence[Cluster]) -> View:
 def _by_country(clusters: Iterable[Cluster]) -> Groups:
     groups: dict[str, dict[str, str]] = {}
     for each in sorted(clusters, key=lambda each: each.name.casefold()):
-        place = COUNTRIES.get(each.country, each.country)
-        groups.setdefault(place, {})[str(each.id)] = each.name
+        country = COUNTRIES.get(each.country, each.country)
+        groups.setdefault(country, {})[str(each.id)] = each.name
     return dict(sorted(groups.items()))
 
 
 def step_2(form: Form, preview: Preview, *, is_changed: bool = False) -> View:
-    """Return the second step: what it would mean, and what has to be decided."""
+    """Return step 2: the effects of the change and the remaining choices."""
     form = replace(form, digest=preview.digest)
     lines = [f"• {line}" for line in consequences(preview)]
     together = "\n".join(lines)
-    hint = f"For `/sig merge list`, not for the channel. Up to {MAX_NOTE} characters."
-    shown = (
+    hint = (
+        f"Shown in `/sig merge list`, but not in the channel. Up to {MAX_NOTE} "
+        "characters."
+    )
+    blocks = (
         _CHANGED if is_changed else "",
-        f"*2 of 2.* {headline(preview)}",
+        f"*Step 2 of 2.* {headline(preview)}",
         together if size(together) <= SECTION_LIMIT else lines,
         _heir(form.plan, preview),
         _actions(form.plan, preview.stock.actions),
@@ -155,38 +155,40 @@ def step_2(form: Form, preview: Preview, *, is_changed: bool = False) -> View:
         row(button("Back", BACK), block_id="succession_actions"),
     )
     name, _ = KINDS[preview.kind]
-    return _modal(STEP_2, form, shown, title=name, submit=_SUBMIT[preview.kind])
+    return _modal(STEP_2, form, blocks, title=name, submit=_SUBMIT[preview.kind])
 
 
 def _heir(plan: Plan, preview: Preview) -> list[Block]:
-    """Ask, for a split, who takes over what can have one owner only."""
+    """For a split, ask which cluster inherits the items that need a single owner."""
     if preview.kind is not SuccessionKind.SPLIT:
         return []
-    heirs = {str(place): name for place, name in enumerate(preview.new_names)}
+    heirs = {str(index): name for index, name in enumerate(preview.new_names)}
     chosen = str(plan.heir) if str(plan.heir) in heirs else _NOBODY
-    heirs |= {_NOBODY: "Nobody yet"}
-    label = "Who takes over its actions, sections and guests?"
+    heirs |= {_NOBODY: "Decide later"}
+    label = "Who takes over its action items, sections and guests?"
     return [forms.menu("heir", label, heirs, chosen, placeholder=None, required=True)]
 
 
 def _actions(plan: Plan, actions: Sequence[OpenAction]) -> Iterable[Block]:
-    """Ask which open actions are inherited; all of them unless somebody says no."""
+    """Return checkboxes for the open actions to transfer, all ticked by default."""
     shown = actions[:_MAX_ACTIONS]
-    for place, first in enumerate(range(0, len(shown), _BOXES)):
-        yield _boxes(place, shown[first : first + _BOXES], plan)
+    for index, first in enumerate(range(0, len(shown), _BOXES)):
+        yield _boxes(index, shown[first : first + _BOXES], plan)
     if len(actions) > len(shown):
         rest = len(actions) - len(shown)
-        yield forms.note(f"{rest} more open actions are taken over as well.")
+        yield forms.note(
+            f"{count(rest, 'more open action item')} will also be transferred."
+        )
 
 
-def _boxes(place: int, actions: Sequence[OpenAction], plan: Plan) -> InputBlock:
+def _boxes(index: int, actions: Sequence[OpenAction], plan: Plan) -> InputBlock:
     return forms.ticks(
-        f"{_ACTIONS}{place}",
-        "More open actions" if place else "Open actions to take over",
+        f"{_ACTIONS}{index}",
+        "More open action items" if index else "Open action items to transfer",
         {str(each.number): f"{each.ref} {each.title}" for each in actions},
         {str(each.number) for each in actions if each.number not in plan.left},
         meaning={str(each.number): each.owner for each in actions},
-        hint=None if place else "What you do not tick waits for an owner.",
+        hint=None if index else "Unticked items will be left without an owner.",
     )
 
 
@@ -199,24 +201,24 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 
 
 def read(view: Mapping[str, Any]) -> Form:
-    """Read what a view is about, with what was filled in in this step."""
+    """Read the modal's state, merged with this step's input."""
     meta, typed = forms.unpacked(view), forms.read_typed(view)
-    said = {name: meta.get(letter) for name, letter in _PLANNED.items()}
+    values = {name: meta.get(letter) for name, letter in _PLANNED.items()}
     if view.get("callback_id") == STEP_1:
-        said |= typed | {"new": (typed["new"] or "").splitlines()}
+        values |= typed | {"new": (typed["new"] or "").splitlines()}
     else:
-        said |= {"note": typed.get("note"), "heir": typed.get("heir")}
-        said["left"] = _unticked(view, typed)
-    day, heir = said["effective_on"], said["heir"]
+        values |= {"note": typed.get("note"), "heir": typed.get("heir")}
+        values["left"] = _unticked(view, typed)
+    day, heir = values["effective_on"], values["heir"]
     plan = Plan(
-        kind=SuccessionKind(said["kind"] or SuccessionKind.MERGER),
-        predecessors=tuple(map(int, said["predecessors"] or ())),
-        successors=tuple(map(int, said["successors"] or ())),
-        new=tuple(said["new"] or ()),
-        country=said["country"],
+        kind=SuccessionKind(values["kind"] or SuccessionKind.MERGER),
+        predecessors=tuple(map(int, values["predecessors"] or ())),
+        successors=tuple(map(int, values["successors"] or ())),
+        new=tuple(values["new"] or ()),
+        country=values["country"],
         effective_on=date.fromisoformat(day) if day else None,
-        note=said["note"] or "",
-        left=frozenset(said["left"] or ()),
+        note=values["note"] or "",
+        left=frozenset(values["left"] or ()),
         heir=None if heir in {None, _NOBODY} else int(heir),
     )
     return replace(Form.read(view), plan=tidied(plan))

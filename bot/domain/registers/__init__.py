@@ -1,4 +1,4 @@
-"""What a register shows, which record is meant, and a form that two people saved."""
+"""Shared register types: cards, lookup by name and edit conflicts."""
 
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ _MOST = 5
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Card(Generic[T]):
-    """A record of a register, and whether the reader may change it."""
+    """A register record, and whether the reader may edit it."""
 
     record: T
     may_manage: bool = False
@@ -21,7 +21,7 @@ class Card(Generic[T]):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Shelf(Generic[T]):
-    """The cards of a register, and whether the reader may add one."""
+    """A register's cards, and whether the reader may add a record."""
 
     cards: tuple[T, ...]
     may_manage: bool
@@ -29,10 +29,10 @@ class Shelf(Generic[T]):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Edited(Generic[T]):
-    """``stored`` is what holds now; ``typed`` what was not saved.
+    """The result of an edit: the ``stored`` record and any unsaved ``typed`` one.
 
-    ``typed`` is set when somebody else saved while the form was open: both are shown
-    then, and saving once more keeps one's own.
+    ``typed`` is set if someone else saved while the form was open. Both versions are
+    then shown, and saving again overwrites the other person's.
     """
 
     stored: T
@@ -40,30 +40,31 @@ class Edited(Generic[T]):
 
     @property
     def shown(self) -> T:
-        """What stands in the form."""
+        """The version to show in the form."""
         return self.stored if self.typed is None else self.typed
 
 
 def find(kind: str, typed: str, known: Collection[tuple[str, str, T]]) -> T:
-    """Return the record that is meant; ``known`` are words, title and record.
+    """Find a record by name; ``known`` holds (name, title, record) triples.
 
     Raises:
-        NotFoundError: none is meant, or several; the message names the nearest.
+        NotFoundError: There is no match, or several. The message lists the closest.
     """
-    # Two may have one title, such as a former cluster and one that took its name.
+    # Titles are not unique: a new cluster may take a former cluster's name.
     titles = {id(record): title for _, title, record in known}
     records = {id(record): record for _, _, record in known}
-    found = names.matches(typed, [(word, id(record)) for word, _, record in known])
-    if len(found) == 1:
-        return records[found[0]]
-    lists = f"/sig {kind}s lists all."
-    if found:
-        several = "; ".join(titles[each] for each in found[:_MOST])
+    matches = names.matches(typed, [(word, id(record)) for word, _, record in known])
+    if len(matches) == 1:
+        return records[matches[0]]
+    see_list = f"See the full list with /sig {kind}s."
+    if matches:
+        several = "; ".join(titles[each] for each in matches[:_MOST])
         raise NotFoundError(
-            f"“{typed}” fits several {kind}s: {several}. Please type more of the name."
+            f"“{typed}” matches several {kind}s: {several}. Please enter more of the "
+            "name."
         )
     if not typed:
-        raise NotFoundError(f"Which {kind}? Type its name after it. {lists}")
+        raise NotFoundError(f"Which {kind}? Add its name to the command. {see_list}")
     near = names.close(typed, {title for _, title, _ in known})
     hint = f"Did you mean {' or '.join(near)}? " if near else ""
-    raise NotFoundError(f"I do not know a {kind} called “{typed}”. {hint}{lists}")
+    raise NotFoundError(f"I can't find a {kind} called “{typed}”. {hint}{see_list}")

@@ -1,4 +1,4 @@
-"""Clusters: what a profile may say, the places that exist, and friendly advice."""
+"""Cluster profiles: form parsing, location checks and advice."""
 
 import re
 from collections.abc import Collection
@@ -23,66 +23,71 @@ from bot.domain.registers import Card
 from bot.domain.registers.typed import Typed, read_form
 from bot.domain.setup import zones
 
-_CODE = "I do not know this country code. Use the two letters of ISO 3166, such as {}."
+_CODE = (
+    "I don't recognise this country code. Please use a two-letter ISO 3166 code, such "
+    "as {}."
+)
 _EXAMPLES = {"EL": "GR for Greece", "UK": "GB for the United Kingdom"}
-_NO_NUTS = "There are no NUTS codes for {}. Please leave this empty."
-_FORM = "A NUTS code has two letters and up to three signs, for example DK03."
-_UNKNOWN = "There is no NUTS code {} in the edition of {}."
+_NO_NUTS = "There are no NUTS codes for {}. Please enter the region's name instead."
+_FORM = (
+    "This isn't a valid NUTS code. Please enter one such as DK03, or the region's name."
+)
+_UNKNOWN = "NUTS code {} isn't in the {} edition."
 _CLOSE = 0.8
 
 
 def check_country(code: str | None) -> str | None:
-    """Return what is wrong with an ISO 3166-1 code, or None."""
+    """Return the error message for an invalid ISO 3166-1 code, or None."""
     if code in COUNTRIES:
         return None
     return _CODE.format(_EXAMPLES.get(code or "", "GR or GB"))
 
 
 def check_nuts(code: str, country: str | None, edition: str | None) -> str | None:
-    """Return what is wrong with a NUTS code for a place in that country, or None.
+    """Return the error message for a NUTS code in that country, or None if valid.
 
-    Without an edition the code may be of any.
+    If ``edition`` is None, any edition is accepted.
     """
     if problem := _check_form(code, country):
         return problem
     if edition is not None and edition not in nuts.EDITIONS:
-        return f"I know the NUTS editions {' and '.join(nuts.EDITIONS)}."
-    found = nuts.edition_of(code)
-    if found is None:
+        return f"The supported NUTS editions are {' and '.join(nuts.EDITIONS)}."
+    latest = nuts.edition_of(code)
+    if latest is None:
         return _UNKNOWN.format(code, " or ".join(nuts.EDITIONS))
     if edition is None or nuts.exists(code, edition):
         return None
-    where = [each for each in nuts.EDITIONS if nuts.exists(code, each)]
-    return f"{_UNKNOWN.format(code, edition)} It is one of {where[0]}."
+    editions = [each for each in nuts.EDITIONS if nuts.exists(code, each)]
+    return f"{_UNKNOWN.format(code, edition)} It's in the {editions[0]} edition."
 
 
 def _check_form(code: str, country: str | None) -> str | None:
     if not nuts.FORM.fullmatch(code):
         return _FORM
     if country not in COUNTRIES:
-        return None  # said beside the country
+        return None  # reported on the country field
     prefix, name = to_nuts_prefix(country), COUNTRIES[country]
     if not nuts.has_codes(prefix):
         return _NO_NUTS.format(name)
     if code[:2] == country != prefix:
-        return f"NUTS writes {prefix} for {name}: {prefix}{code[2:]}."
+        return f"NUTS codes use {prefix} for {name}: {prefix}{code[2:]}."
     if code[:2] != prefix:
-        return f"This code is not in {name}; there they begin with {prefix}."
+        return f"This code isn't in {name}, where codes start with {prefix}."
     return None
 
 
 def check_zone(name: str) -> str | None:
-    """Return what is wrong with the name of a time zone (IANA), or None."""
+    """Return the error message for an invalid IANA time zone, or None."""
     if name in _zones():
         return None
     near = get_close_matches(_folded(name), _names(), n=1, cutoff=_CLOSE)
-    usual = "Write one like Europe/Brussels."
+    usual = "Please enter one such as Europe/Brussels."
     hint = f"Did you mean {_names()[near[0]]}?" if near else usual
-    return f"I do not know this time zone. {hint}"
+    return f"I don't recognise this time zone. {hint}"
 
 
 def find_zone(typed: str) -> str | None:
-    """Return the time zone that was typed, also as a town and in any case."""
+    """Return the time zone for a zone or city name, ignoring case."""
     return _names().get(_folded(typed))
 
 
@@ -98,14 +103,14 @@ def _names() -> dict[str, str]:
 
 @cache
 def _zones() -> frozenset[str]:
-    """Return what people call time zones: places, and UTC."""
+    """Return the place-based time zones, plus UTC."""
     skipped = ("posix/", "right/", "Etc/", "SystemV/")
     places = {name for name in zones() if "/" in name and not name.startswith(skipped)}
     return frozenset(places | {"UTC"})
 
 
 COUNTS = ("members_companies", "members_research", "members_care", "members_public")
-# What each step of the form asks.
+# The fields in each step of the form.
 BASICS = (
     *("name", "name_original", "language", "acronym", "kind", "country", "nuts"),
     *("nuts_version", "city", "zone", "website", "scope"),
@@ -122,8 +127,8 @@ _PERIOD_LIMIT = 30
 _HUB = 100
 _PERIOD = re.compile(r"(\d{4})(?: ?[-–—] ?(\d{4}))?")  # noqa: RUF001 - dashes are typed
 _HUB_CODE = re.compile(r"(.*\S)\s*,\s*([A-Za-z]{2}[0-9A-Za-z]{0,3})")
-_HUB_SAYS = "Line {}: {} Write a line as: City, NUTS code."
-# The European Cluster Collaboration Platform asks these of the profiles it registers.
+_HUB_SAYS = "Line {}: {} Please correct it, or enter the region's name instead."
+# The European Cluster Collaboration Platform's criteria for registering a profile.
 _LEAST_STAFF = 0.5
 _LEAST_MEMBERS = 15
 _LEAST_KINDS = 2
@@ -132,7 +137,7 @@ _STALE_YEARS = 2
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterList:
-    """The clusters of a group, those of the past last; ``note`` is on their number."""
+    """A group's clusters, former ones last; ``note`` comments on their number."""
 
     clusters: tuple[Cluster, ...]
     note: str | None
@@ -141,7 +146,7 @@ class ClusterList:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ClusterCard(Card[Cluster]):
-    """A cluster with what the group knows around it, in numbers only."""
+    """A cluster with its networks, activity counts and profile advice."""
 
     networks: tuple[Network, ...]
     people: int
@@ -150,7 +155,7 @@ class ClusterCard(Card[Cluster]):
 
 
 def read_basics(typed: Typed, cluster: Cluster) -> Cluster:
-    """Return the cluster with what the first step of the form says."""
+    """Return the cluster updated from step 1 of the form."""
     plain = {*BASICS} - {"nuts", "nuts_version", "zone"}
     changed = read_form(typed, cluster, *plain)
     if problem := check_country(typed.raw("country")):
@@ -162,7 +167,7 @@ def read_basics(typed: Typed, cluster: Cluster) -> Cluster:
 def read_profile(
     typed: Typed, cluster: Cluster, *, networks: Collection[str], today: date
 ) -> Cluster:
-    """Return the cluster with what the second step of the form says."""
+    """Return the cluster updated from step 2 of the form."""
     own: dict[str, Any] = {
         "established": typed.year("established", today=today),
         "members_as_of": typed.partial_date("members_as_of", today=today),
@@ -178,42 +183,63 @@ def read_profile(
 
 
 def advice(cluster: Cluster, today: date) -> tuple[str, ...]:
-    """Return what the cluster platform would remark; only about what is filled in."""
+    """Return tips based on the cluster platform's criteria and the data entered."""
     counts = [count for name in COUNTS if (count := getattr(cluster, name)) is not None]
     total, staff = cluster.members_total, cluster.staff_fte
-    found = (
+    checks = (
         (
             staff is not None and staff < _LEAST_STAFF,
-            "The cluster platform expects a team of at least half a post (0.5).",
+            (
+                "The European Cluster Collaboration Platform expects at least 0.5 "
+                "full-time staff."
+            ),
         ),
         (
             total is not None and total < _LEAST_MEMBERS,
-            f"It expects at least {_LEAST_MEMBERS} committed members.",
+            (
+                "The European Cluster Collaboration Platform expects at least "
+                f"{_LEAST_MEMBERS} committed members."
+            ),
         ),
         (
             len(counts) >= _LEAST_KINDS
             and sum(count > 0 for count in counts) < _LEAST_KINDS,
-            "It expects members of at least two kinds, such as companies and research.",
+            (
+                "The European Cluster Collaboration Platform expects at least two "
+                "types of member, such as companies and research organisations."
+            ),
         ),
         (
             cluster.members_public == 0,
-            "It expects a relation with a public body, such as a region or a ministry.",
+            (
+                "The European Cluster Collaboration Platform expects a link to a "
+                "public body, such as a region or a ministry."
+            ),
         ),
-        (not cluster.website, "It expects a web page in English; none is given yet."),
+        (
+            not cluster.website,
+            (
+                "The European Cluster Collaboration Platform expects a website in "
+                "English. None has been entered yet."
+            ),
+        ),
         (
             total is not None and sum(counts) > total,
-            "The members by kind add up to more than all members. Is that right?",
+            "The member counts by type add up to more than the total. Is that right?",
         ),
         (
             _is_stale(cluster.members_as_of, today),
-            f"The member counts are of {cluster.members_as_of}. Are they still true?",
+            (
+                f"The member counts date from {cluster.members_as_of}. Are they still "
+                "correct?"
+            ),
         ),
     )
-    return tuple(sentence for applies, sentence in found if applies)
+    return tuple(sentence for applies, sentence in checks if applies)
 
 
 def size_note(count: int, least: int, most: int) -> str | None:
-    """Return a remark on the number of clusters; nobody is refused for it."""
+    """Return an advisory note if the number of clusters is outside the range."""
     if least <= count <= most:
         return None
     there = "there is 1" if count == 1 else f"there are {count}"
@@ -221,40 +247,40 @@ def size_note(count: int, least: int, most: int) -> str | None:
 
 
 def ordered(clusters: Collection[Cluster]) -> tuple[Cluster, ...]:
-    """Return clusters by name, those of the past last."""
+    """Sort clusters by name, former ones last."""
     return tuple(
         sorted(clusters, key=lambda each: (is_former(each), each.name.casefold()))
     )
 
 
 def is_former(cluster: Cluster) -> bool:
-    """Whether it exists no more under its name."""
+    """Return whether the cluster no longer exists under this name."""
     return cluster.status is not OrganisationStatus.ACTIVE
 
 
 def _zone(typed: Typed, known: str | None) -> str | None:
-    given = typed.line("zone", _HUB)
-    if not given or given == known:
-        return given
-    zone = find_zone(given)
+    text = typed.line("zone", _HUB)
+    if not text or text == known:
+        return text
+    zone = find_zone(text)
     if zone is None:
-        typed.complain("zone", check_zone(given) or "")
+        typed.complain("zone", check_zone(text) or "")
     return zone
 
 
-def _with_region(typed: Typed, cluster: Cluster, known: Cluster) -> Cluster:
+def _with_region(typed: Typed, cluster: Cluster, stored: Cluster) -> Cluster:
     """Read a region: its name, its NUTS code, or both ("DK03 Syddanmark")."""
-    given = typed.line("nuts", _REGION_NAME + 10) or ""
-    code, _, name = given.partition(" ")
+    text = typed.line("nuts", _REGION_NAME + 10) or ""
+    code, _, name = text.partition(" ")
     edition = typed.choice("nuts_version", nuts.EDITIONS)
-    code, name = (code.upper(), name) if _starts_with_code(given) else ("", given)
+    code, name = (code.upper(), name) if _starts_with_code(text) else ("", text)
     if len(name) > _REGION_NAME:
-        said = f"The region's name fits in {_REGION_NAME} characters."
-        typed.complain("nuts", said)
+        message = f"The region's name can have up to {_REGION_NAME} characters."
+        typed.complain("nuts", message)
     if not code:
         return replace(cluster, nuts=None, nuts_name=name or None, nuts_version=None)
-    is_known = (code, cluster.country) == (known.nuts, known.country)
-    is_known = is_known and edition in {None, known.nuts_version}
+    is_known = (code, cluster.country) == (stored.nuts, stored.country)
+    is_known = is_known and edition in {None, stored.nuts_version}
     problem = check_nuts(code, cluster.country, edition)
     if problem and not is_known:
         typed.complain("nuts", problem)
@@ -270,28 +296,30 @@ def _starts_with_code(region: str) -> bool:
 
 
 def _period(typed: Typed) -> str | None:
-    given = typed.line("strategy_period", _PERIOD_LIMIT)
-    if not given:
+    text = typed.line("strategy_period", _PERIOD_LIMIT)
+    if not text:
         return None
-    match = _PERIOD.fullmatch(given)
+    match = _PERIOD.fullmatch(text)
     if not match or (match[2] and match[2] < match[1]):
-        typed.complain("strategy_period", "Write years like 2019-2023.")
-        return given
+        typed.complain("strategy_period", "Please enter years, for example 2019-2023.")
+        return text
     return f"{match[1]}-{match[2]}" if match[2] else match[1]
 
 
 def _hubs(typed: Typed) -> tuple[Hub, ...]:
-    found = []
-    for place, line in enumerate(typed.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
+    hubs = []
+    for number, line in enumerate(typed.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
         match = _HUB_CODE.fullmatch(line)
         hub = Hub(city=match[1], nuts=match[2].upper()) if match else Hub(city=line)
         if hub.nuts and nuts.edition_of(hub.nuts) is None:
             unknown = f"there is no NUTS code {hub.nuts}."
-            typed.complain("hubs", _HUB_SAYS.format(place, unknown))
+            typed.complain("hubs", _HUB_SAYS.format(number, unknown))
         if not hub.nuts and "," in line:
-            typed.complain("hubs", _HUB_SAYS.format(place, "I do not see a NUTS code."))
-        found.append(hub)
-    return tuple(found)
+            typed.complain(
+                "hubs", _HUB_SAYS.format(number, "I do not see a NUTS code.")
+            )
+        hubs.append(hub)
+    return tuple(hubs)
 
 
 def _is_stale(as_of: str | None, today: date) -> bool:

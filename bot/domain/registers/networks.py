@@ -1,4 +1,4 @@
-"""Networks: what the register may say, and whom the group lost touch with."""
+"""Network rules: logging contacts and finding networks that are due one."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, replace
@@ -10,12 +10,12 @@ from bot.domain.registers.typed import Typed, read_form
 
 BLANK = Network(slug="", name="", kind="network", relation="liaison")
 SILENT_AFTER = timedelta(days=90)
-_FUTURE = "That day is still to come. Note the contact when it has happened."
+_FUTURE = "That date is in the future. Please log the contact once it has happened."
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class NetworkCard(Card[Network]):
-    """A network on a day, with who keeps contact; ``clusters`` are names."""
+    """A network as of ``today``, with its contact person and member cluster names."""
 
     today: date
     liaison: str | None = None
@@ -24,18 +24,18 @@ class NetworkCard(Card[Network]):
 
     @property
     def is_ended(self) -> bool:
-        """Whether it is over."""
+        """Whether the network has ended."""
         return is_ended(self.record, self.today)
 
     @property
     def is_silent(self) -> bool:
-        """Whether it waits for a word of the group."""
+        """Whether the network is due a contact."""
         return is_silent(self.record, self.today)
 
 
 def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
-    """Return the network after a contact; an older day never hides a later one."""
-    day = typed.day("day", missing="Please give the day.")
+    """Return the network with a contact logged, keeping the latest contact date."""
+    day = typed.day("day", missing="Please select a date.")
     if day is None:
         return network
     if day > today:
@@ -45,12 +45,12 @@ def read_contact(typed: Typed, network: Network, *, today: date) -> Network:
 
 
 def is_ended(network: Network, today: date) -> bool:
-    """Whether it is over, such as a project that has closed."""
+    """Return whether the network has ended, like a finished project."""
     return network.ended_on is not None and network.ended_on <= today
 
 
 def is_silent(network: Network, today: date) -> bool:
-    """Whether nobody has noted a contact for 90 days."""
+    """Return whether an active network has had no contact for 90 days."""
     if is_ended(network, today):
         return False
     last = network.last_contact_on
@@ -58,7 +58,7 @@ def is_silent(network: Network, today: date) -> bool:
 
 
 def ordered(networks: Collection[Network], today: date) -> tuple[Network, ...]:
-    """Return networks by how much they need a contact, those that ended last."""
+    """Sort networks by how overdue a contact is, ended ones last."""
 
     def need(network: Network) -> tuple[bool, bool, date, str]:
         silent = is_silent(network, today)

@@ -1,4 +1,4 @@
-"""What somebody typed into a form, read field by field; nothing is raised."""
+"""Reads form input field by field, collecting validation errors instead of raising."""
 
 import re
 from collections.abc import Collection, Mapping, Sequence
@@ -30,82 +30,89 @@ from bot.domain.text import normalise, normalise_line, too_long
 R = TypeVar("R")
 Values = Mapping[str, str | Sequence[str] | None]
 ADDRESS_LIMIT = 300
-ENDS_FIRST = "It cannot end before it begins."
+ENDS_FIRST = "The end date can't be before the start date."
 _HIGHEST = 1_000_000
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
-_HTTPS = "Write an address that starts with https://, for example https://example.org."
+_HTTPS = (
+    "Please enter an address that starts with https://, for example "
+    "https://example.org."
+)
 
 
 class Typed:
-    """Reads the fields of one form; ``problems`` maps a field to its sentence."""
+    """Reads a form's fields; ``problems`` maps field names to error messages."""
 
     def __init__(self, values: Values) -> None:
         self.values = values
         self.problems: dict[str, str] = {}
 
     def line(self, name: str, limit: int, *, missing: str = "") -> str | None:
-        """Read a text of one line; ``missing`` is said where it must not be empty."""
+        """Read one line of text; passing a ``missing`` message makes it required."""
         return self._text(name, normalise_line(self.raw(name)), limit, missing)
 
     def title(self, name: str, limit: int) -> str:
-        """Read what a new thing is called; it must not be empty."""
-        found = self.line(name, limit, missing="Please give a name.") or ""
-        if found and not names.keys(found):
-            self.complain(name, "A name needs letters or digits.")
-        return found
+        """Read a required name."""
+        title = self.line(name, limit, missing="Please enter a name.") or ""
+        if title and not names.keys(title):
+            self.complain(name, "The name must contain letters or numbers.")
+        return title
 
     def text(self, name: str, limit: int, *, missing: str = "") -> str | None:
-        """Read a text of several lines."""
+        """Read multi-line text."""
         return self._text(name, normalise(self.raw(name)), limit, missing)
 
     def lines(self, name: str, *, most: int, limit: int) -> tuple[str, ...]:
-        """Read a list with one entry per line, each once."""
-        found = (normalise_line(line) for line in self.raw(name).splitlines())
-        entries = tuple(dict.fromkeys(filter(None, found)))
+        """Read a list with one entry per line, dropping duplicates."""
+        lines = (normalise_line(line) for line in self.raw(name).splitlines())
+        entries = tuple(dict.fromkeys(filter(None, lines)))
         if len(entries) > most:
-            self.complain(name, f"That is {len(entries)} lines; {most} fit here.")
-        for place, entry in enumerate(entries, start=1):
+            self.complain(
+                name, f"You've entered {len(entries)} lines; the limit is {most}."
+            )
+        for number, entry in enumerate(entries, start=1):
             if len(entry) > limit:
-                said = f"Line {place} has {len(entry)} characters; {limit} fit there."
-                self.complain(name, said)
+                message = (
+                    f"Line {number} has {len(entry)} characters; the limit is {limit}."
+                )
+                self.complain(name, message)
         return entries
 
     def choice(
         self, name: str, allowed: Collection[str], *, missing: str = ""
     ) -> str | None:
-        """Read what was chosen in a menu."""
+        """Read a single-select value."""
         value = self._given(name, self.raw(name), missing)
         if value is not None and value not in allowed:
-            self.complain(name, "Choose one of the list.")
+            self.complain(name, "Please select an option from the list.")
         return value
 
     def choices(self, name: str, allowed: Collection[str]) -> tuple[str, ...]:
-        """Read everything that was chosen in a menu."""
+        """Read the values of a multi-select."""
         given = self.values.get(name) or ()
         values = tuple(dict.fromkeys([given] if isinstance(given, str) else given))
         if any(value not in allowed for value in values):
-            self.complain(name, "Choose from the list.")
+            self.complain(name, "Please select from the list.")
         return values
 
     def count(self, name: str) -> int | None:
-        """Read a whole number from zero up."""
+        """Read a non-negative integer."""
         typed = normalise_line(self.raw(name))
         if not typed:
             return None
         if not (typed.isascii() and typed.isdecimal()) or int(typed[:9]) > _HIGHEST:
-            self.complain(name, "Write a whole number, for example 82.")
+            self.complain(name, "Please enter a whole number, for example 82.")
             return None
         return int(typed)
 
     def number(self, name: str, highest: float) -> float | None:
-        """Read a number that may have decimals, with a point or a comma."""
+        """Read a decimal number written with a point or a comma."""
         typed = normalise_line(self.raw(name)).replace(",", ".")
         if not typed:
             return None
         fits = re.fullmatch(r"\d{1,6}(\.\d{1,3})?", typed, re.ASCII)
         if not fits or float(typed) > highest:
-            said = f"Write a number up to {highest:g}, for example 2.5."
-            self.complain(name, said)
+            message = f"Please enter a number up to {highest:g}, for example 2.5."
+            self.complain(name, message)
             return None
         return float(typed)
 
@@ -115,14 +122,14 @@ class Typed:
         if not typed:
             return None
         if not re.fullmatch(r"(18|19|20)\d\d", typed, re.ASCII):
-            self.complain(name, "Write a year, for example 2012.")
+            self.complain(name, "Please enter a year, for example 2012.")
             return None
         if int(typed) > today.year:
-            self.complain(name, "That year is still to come.")
+            self.complain(name, "That year is in the future.")
         return int(typed)
 
     def partial_date(self, name: str, *, today: date) -> str | None:
-        """Read a date as exact as it is known: 2021, 2021-03 or 2021-03-15."""
+        """Read a date of any precision: 2021, 2021-03 or 2021-03-15."""
         typed = normalise_line(self.raw(name))
         if not typed:
             return None
@@ -131,30 +138,30 @@ class Typed:
         except ValueError as error:
             self.complain(name, str(error))
         if (first := first_day(typed)) and first > today:
-            self.complain(name, "That day is still to come.")
+            self.complain(name, "That date is in the future.")
         return typed
 
     def day(self, name: str, *, missing: str = "") -> date | None:
-        """Read a calendar day."""
+        """Read an ISO date."""
         typed = self._given(name, self.raw(name), missing)
         if not typed:
             return None
-        found = first_day(typed)
-        if found is None or found.isoformat() != typed:
-            self.complain(name, "Write a day like 2021-03-15.")
+        day = first_day(typed)
+        if day is None or day.isoformat() != typed:
+            self.complain(name, "Please enter a date, for example 2021-03-15.")
             return None
-        return found
+        return day
 
     def clock(self, name: str, says: str) -> time | None:
-        """Read a time of the day; ``says`` what is wrong with anything else."""
-        if found := re.fullmatch(r"\d\d:\d\d", self.raw(name).strip(), re.ASCII):
+        """Read a time of day; ``says`` is the error message for invalid input."""
+        if match := re.fullmatch(r"\d\d:\d\d", self.raw(name).strip(), re.ASCII):
             with suppress(ValueError):
-                return time.fromisoformat(found[0])
+                return time.fromisoformat(match[0])
         self.complain(name, says)
         return None
 
     def address(self, name: str, known: str | None) -> str | None:
-        """Read a web address; https:// may be left out. What is known already stays."""
+        """Read a URL, adding https:// if omitted; ``known`` is always accepted."""
         typed = normalise_line(self.raw(name))
         if not typed or typed == known:
             return typed or None
@@ -165,26 +172,26 @@ class Typed:
         return typed
 
     def complain(self, name: str, sentence: str) -> None:
-        """Note what is wrong with a field; the first sentence stays."""
+        """Record an error for a field, keeping only the first."""
         self.problems.setdefault(name, sentence)
 
     def require(self) -> None:
-        """Let the form pass.
+        """Raise the errors collected, if any.
 
         Raises:
-            InvalidInputError: with a sentence per field that is not acceptable.
+            InvalidInputError: With a message per invalid field.
         """
         if self.problems:
             raise InvalidInputError(self.problems)
 
     def raw(self, name: str) -> str:
-        """Return what was typed, as it is."""
+        """Return a field's input unchanged."""
         value = self.values.get(name)
         return value if isinstance(value, str) else ""
 
     def _text(self, name: str, value: str, limit: int, missing: str) -> str | None:
-        if said := too_long(value, limit):
-            self.complain(name, said)
+        if message := too_long(value, limit):
+            self.complain(name, message)
         return self._given(name, value, missing)
 
     def _given(self, name: str, value: str, missing: str) -> str | None:
@@ -194,17 +201,17 @@ class Typed:
 
 
 def read_form(typed: Typed, record: R, *names: str) -> R:
-    """Return a record with what its form says, or only with the fields of these names.
+    """Return the record updated from the form, limited to ``names`` if given.
 
-    What is known already stays acceptable, though no menu offers it.
+    A field's current value is always accepted, even if no menu offers it.
     """
-    said: Any = {}
+    changes: Any = {}
     for each in asked(type(record), names):
-        known = getattr(record, each.attribute)
-        found = _read(typed, each, known)
-        empty = known if each.is_needed else each.default
-        said[each.attribute] = empty if found is None else found
-    return replace(record, **said)  # type: ignore[type-var]
+        current = getattr(record, each.attribute)
+        value = _read(typed, each, current)
+        empty = current if each.is_needed else each.default
+        changes[each.attribute] = empty if value is None else value
+    return replace(record, **changes)  # type: ignore[type-var]
 
 
 def _read(typed: Typed, field: Declared, known: Any) -> Any:
@@ -227,7 +234,7 @@ def _read(typed: Typed, field: Declared, known: Any) -> Any:
 
 
 def is_address(url: str) -> bool:
-    """Whether it is a web address with https and a host name, and no trick in it."""
+    """Return whether this is a plain https URL with a host and no credentials."""
     try:
         parts = urlsplit(url)
         host = parts.hostname or ""

@@ -1,4 +1,4 @@
-"""What becomes of clusters: which ended, who follows them, what cannot be undone."""
+"""Cluster successions (mergers, splits, renames, replacements) and their lineage."""
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -24,13 +24,14 @@ from bot.domain.records import (
 T = TypeVar("T")
 
 IMPORTED = (
-    "It came with an imported file, so I do not know what it moved and cannot undo it."
+    "This change was imported from a file, so I don't know what it affected and can't "
+    "undo it."
 )
 _SHOWN = 5
 
 
 class SuccessionKind(StrEnum):
-    """How clusters went up in others."""
+    """The way in which clusters were succeeded by others."""
 
     MERGER = "merger"
     SPLIT = "split"
@@ -40,10 +41,9 @@ class SuccessionKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Part:
-    """One cluster that ended and one that follows it, by keys; names as they were.
+    """A predecessor and successor pair, with their keys and names at the time.
 
-    A key is empty when its cluster is gone from the group: only a succession that was
-    undone can have such a part.
+    A key is empty if its cluster has been deleted, which only happens after an undo.
     """
 
     predecessor: Annotated[str, CLUSTER]
@@ -54,10 +54,10 @@ class Part:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Succession:
-    """A change of the graph of clusters: every predecessor to every successor.
+    """A change that links every predecessor cluster to every successor.
 
-    ``effective_on`` is a day of the group's home zone; ``nonce`` makes a repeated
-    submission the same change; ``undone_at`` is set once it was taken back.
+    ``effective_on`` is a date in the group's time zone. ``nonce`` makes a repeated
+    submission idempotent. ``undone_at`` is set once it has been undone.
     """
 
     id: int = 0
@@ -77,27 +77,27 @@ class Succession:
 
     @property
     def successors(self) -> Mapping[str, str]:
-        """The names of the clusters that follow, by key."""
+        """The names of the successors, by key."""
         return {part.successor: part.successor_name for part in self.parts}
 
     @property
     def old_names(self) -> tuple[str, ...]:
-        """The names of the clusters that ended, each once."""
+        """The distinct names of the clusters that ended."""
         return tuple(dict.fromkeys(part.predecessor_name for part in self.parts))
 
     @property
     def new_names(self) -> tuple[str, ...]:
-        """The names of the clusters that follow, each once."""
+        """The distinct names of the successors."""
         return tuple(dict.fromkeys(part.successor_name for part in self.parts))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Plan:
-    """What was filled in; ids are of clusters, ``new`` are names of new ones.
+    """The merge form's input: cluster ids, and the names of any ``new`` clusters.
 
-    ``left`` are the numbers of open actions that nobody takes over. After a split
-    ``heir`` says which successor takes over what can have one owner only: the place
-    of the successor among all, counted from 0; None for nobody yet.
+    ``left`` holds the numbers of open actions that are not transferred. After a split,
+    ``heir`` is the zero-based index of the successor that inherits items needing a
+    single owner, or None if undecided.
     """
 
     kind: SuccessionKind = SuccessionKind.MERGER
@@ -105,7 +105,7 @@ class Plan:
     successors: tuple[int, ...] = ()
     new: tuple[str, ...] = ()
     country: Annotated[str | None, Asks(says="{}")] = None
-    effective_on: Annotated[date | None, Asks(says="since {}")] = None
+    effective_on: Annotated[date | None, Asks(says="effective {}")] = None
     note: str = ""
     left: frozenset[int] = frozenset()
     heir: int | None = None
@@ -121,46 +121,46 @@ _REMARKS: Mapping[SuccessionKind, str] = {
 
 @dataclass(frozen=True, slots=True)
 class Lineage:
-    """The successions in force, oldest first, and the names of the clusters by key.
+    """The successions in force, oldest first, and the cluster names by key.
 
-    Clusters are named as they are called now, so that a corrected spelling counts
-    everywhere; one that is not in ``names`` as it was called then.
+    Current names are used, so a spelling correction applies everywhere. A cluster
+    missing from ``names`` falls back on its name at the time.
     """
 
     successions: tuple[Succession, ...] = ()
     names: Mapping[str, str] = field(default_factory=dict)
 
     def end_of(self, key: str) -> Succession | None:
-        """Return what ended a cluster, or None while it goes on."""
+        """Return the succession that ended a cluster, or None if it is active."""
         ends = (each for each in self.successions if key in each.predecessors)
         return next(ends, None)
 
     def has_ended(self, key: str) -> bool:
-        """Whether another cluster took this one's place."""
+        """Return whether the cluster has a successor."""
         return self.end_of(key) is not None
 
     def voice(self, key: str) -> str | None:
-        """Return the cluster that speaks for this one today.
+        """Return the key of the cluster that now holds this cluster's vote.
 
-        None after a split: nobody can say for whom its people will speak.
+        This is None after a split, as there is no single successor.
         """
         last, is_split = self._last(key, date.max)
         return None if is_split else last
 
     def voices(self, keys: Iterable[str]) -> frozenset[str]:
-        """Return the voices of clusters: five that became one have one."""
+        """Return the clusters that now hold these clusters' votes."""
         return frozenset(filter(None, map(self.voice, keys)))
 
     def voices_on(self, keys: Iterable[str], day: date) -> frozenset[str]:
-        """Return the voices that clusters had on a day; a split one keeps its own."""
+        """Return who held these clusters' votes on a day; a split one keeps its own."""
         return frozenset(self._last(key, day)[0] for key in keys)
 
     def name_on(self, key: str, day: date) -> str:
-        """Return what a cluster was called on a day; after a split its own name."""
+        """Return a cluster's name on a day; a split cluster keeps its own."""
         return self.name(self._last(key, day)[0])
 
     def name(self, key: str) -> str:
-        """Return the name of a cluster alone."""
+        """Return a cluster's name without any remark."""
         if key in self.names:
             return self.names[key]
         for each in self.successions:
@@ -170,35 +170,35 @@ class Lineage:
         return key
 
     def remark(self, key: str) -> str:
-        """Return what became of a cluster: ``(since 2021 part of X)``, or nothing."""
-        said = [
+        """Return a remark such as ``(since 2021 part of X)``, or an empty string."""
+        remarks = [
             _REMARKS[step.kind].format(
                 year=step.effective_on.year,
                 names=_series([self.name(each) for each in step.successors]),
             )
             for step in self._steps(key)
         ]
-        return f"({'; '.join(said)})" if said else ""
+        return f"({'; '.join(remarks)})" if remarks else ""
 
     def historic_name(self, key: str) -> str:
-        """Return a cluster's name with the remark on what became of it."""
+        """Return a cluster's name followed by its succession remark."""
         return f"{self.name(key)} {self.remark(key)}".rstrip()
 
     def followers(self, key: str) -> tuple[str, ...]:
-        """Return the clusters that a cluster went up in, one after the other."""
+        """Return a cluster's successors in chronological order."""
         return tuple(each for step in self._steps(key) for each in step.successors)
 
     def ancestors(self, key: str) -> frozenset[str]:
-        """Return every cluster that went up in this one, over any number of steps."""
+        """Return all direct and indirect predecessors of a cluster."""
         return reached(self._before(key), self._before)
 
     def beginning_of(self, key: str) -> Succession | None:
-        """Return the newest succession by which others went up in a cluster."""
-        found = [each for each in self.successions if key in each.successors]
-        return max(found, key=lambda each: each.effective_on, default=None)
+        """Return the latest succession in which the cluster is a successor."""
+        successions = [each for each in self.successions if key in each.successors]
+        return max(successions, key=lambda each: each.effective_on, default=None)
 
     def later_than(self, succession: Succession) -> tuple[Succession, ...]:
-        """Return what was built on a succession: later ones that touch its clusters."""
+        """Return the later successions that involve any of this one's clusters."""
         touched = {*succession.successors, *succession.predecessors}
         return tuple(
             each
@@ -212,7 +212,7 @@ class Lineage:
         return [each for step in steps for each in step.predecessors]
 
     def _last(self, key: str, day: date) -> tuple[str, bool]:
-        """Return the last cluster of a line on a day, and whether it was split then."""
+        """Return a cluster's latest successor on a day, and whether that was split."""
         for step in self._steps(key):
             if step.effective_on > day:
                 break
@@ -222,8 +222,8 @@ class Lineage:
         return key, False
 
     def _steps(self, key: str) -> Iterator[Succession]:
-        """Follow a cluster from one succession to the next, until a split."""
-        for _ in self.successions:  # each ends a cluster once, so these are enough
+        """Yield a cluster's chain of successions, stopping after a split."""
+        for _ in self.successions:  # bounded: a chain uses each one at most once
             step = self.end_of(key)
             if step is None:
                 return
@@ -234,11 +234,11 @@ class Lineage:
 
 
 def reached(first: Iterable[T], onward: Callable[[T], Iterable[T]]) -> frozenset[T]:
-    """Return some clusters with all that they lead to, over any number of steps."""
-    found = new = frozenset(first)
-    while new := frozenset(each for one in new for each in onward(one)) - found:
-        found |= new
-    return found
+    """Return the transitive closure of ``first`` under ``onward``."""
+    visited = new = frozenset(first)
+    while new := frozenset(each for one in new for each in onward(one)) - visited:
+        visited |= new
+    return visited
 
 
 def _series(names: list[str]) -> str:
@@ -249,18 +249,18 @@ def _series(names: list[str]) -> str:
 def shape_problem(
     kind: SuccessionKind, pairs: Mapping[str, frozenset[str]], lineage: Lineage
 ) -> str:
-    """Return what is wrong with a succession of a file, or nothing.
+    """Return the error in an imported succession, or an empty string.
 
-    ``pairs`` has the keys of the successors by that of each predecessor; ``lineage``
-    holds the successions before it.
+    ``pairs`` maps each predecessor's key to its successors' keys. ``lineage`` holds the
+    earlier successions.
     """
     successors = frozenset().union(*pairs.values())
     if not pairs or not successors:
-        return "It names no clusters."
+        return "No clusters are listed."
     if any(each != successors for each in pairs.values()):
         return "Every cluster that ends must have the same successors."
     if (kind is SuccessionKind.SPLIT) != (len(successors) > 1):
-        return "A split has several successors, everything else has one."
+        return "A split must have several successors, and any other change exactly one."
     if kind is not SuccessionKind.MERGER and len(pairs) > 1:
         return "Only a merger can end several clusters."
     return _circle_problem(frozenset(pairs), successors, lineage)
@@ -270,46 +270,49 @@ def _circle_problem(
     predecessors: frozenset[str], successors: frozenset[str], lineage: Lineage
 ) -> str:
     if same := predecessors & successors:
-        return f"{min(same)} cannot follow itself."
+        return f"{min(same)} can't be its own successor."
     earlier = frozenset().union(*map(lineage.ancestors, predecessors))
     if circle := successors & earlier:
-        return f"{min(circle)} went up in one of these: that would be a circle."
+        return (
+            f"{min(circle)} is a predecessor of one of these clusters, so it can't "
+            "also succeed them."
+        )
     for key in sorted(predecessors | successors):
         if lineage.has_ended(key):
-            return f"{key} has ended already."
+            return f"{key} has already ended."
     return ""
 
 
 class Holding(Enum):
-    """What can belong to a cluster, in words for one and for several.
+    """The kinds of item a cluster can own, with singular and plural labels.
 
-    People are told in this order.
+    Messages list them in this order.
     """
 
     SUCCESSIONS = "later change", "later changes"
     PRACTICES = "new practice", "new practices"
-    ACTIONS = "new action", "new actions"
-    CO_OWNED = "new action it helps with", "new actions it helps with"
-    ATTENDANCE = "meeting it was asked to", "meetings it was asked to"
+    ACTIONS = "new action item", "new action items"
+    CO_OWNED = "new shared action item", "new shared action items"
+    ATTENDANCE = "meeting invitation", "meeting invitations"
     AGENDA = "agenda item", "agenda items"
-    SECTIONS = "section of the paper", "sections of the paper"
-    PEOPLE = "new person", "new people"
-    EXTERNALS = "new external", "new externals"
-    OFFERS = "new need or offer", "new needs or offers"
-    PROPOSALS = "proposal of a newcomer", "proposals of newcomers"
-    BALLOTS = "vote it gave", "votes it gave"
-    POSITIONS = "answer it gave in a round", "answers it gave in rounds"
-    CALLS = "answer it gave to the group", "answers it gave to the group"
+    SECTIONS = "white paper section", "white paper sections"
+    PEOPLE = "new member", "new members"
+    EXTERNALS = "new guest", "new guests"
+    OFFERS = "new offer or request", "new offers or requests"
+    PROPOSALS = "cluster proposal", "cluster proposals"
+    BALLOTS = "vote cast", "votes cast"
+    POSITIONS = "response to a recommendation", "responses to recommendations"
+    CALLS = "survey answer", "survey answers"
 
     @property
     def key(self) -> str:
-        """What the stored record of a succession calls it: names must stay."""
+        """The key stored with a succession, so these members must not be renamed."""
         return self.name.lower()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Dependent:
-    """Things that came to be after a succession; ``names`` where they have any."""
+    """Items of one kind created after a succession, with their ``names`` if any."""
 
     holding: Holding
     count: int
@@ -317,36 +320,38 @@ class Dependent:
 
     @property
     def words(self) -> str:
-        """What it is, in plain words: ``2 new practices (P-7, P-9)``."""
+        """A description such as ``2 new practices (P-7, P-9)``."""
         one, many = self.holding.value
-        said = f"{self.count} {one if self.count == 1 else many}"
+        text = f"{self.count} {one if self.count == 1 else many}"
         if not self.names:
-            return said
+            return text
         rest = ", …" if len(self.names) > _SHOWN else ""
-        return f"{said} ({', '.join(self.names[:_SHOWN])}{rest})"
+        return f"{text} ({', '.join(self.names[:_SHOWN])}{rest})"
 
 
 def why_not(dependents: Sequence[Dependent]) -> str:
-    """Return why a succession cannot be undone, or nothing."""
+    """Return why a succession cannot be undone, or an empty string."""
     if not dependents:
         return ""
-    said = ", ".join(each.words for each in dependents)
-    return f"It cannot be undone any more, because something depends on it: {said}."
+    summary = ", ".join(each.words for each in dependents)
+    return (
+        f"This can no longer be undone, because newer records depend on it: {summary}."
+    )
 
 
 def name_problem(succession: Succession, known: Collection[Cluster]) -> str:
-    """Return which name would be there twice after an undoing, or nothing."""
-    going_on = [
+    """Return the name clash that an undo would cause, or an empty string."""
+    active = [
         (each.name, each)
         for each in known
         if each.status is OrganisationStatus.ACTIVE
         and each.key not in succession.successors
     ]
     for cluster in (each for each in known if each.key in succession.predecessors):
-        if other := same_as(cluster.name, going_on):
+        if other := same_as(cluster.name, active):
             return (
-                f"It cannot be undone now: another cluster is called {other.name}. "
-                "Give that one another name first."
+                f"This can't be undone while another cluster is called {other.name}. "
+                "Please rename that one first."
             )
     return ""
 
@@ -355,7 +360,7 @@ def name_problem(succession: Succession, known: Collection[Cluster]) -> str:
 class Listed:
     """A succession in the list; ``obstacle`` says why it cannot be undone.
 
-    ``can_undo`` is for whoever reads the list.
+    ``can_undo`` also takes the reader's permissions into account.
     """
 
     succession: Succession
@@ -365,7 +370,7 @@ class Listed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Page:
-    """Some of the successions of a group, newest first."""
+    """One page of a group's successions, newest first."""
 
     items: tuple[Listed, ...]
     offset: int

@@ -1,4 +1,4 @@
-"""What a plan for clusters means, and every rule, with a sentence for its field."""
+"""Validates a succession plan and works out its effects."""
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -19,19 +19,21 @@ MAX_NOTE = 300
 MAX_NEW = 10
 MAX_PREDECESSORS = 20
 _FIRST_YEAR = 1900
-_UNKNOWN = "I do not know one of these clusters. Please choose again."
+_UNKNOWN = "I can't find one of these clusters. Please select them again."
 _ENDING = {
-    SuccessionKind.MERGER: "Choose the clusters that become one.",
-    SuccessionKind.SPLIT: "Choose the one cluster that is split.",
-    SuccessionKind.RENAME: "Choose the one cluster that gets a new name.",
-    SuccessionKind.REPLACEMENT: "Choose the one cluster that is replaced.",
+    SuccessionKind.MERGER: "Please select the clusters to merge.",
+    SuccessionKind.SPLIT: "Please select one cluster to split.",
+    SuccessionKind.RENAME: "Please select one cluster to rename.",
+    SuccessionKind.REPLACEMENT: "Please select one cluster to replace.",
 }
-_NO_SUCCESSOR = "Choose the cluster that goes on above, or write the new name here."
+_NO_SUCCESSOR = (
+    "Please select the cluster that takes over above, or enter a new name here."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenAction:
-    """An action that a cluster which ends still has to do."""
+    """An open action item owned by a cluster that is ending."""
 
     number: int
     title: str
@@ -39,13 +41,13 @@ class OpenAction:
 
     @property
     def ref(self) -> str:
-        """The name people say, for example ``A-13``."""
+        """The reference, such as ``A-13``."""
         return label(Kind.ACTION, self.number)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stock:
-    """What the clusters that end have now: it moves, except for the practices."""
+    """What the ending clusters own; all of it is transferred except the practices."""
 
     practices: int = 0
     people: int = 0
@@ -59,10 +61,10 @@ class Stock:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Preview:
-    """What a plan would do, before anybody has agreed to it.
+    """The effects of a plan, shown before it is confirmed.
 
-    ``voices_before`` and ``voices_after`` count the votes of all clusters concerned;
-    ``sample`` is one practice's cluster as the paper would name it.
+    ``voices_before`` and ``voices_after`` count the votes of the clusters involved.
+    ``sample`` shows how the paper would name one of the ending clusters.
     """
 
     kind: SuccessionKind
@@ -76,23 +78,23 @@ class Preview:
 
     @property
     def digest(self) -> str:
-        """What tells one preview from another: somebody may change the group."""
+        """A fingerprint that detects changes to the group since the preview."""
         return digest(repr(self))[:16]
 
 
 def heir(kind: SuccessionKind, names: Sequence[T], chosen: int | None) -> T | None:
-    """Return which successor takes over what can have one owner only."""
+    """Return the successor that inherits items needing a single owner."""
     if kind is not SuccessionKind.SPLIT:
         return names[0]
     return names[chosen] if chosen is not None and chosen < len(names) else None
 
 
 def founded(plan: Plan, name: str, *, key: str, parents: Sequence[Cluster]) -> Cluster:
-    """Return a new cluster with the profile that it takes over.
+    """Return a new cluster with the profile inherited from its predecessors.
 
-    A renamed cluster keeps everything but its name. Otherwise only what all parents
-    share is certain; networks, hubs and priorities are joined. Numbers of members are
-    never added, because the members of several clusters overlap.
+    A renamed cluster keeps everything but its name. Otherwise only values shared by all
+    predecessors are kept, and networks, hubs and priorities are combined. Member counts
+    are never added up, because memberships overlap.
     """
     if plan.kind is SuccessionKind.RENAME:
         return replace(
@@ -111,7 +113,7 @@ def founded(plan: Plan, name: str, *, key: str, parents: Sequence[Cluster]) -> C
         nuts_name=nuts[1] if nuts and in_country else None,
         zone=_shared([each.zone for each in parents]) if in_country else None,
         networks=joined_networks(parents),
-        # Which of the new clusters keeps which office, only they can say.
+        # After a split, only the new clusters know which of them keeps each office.
         hubs=() if is_split else joined_hubs(parents),
         s3_priorities=tuple(
             dict.fromkeys(item for each in parents for item in each.s3_priorities)
@@ -120,18 +122,18 @@ def founded(plan: Plan, name: str, *, key: str, parents: Sequence[Cluster]) -> C
 
 
 def joined_networks(parents: Sequence[Cluster]) -> tuple[str, ...]:
-    """Return the networks of clusters, each once."""
+    """Return the clusters' networks without duplicates."""
     return tuple(dict.fromkeys(slug for each in parents for slug in each.networks))
 
 
 def joined_hubs(parents: Sequence[Cluster]) -> tuple[Hub, ...]:
-    """Return the hubs of clusters; where one had its seat is a hub from now on."""
-    found: dict[str, Hub] = {}
+    """Return the clusters' hubs, with their head offices added as hubs."""
+    by_city: dict[str, Hub] = {}
     for each in parents:
         seat = (Hub(city=each.city, nuts=each.nuts),) if each.city else ()
         for hub in (*seat, *each.hubs):
-            found.setdefault(hub.city.casefold(), hub)
-    return tuple(found.values())
+            by_city.setdefault(hub.city.casefold(), hub)
+    return tuple(by_city.values())
 
 
 def _shared(values: Sequence[T]) -> T | None:
@@ -141,14 +143,14 @@ def _shared(values: Sequence[T]) -> T | None:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Parties:
-    """The clusters of a plan; ``existing`` are successors that were there before."""
+    """The clusters in a plan; ``existing`` are successors that already exist."""
 
     predecessors: tuple[Cluster, ...]
     existing: tuple[Cluster, ...]
 
 
 def tidied(plan: Plan) -> Plan:
-    """Return a plan with its texts normalised and nothing chosen twice."""
+    """Return the plan with its text normalised and duplicate selections removed."""
     names = (normalise_line(name) for name in plan.new)
     return replace(
         plan,
@@ -162,26 +164,26 @@ def tidied(plan: Plan) -> Plan:
 def check(
     plan: Plan, clusters: Iterable[Cluster], lineage: Lineage, *, today: date
 ) -> Parties:
-    """Return the clusters of a plan that may be carried out.
+    """Validate a plan and return the clusters involved.
 
     Raises:
-        InvalidInputError: with a sentence for each field.
+        InvalidInputError: With a message per invalid field.
     """
-    known = {cluster.id: cluster for cluster in clusters}
+    by_id = {cluster.id: cluster for cluster in clusters}
     parties = Parties(
-        predecessors=tuple(known[each] for each in plan.predecessors if each in known),
-        existing=tuple(known[each] for each in plan.successors if each in known),
+        predecessors=tuple(by_id[each] for each in plan.predecessors if each in by_id),
+        existing=tuple(by_id[each] for each in plan.successors if each in by_id),
     )
     problems = {
         "predecessors": _predecessors(plan, parties, lineage),
         "successors": _existing(plan, parties, lineage),
-        "new": _new(plan, parties, known.values()),
+        "new": _new(plan, parties, by_id.values()),
         "country": _country(plan, parties),
         "effective_on": _day(plan, parties, lineage, today=today),
         "note": too_long(plan.note, MAX_NOTE),
     }
-    if found := {name: said for name, said in problems.items() if said}:
-        raise InvalidInputError(found)
+    if errors := {name: message for name, message in problems.items() if message}:
+        raise InvalidInputError(errors)
     return parties
 
 
@@ -192,12 +194,12 @@ def _predecessors(plan: Plan, parties: Parties, lineage: Lineage) -> str:
     if not number:
         return _ENDING[plan.kind]
     if plan.kind is not SuccessionKind.MERGER and number > 1:
-        return f"{_ENDING[plan.kind]} For several clusters take Merger."
-    # A cluster can also join one that goes on under its name: that makes two.
+        return f"{_ENDING[plan.kind]} To combine several, select Merger."
+    # One cluster joining an existing one also counts as two.
     if plan.kind is SuccessionKind.MERGER and number + len(plan.successors) < 2:  # noqa: PLR2004 - one is nothing to merge
-        return "A merger needs two clusters or more. Choose the others too."
+        return "A merger needs at least two clusters. Please select the others too."
     if number > MAX_PREDECESSORS:
-        return f"Choose at most {MAX_PREDECESSORS} clusters at a time."
+        return f"Please select no more than {MAX_PREDECESSORS} clusters at a time."
     return _all_active(parties.predecessors, lineage)
 
 
@@ -206,47 +208,47 @@ def _existing(plan: Plan, parties: Parties, lineage: Lineage) -> str:
         return _UNKNOWN
     if plan.kind is SuccessionKind.RENAME and parties.existing:
         return (
-            "This cluster has its name already. Leave this empty and write the new "
-            "name, or take Merger to join the two."
+            "For a name change, leave this blank and enter the new name below. To "
+            "combine two clusters, select Merger."
         )
     ending = {cluster.key for cluster in parties.predecessors}
     for cluster in parties.existing:
         if cluster.key in ending:
             return (
-                f"{cluster.name} cannot follow itself. Leave it out of the clusters "
-                "that end, or write a new name below."
+                f"{cluster.name} can't take over from itself. Remove it from the "
+                "clusters that will cease to exist, or enter a new name below."
             )
         if before := ending & lineage.ancestors(cluster.key):
-            # It holds a part of the other already, so the other cannot hold it.
+            # The ending cluster has already been absorbed into this one.
             name = lineage.name(min(before))
-            return f"{name} is part of {cluster.name} already."
+            return f"{name} is already part of {cluster.name}."
         for predecessor in parties.predecessors:
             if cluster.key in lineage.ancestors(predecessor.key):
                 return (
-                    f"{lineage.historic_name(cluster.key)} went up in "
-                    f"{predecessor.name}: this would be a circle."
+                    f"{lineage.historic_name(cluster.key)} is a predecessor of "
+                    f"{predecessor.name}, so it can't take over from it."
                 )
     return _all_active(parties.existing, lineage) or _number_of_successors(plan)
 
 
 def _number_of_successors(plan: Plan) -> str:
-    """Return what is wrong with more than one successor, where one must be chosen."""
+    """Return an error if there are several successors and this is not a split."""
     is_split = plan.kind is SuccessionKind.SPLIT
     if not is_split and plan.successors and len(plan.successors) + len(plan.new) > 1:
-        return "Only one cluster can follow. For several take Split."
+        return "Only one cluster can take over. For several, select Split."
     return ""
 
 
 def _new(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
     number = len(plan.successors) + len(plan.new)
     if plan.kind is SuccessionKind.SPLIT and number < 2:  # noqa: PLR2004 - one is no split
-        return "A split makes two clusters or more: write one name a line."
+        return "A split needs at least two clusters. Please enter one name per line."
     if not number:
         return _NO_SUCCESSOR
     if plan.kind is not SuccessionKind.SPLIT and len(plan.new) > 1:
-        return "Only one cluster can follow: write one line. For several take Split."
+        return "Please enter just one name. For several, select Split."
     if len(plan.new) > MAX_NEW:
-        return f"Write at most {MAX_NEW} names."
+        return f"Please enter no more than {MAX_NEW} names."
     problems = (too_long(name, MAX_NAME) for name in plan.new)
     return next(filter(None, problems), "") or _name_taken(plan, parties, known)
 
@@ -255,48 +257,57 @@ def _name_taken(plan: Plan, parties: Parties, known: Iterable[Cluster]) -> str:
     taken = [
         (each.name, each) for each in known if each.status is OrganisationStatus.ACTIVE
     ]
-    for place, name in enumerate(plan.new):
+    for index, name in enumerate(plan.new):
         if not keys(name):
-            return f"{name} has no letters. Please write a name."
-        if any(are_same(name, other) for other in plan.new[:place]):
-            return f"{name} is there twice, or differs only in case or accents."
+            return f"{name} has no letters or numbers. Please enter a name."
+        if any(are_same(name, other) for other in plan.new[:index]):
+            return f"{name} is listed twice (ignoring capitals and accents)."
         other = same_as(name, taken)
         if other is None:
             continue
         if plan.kind is SuccessionKind.RENAME and other in parties.predecessors:
             return (
-                f"{name} differs from {other.name} only in its spelling. Correct that "
-                "in the profile: /sig clusters."
+                f"{name} is only a different spelling of {other.name}. Please correct "
+                "it in the profile instead: /sig clusters."
             )
         return (
-            f"There is a cluster {other.name} already. If it goes on, choose it above "
-            "and not among the clusters that end; else write another name."
+            f"There's already a cluster called {other.name}. If it's taking over, "
+            "select it above instead. Otherwise, enter a different name."
         )
     return ""
 
 
 def _country(plan: Plan, parties: Parties) -> str:
     if plan.country is not None and plan.country not in COUNTRIES:
-        return "I do not know this country. Please choose one from the list."
+        return "I don't recognise this country. Please choose one from the list."
     countries = {each.country for each in parties.predecessors}
     if plan.new and plan.country is None and len(countries) > 1:
-        return "These clusters are in several countries. Choose that of the new one."
+        return (
+            "These clusters are in different countries. Please select the new "
+            "cluster's country."
+        )
     return ""
 
 
 def _day(plan: Plan, parties: Parties, lineage: Lineage, *, today: date) -> str:
     day = plan.effective_on
     if day is None:
-        return "Choose the day since when this holds."
+        return "Please select the effective date."
     if day > today:
-        return "This takes effect at once. Please come back on that day."
+        return (
+            "Changes take effect immediately, so the date can't be in the future. "
+            "Please come back on that day."
+        )
     if day.year < _FIRST_YEAR:
-        return f"Choose a day after {_FIRST_YEAR}."
+        return f"Please select a date after {_FIRST_YEAR}."
     for cluster in parties.predecessors:
         began = lineage.beginning_of(cluster.key)
         if began and began.effective_on > day:
             since = f"{began.effective_on:%Y-%m-%d}"
-            return f"{cluster.name} began on {since}. Choose that day or a later one."
+            return (
+                f"{cluster.name} was formed on {since}. Please select that date or a "
+                "later one."
+            )
     return ""
 
 
@@ -304,9 +315,9 @@ def _all_active(clusters: Iterable[Cluster], lineage: Lineage) -> str:
     for cluster in clusters:
         if lineage.has_ended(cluster.key):
             return (
-                f"{lineage.historic_name(cluster.key)} has ended already. Choose the "
-                "one that followed."
+                f"{lineage.historic_name(cluster.key)} no longer exists. Please "
+                "select its successor."
             )
         if cluster.status is not OrganisationStatus.ACTIVE:
-            return f"{cluster.name} is not active any more. Choose another one."
+            return f"{cluster.name} is no longer active. Please select another cluster."
     return ""

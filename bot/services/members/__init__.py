@@ -1,4 +1,4 @@
-"""The people of a group: who asks, who comes in, roles, externals."""
+"""Member use cases: joining, roles and guests."""
 
 from bot.services.callers import (
     Caller,

@@ -1,7 +1,7 @@
-"""Places and accounts that change, and who is warned or asked because of it.
+"""Membership and account changes, and the notifications they trigger.
 
-A week before an external's access ends, whoever answers for them hears of it. When
-somebody leaves, those who lead the group are asked who does their work now.
+A guest's sponsor is warned a week before their access expires. When someone leaves, the
+chair and secretariat are asked to reassign their work.
 """
 
 from collections.abc import Iterable, Iterator
@@ -31,29 +31,29 @@ from storage import members as rows
 from storage.database import Database
 from storage.planning import let_wait, still_waiting
 
-# Somebody heard of it already, or is about to.
+# States in which a warning can no longer be replanned.
 _BEGUN = (MessageState.CLAIMED, MessageState.SENT, MessageState.MISSED)
 
 
 def note(work: Work, verb: str, person_id: int) -> None:
-    """Note what was done to somebody's place, and plan the warnings anew."""
+    """Log a membership change and replan the guest expiry warnings."""
     work.log(verb, "person", person_id)
     replan(work)
 
 
 def replan(work: Work) -> None:
-    """Plan the warnings of a group anew, after any change of its people.
+    """Replan a group's guest expiry warnings after any membership change.
 
-    They are rows of the outbox that are due on that day: a restart loses nothing,
-    and none is sent twice for the same last day, whoever gets it.
+    The warnings are scheduled outbox rows, so they survive a restart. None is sent
+    twice for the same expiry date, even if the recipient changes.
     """
     session, sig = work.session, work.sig
-    group, known = people.load(session, sig), external_rows.warnings(session, sig.id)
-    begun = {_about(key) for key, state in known.items() if state in _BEGUN}
+    group, states = people.load(session, sig), external_rows.warnings(session, sig.id)
+    begun = {_about(key) for key, state in states.items() if state in _BEGUN}
     wanted = [
         each
         for external in group.members
-        for each in _warnings(work, group, external, known)
+        for each in _warnings(work, group, external, states)
         if _about(each.key) not in begun
     ]
     waiting = still_waiting(session, sig.id, [MessageKind.EXTERNAL_ENDING])
@@ -63,10 +63,9 @@ def replan(work: Work) -> None:
 
 @tells
 def ending_for_message(work: Work, message: Message) -> Guest | None:
-    """Return what a warning speaks of, or None when its reason is gone.
+    """Return the guest for an expiry warning, or None if it is obsolete.
 
-    It is gone when the last day is another one by now, or the external is no longer
-    in the group.
+    It is obsolete if the expiry date has changed or the guest has left.
     """
     entry = people.entry(work, message.object_id)
     holds = _last_day(entry.member) and _about(message.key) == _prefix(entry.member)
@@ -81,9 +80,9 @@ def _last_day(member: Member) -> date | None:
 def _warnings(
     work: Work, group: Group, external: Member, known: Iterable[str]
 ) -> Iterator[Message]:
-    """Yield the warnings for one external, to each who is to hear of it.
+    """Yield one guest's expiry warning for each recipient.
 
-    Nobody is warned of a last day that they have only just given.
+    No warning is sent for a date that was set less than a week ahead.
     """
     last, prefix, now = _last_day(external), _prefix(external), work.now
     if last is None or group.sig.end_of(last) <= now:
@@ -103,17 +102,19 @@ def _warnings(
 
 
 def _prefix(external: Member) -> str:
-    place = external.place
-    return f"external:{place.sig_id}:{place.person_id}:{place.expires_on}:"
+    membership = external.place
+    return (
+        f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
+    )
 
 
 def _about(key: str) -> str:
-    """Return the part of a key that says which last day of whom it is about."""
+    """Return the part of a key that identifies the guest and expiry date."""
     return f"{key.rpartition(':')[0]}:"
 
 
 def ask_for_owners(work: Work, reason: str) -> None:
-    """Ask, once for each ``reason``, who takes what has no owner now; never guess."""
+    """Ask the leaders, once per ``reason``, to assign the unowned actions."""
     for person in work.people_with(LEADERS):
         key = f"actions:{work.sig.id}:owners:{reason}:{person.user_id}"
         kind = MessageKind.ACTIONS_TO_ASSIGN
@@ -122,7 +123,7 @@ def ask_for_owners(work: Work, reason: str) -> None:
 
 @contextmanager
 def asking_for_owners(work: Work, reason: str) -> Iterator[None]:
-    """Ask who takes what has an owner before a change, and none after it."""
+    """Ask for new owners if the enclosed change leaves any action unowned."""
     before = action_rows.unowned(work.session, work.sig.id)
     yield
     if action_rows.unowned(work.session, work.sig.id) - before:
@@ -130,20 +131,20 @@ def asking_for_owners(work: Work, reason: str) -> Iterator[None]:
 
 
 def owner_gone(work: Work, person_id: int) -> None:
-    """Ask who takes over from a person who has left, where they had something open."""
+    """Ask for new owners if someone who left had open actions."""
     if action_rows.open_of(work.session, work.sig.id, person_id=person_id):
         ask_for_owners(work, f"person:{person_id}:{int(work.now.timestamp())}")
 
 
 _STALE = (
-    "Somebody changed the place of this person in the meantime. Close this form and "
-    "open it again to see it; nothing is lost but your choice here."
+    "Someone else has just changed this person's role or cluster. Please close this "
+    "form and open it again."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlaceForm:
-    """What the form of somebody's place shows: nothing of somebody new."""
+    """The data behind the role form; ``entry`` is None for someone new."""
 
     clusters: tuple[Cluster, ...]
     entry: Entry | None = None
@@ -151,15 +152,15 @@ class PlaceForm:
 
 @reads(Permission.MANAGE_MEMBERS)
 def place_form(work: Asked, *, user_id: str) -> PlaceForm:
-    """Return what the form shows about the person with an account."""
+    """Return the role form's data for a Slack account."""
     group = people.load(work.session, work.sig)
-    found = group.entries(m for m in group.members if m.person.user_id == user_id)
-    return PlaceForm(clusters=ordered(group.active), entry=next(found, None))
+    entries = group.entries(m for m in group.members if m.person.user_id == user_id)
+    return PlaceForm(clusters=ordered(group.active), entry=next(entries, None))
 
 
 @reads(Permission.MANAGE_MEMBERS)
 def to_remove(work: Asked, *, person_id: int) -> Entry:
-    """Return somebody who may be taken out, to ask about it first."""
+    """Return a member for the removal confirmation, checking they can be removed."""
     group = people.load(work.session, work.sig)
     rules.require_chair_left(group.members, person_id)
     return group.entry(person_id)
@@ -167,7 +168,7 @@ def to_remove(work: Asked, *, person_id: int) -> Entry:
 
 @reads(None, after_access=True)
 def require_leavable(work: Asked) -> None:
-    """Let pass whoever may leave: all but the last chair."""
+    """Check that the caller is not the last chair."""
     rules.require_chair_left(work.roster(), work.caller.person.id)
 
 
@@ -175,58 +176,58 @@ def require_leavable(work: Asked) -> None:
 def change(
     work: Asked, *, account: Account, version: int, role: Role, cluster_id: int | None
 ) -> Entry:
-    """Give somebody another role or cluster, or a place; the same again is once.
+    """Change someone's role or cluster, adding them if needed; idempotent.
 
-    ``version`` is the one that was seen, 0 for somebody who had no place.
+    ``version`` is the membership version shown in the form, or 0 for someone new.
     """
     group, person = people.lock(work.session, work.sig.id), account.find(work.session)
-    known = group.find(person.id) if person else None
+    member = group.find(person.id) if person else None
     none = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
-    place = known.place if known else none
-    if cluster_id not in {None, place.cluster_id, *(e.id for e in group.active)}:
+    membership = member.place if member else none
+    if cluster_id not in {None, membership.cluster_id, *(e.id for e in group.active)}:
         raise InvalidInputError({"cluster": people.NOT_OFFERED})
     is_outside = account.team_id != group.sig.team_id
-    wanted = rules.changed(place, role, cluster_id, is_outside=is_outside)
-    if known and (place.role, place.cluster_id) == (role, wanted.cluster_id):
-        return group.entry(place.person_id)
-    if place.version != version:
+    wanted = rules.changed(membership, role, cluster_id, is_outside=is_outside)
+    if member and (membership.role, membership.cluster_id) == (role, wanted.cluster_id):
+        return group.entry(membership.person_id)
+    if membership.version != version:
         raise StaleVersionError(_STALE)
     if role is not Role.CHAIR:
-        rules.require_chair_left(group.members, place.person_id)
+        rules.require_chair_left(group.members, membership.person_id)
     person = person or account.add(work.session)
     rows.admit(work.session, replace(wanted, person_id=person.id))
-    note(work, "changed_role" if known else "added", person.id)
+    note(work, "changed_role" if member else "added", person.id)
     return people.entry(work, person.id)
 
 
 @saves(Permission.MANAGE_MEMBERS)
 def remove(work: Asked, *, person_id: int) -> Member:
-    """Take somebody out of the group; a second time changes nothing.
+    """Remove someone from the group; idempotent.
 
-    Their practices stay. They come back only when somebody puts them back.
+    Their practices are kept. They cannot rejoin unless they are restored.
     """
     return end_place(work, person_id)
 
 
 @saves(None, after_access=True)
 def leave(work: Asked) -> Member:
-    """Leave the group. Everybody may, at any time, but the last chair."""
+    """Leave the group, which anyone but the last chair may do at any time."""
     return end_place(work, work.caller.person.id)
 
 
 @saves(Permission.MANAGE_MEMBERS)
 def put_back(work: Asked, *, person_id: int) -> Entry:
-    """Give somebody who was taken out or left their place back; twice is once."""
+    """Restore the membership of someone who left or was removed; idempotent."""
     people.lock(work.session, work.sig.id)
     if rows.place(work.session, work.sig.id, person_id) is None:
         if not rows.put_back(work.session, work.sig.id, person_id):
-            raise NotFoundError("This person has no place to be put back to.")
+            raise NotFoundError("This person has no earlier membership to restore.")
         note(work, "put_back", person_id)
     return people.entry(work, person_id)
 
 
 def end_place(work: Work, person_id: int) -> Member:
-    """Take somebody's place away, unless they are the last chair."""
+    """End a membership, unless it is that of the last chair."""
     group, by = people.lock(work.session, work.sig.id), work.actor_id or person_id
     if member := group.find(person_id):
         rules.require_chair_left(group.members, person_id)
@@ -234,16 +235,16 @@ def end_place(work: Work, person_id: int) -> Member:
         note(work, "left" if by == person_id else "removed", person_id)
         owner_gone(work, person_id)
         return member
-    # Somebody who is out already, for a second click.
-    place = rows.place_of(work.session, work.sig.id, person_id)
-    if place is None:
+    # Already removed, for example by a second click.
+    membership = rows.place_of(work.session, work.sig.id, person_id)
+    if membership is None:
         raise NotFoundError(people.NOBODY)
     person = rows.person(work.session, person_id)
-    return Member(person=person, place=place, joined_at=work.now)
+    return Member(person=person, place=membership, joined_at=work.now)
 
 
-# Who is to see to a new chair: the secretariat, or else a vice chair. Where there are
-# none of both the editors hear of it, and then every member.
+# Who is told when the last chair is deactivated: the first of these sets that has
+# anyone in it.
 _HEAR_OF_CHAIR = (
     {Role.SECRETARIAT},
     {Role.VICE_CHAIR},
@@ -254,16 +255,16 @@ _HEAR_OF_CHAIR = (
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountNews(Account):
-    """What an event says about one account."""
+    """An account's state according to a Slack event."""
 
     is_deactivated: bool
 
 
 def account_changed(db: Database, clock: Clock, news: AccountNews) -> None:
-    """Note that an account is gone, back, or in another zone; twice is once.
+    """Record an account's deactivation, reactivation or new time zone; idempotent.
 
-    A deactivated account is no request to erase anything: the person has left, and
-    is back in the same place when the account is.
+    Deactivation is not an erasure request: the person gets the same membership back if
+    the account is reactivated.
     """
     with db.begin() as session:
         person = news.find(session)
@@ -282,7 +283,7 @@ def account_changed(db: Database, clock: Clock, news: AccountNews) -> None:
 
 @tells
 def chairless_for_message(work: Work, message: Message) -> Chairless | None:
-    """Return the group that a message speaks of; None when it has a chair again."""
+    """Return the chair vacancy for a message, or None if it has been filled."""
     members = work.roster()
     if first_with(members, {Role.CHAIR}):
         return None
@@ -300,7 +301,7 @@ def _note(session: Session, sig_id: int, person: Person, now: datetime) -> None:
     owner_gone(work, person.id)
     was_chair = group.member(person.id).place.role is Role.CHAIR
     if was_chair and not first_with(group.members, {Role.CHAIR}):
-        begins = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
+        prefix = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
         for reader in first_with(group.members, *_HEAR_OF_CHAIR):
-            key = f"{begins}:{reader.id}"
+            key = f"{prefix}:{reader.id}"
             work.send(MessageKind.CHAIR_GONE, person.id, to=reader.user_id, key=key)

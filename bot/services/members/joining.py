@@ -1,4 +1,4 @@
-"""Coming into a group: the privacy notice, and choosing or adding one's cluster."""
+"""Joining a group: the privacy notice, and selecting or adding a cluster."""
 
 from dataclasses import dataclass, replace
 
@@ -29,10 +29,10 @@ from storage.database import Database
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Arrival:
-    """What somebody who comes in is asked and shown.
+    """The data behind the welcome modal.
 
-    ``chairs`` are whom to ask about one's data; ``cluster`` is the one they speak
-    for already.
+    ``chairs`` are the contacts for privacy questions. ``cluster`` is the one the person
+    already represents.
     """
 
     sig: Sig
@@ -46,12 +46,11 @@ class Arrival:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Joined:
-    """Somebody who came in.
+    """The result of joining.
 
-    ``cluster`` is the one they speak for, ``voice`` somebody else who votes for it;
-    ``has_proposed`` says that they added their cluster themselves. With
-    ``has_changed`` their place is another than before; ``is_repeated`` says that
-    the same form came before.
+    ``cluster`` is the person's cluster and ``voice`` its representative, if that is
+    someone else. ``has_proposed`` is set if they added the cluster, ``has_changed`` if
+    their membership changed, and ``is_repeated`` for a duplicate submission.
     """
 
     caller: Caller
@@ -63,56 +62,55 @@ class Joined:
 
 
 def require_welcome(profile: Profile) -> None:
-    """Let pass whoever may come in without being invited.
+    """Check that someone may join without an invitation.
 
     Raises:
-        NotAllowedError: bots, guests and people of other workspaces need a sponsor.
+        NotAllowedError: They are a bot, a Slack guest or from another workspace.
     """
     if profile.is_bot or profile.is_guest or profile.is_outside:
         raise NotAllowedError(
-            "Guests take part when a member cluster invites them. "
-            "Please ask the chair of this group; you are welcome to write in the "
-            "channel."
+            "Guests need an invitation from a member cluster, so please ask the "
+            "group's chair. You're still welcome to post in the channel."
         )
 
 
 def arrival(db: Database, origin: Origin) -> Arrival:
-    """Return what somebody has to be asked and shown before they go on.
+    """Return what someone must be asked and shown before continuing.
 
     Raises:
-        NotAllowedError: the person was taken out of the group.
-        SetupNeededError: no group belongs to this channel or person.
+        NotAllowedError: The person was removed from the group.
+        SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.read() as session:
         sig, person = sig_of(session, origin), _account(origin).find(session)
-        place = _place(session, sig, origin, person)
-        known = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
+        membership = _place(session, sig, origin, person)
+        clusters = {each.id: each for each in cluster_rows.clusters(session, sig.id)}
         return Arrival(
             sig=sig,
             chairs=rows.members_with(session, sig.id, [Role.CHAIR]),
             clusters=cluster_rows.active(session, sig.id),
-            is_new=place is None,
-            asks_cluster=rules.is_asked_for_cluster(place),
+            is_new=membership is None,
+            asks_cluster=rules.is_asked_for_cluster(membership),
             shows_notice=person is None or not privacy.has_seen(person.notice_version),
-            cluster=known.get(place.cluster_id or 0) if place else None,
+            cluster=clusters.get(membership.cluster_id or 0) if membership else None,
         )
 
 
 def search_clusters(db: Database, origin: Origin, typed: str) -> tuple[Cluster, ...]:
-    """Return the clusters to choose from that fit what somebody types.
+    """Return the active clusters that match a search.
 
-    None for whoever has none to choose: externals, and strangers without a sponsor.
+    Guests and uninvited outsiders get no results.
 
     Raises:
-        SetupNeededError: no group belongs to this channel or person.
+        SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.read() as session:
         sig, person = sig_of(session, origin), _account(origin).find(session)
-        place = rows.place(session, sig.id, person.id) if person else None
-        if place.role is Role.EXTERNAL if place else origin.is_outside:
+        membership = rows.place(session, sig.id, person.id) if person else None
+        if membership.role is Role.EXTERNAL if membership else origin.is_outside:
             return ()
-        known = cluster_rows.active(session, sig.id)
-    return rules.matching(known, typed)
+        clusters = cluster_rows.active(session, sig.id)
+    return rules.matching(clusters, typed)
 
 
 def join(
@@ -125,41 +123,48 @@ def join(
     cluster_id: int | None = None,
     proposed: Values | None = None,
 ) -> Joined:
-    """Take somebody in who has read the notice; doing it again changes nothing.
+    """Add someone who has seen the privacy notice to the group; idempotent.
 
-    ``nonce`` is the form's own: Slack may deliver it twice.
+    ``nonce`` identifies the form, which Slack may deliver twice.
 
     Raises:
-        InvalidInputError: the cluster is not in the list any more, or the proposed
-            one lacks something.
-        NotAllowedError: the person was taken out of the group, or needs a sponsor.
-        SetupNeededError: no group belongs to this channel or person.
+        InvalidInputError: The cluster is no longer listed, or the new one is invalid.
+        NotAllowedError: The person was removed, or needs an invitation.
+        SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.begin() as session:
         sig, account = sig_of(session, origin), _account(origin, zone)
         group, person = people.lock(session, sig.id), account.find(session)
-        place = _place(session, sig, origin, person)
+        membership = _place(session, sig, origin, person)
         if cluster_id not in {None, *(each.id for each in group.active)}:
             raise InvalidInputError({"cluster": people.NOT_OFFERED})
         person = person or account.add(session)
         work = Work(session=session, sig=sig, now=clock(), actor_id=person.id)
         is_added = False
-        if proposed is not None and rules.is_asked_for_cluster(place):
+        if proposed is not None and rules.is_asked_for_cluster(membership):
             cluster, is_added = add_own_cluster(work, group, person, proposed)
             group, cluster_id = people.load(session, sig), cluster.id
-        has_changed = place is None or bool(cluster_id and place.cluster_id is None)
-        if place is None:
-            place = Membership(sig_id=sig.id, person_id=person.id, role=Role.MEMBER)
+        has_changed = membership is None or bool(
+            cluster_id and membership.cluster_id is None
+        )
+        if membership is None:
+            membership = Membership(
+                sig_id=sig.id, person_id=person.id, role=Role.MEMBER
+            )
             work.log("joined", "person", person.id)
         if has_changed:
-            rows.admit(session, rules.speaking_for(place, cluster_id, group.members))
+            rows.admit(
+                session, rules.speaking_for(membership, cluster_id, group.members)
+            )
         if has_changed and cluster_id:
-            theirs = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
-            practice_rows.assign_cluster(session, cluster_id, **theirs)
+            filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
+            practice_rows.assign_cluster(session, cluster_id, **filters)
         person = note_notice(work, person)
         actor = rows.actor(session, sig.id, person.id)
         if actor is None:
-            raise NotAllowedError("You have no place in this group now. Ask its chair.")
+            raise NotAllowedError(
+                "You're not currently a member of this group. Please ask its chair."
+            )
         voter = rules.voting(rows.roster(session, sig.id)).get(actor.cluster_id or 0)
         return Joined(
             caller=Caller(sig=sig, person=person, actor=actor),
@@ -172,9 +177,9 @@ def join(
 
 
 def returned(db: Database, clock: Clock, origin: Origin) -> Caller | None:
-    """Return somebody whose deactivated account is used again, else None.
+    """Reactivate a deactivated person who makes a request; otherwise return None.
 
-    Slack tells of it by an event too; whoever types has an account that works.
+    Slack also sends an event, but a request already proves that the account works.
     """
     with db.read() as session:
         sig, person = sig_of(session, origin), _account(origin).find(session)
@@ -197,18 +202,20 @@ def _account(origin: Origin, zone: str | None = None) -> Account:
 def _place(
     session: Session, sig: Sig, origin: Origin, person: Person | None
 ) -> Membership | None:
-    """Return the place somebody has; None for whoever may take one.
+    """Return someone's membership, or None if they are free to join.
 
     Raises:
-        NotAllowedError: they were taken out of the group, or need a sponsor.
+        NotAllowedError: They were removed, or need an invitation.
     """
-    place = rows.place(session, sig.id, person.id) if person else None
-    if place is None and origin.is_outside:
+    membership = rows.place(session, sig.id, person.id) if person else None
+    if membership is None and origin.is_outside:
         require_welcome(Profile(is_outside=True))
-    if place is None and person and rows.was_removed(session, sig.id, person.id):
-        message = f"You are not in {sig.name} any more. Ask its chair to come back."
+    if membership is None and person and rows.was_removed(session, sig.id, person.id):
+        message = (
+            f"You're no longer a member of {sig.name}. To rejoin, please ask its chair."
+        )
         raise NotAllowedError(message)
-    return place
+    return membership
 
 
 def note_notice(work: Work, person: Person) -> Person:

@@ -1,4 +1,4 @@
-"""Groups: set up by the operator or in Slack, their settings, their channels."""
+"""Group use cases: setup, settings and channels."""
 
 from bot.services.sigs.channels import (
     follow,

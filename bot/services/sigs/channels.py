@@ -1,4 +1,4 @@
-"""What happens to a group's channel, and who has to know."""
+"""Tracks the state of a group's channels and notifies its leaders of changes."""
 
 from dataclasses import replace
 
@@ -22,19 +22,21 @@ _LOST = {
 
 
 def homes(db: Database, team_id: str) -> tuple[str, ...]:
-    """Return the channels of the workspace that its groups and their chairs use."""
+    """Return the main and chairs' channels of all groups in a workspace."""
     with db.read() as session:
-        known = rows.of_team(session, team_id)
-    used = [place for sig in known for place in (sig.channel_id, sig.chairs_channel_id)]
-    return tuple(dict.fromkeys(place for place in used if place))
+        groups = rows.of_team(session, team_id)
+    used = [
+        channel for sig in groups for channel in (sig.channel_id, sig.chairs_channel_id)
+    ]
+    return tuple(dict.fromkeys(channel for channel in used if channel))
 
 
 def seen(
     db: Database, clock: Clock, *, team_id: str, channel_id: str, sighting: Sighting
 ) -> None:
-    """Take note of how a channel was found; those who lead hear of a change once.
+    """Record a channel's state, notifying the leaders once of any change.
 
-    Seeing the same again changes nothing, so events may come twice and in any order.
+    This is idempotent, so events may be duplicated or arrive in any order.
     """
     with db.begin() as session:
         home = rows.by_channel(session, team_id, channel_id)
@@ -45,17 +47,17 @@ def seen(
 
 
 def _work(session: Session, sig: Sig, clock: Clock) -> Work:
-    """Return work on a group that nobody else changes until the commit."""
+    """Return a unit of work with the group locked until commit."""
     return Work(session=session, sig=rows.lock(session, sig.id), now=clock())
 
 
 def follow(db: Database, clock: Clock, *, team_id: str, old: str, new: str) -> None:
-    """Follow a channel that got another id, with all that waits for it."""
+    """Update a channel's id, including in its pending messages."""
     with db.begin() as session:
         affected = rows.by_channel(session, team_id, old)
         is_taken = rows.by_channel(session, team_id, new) is not None
         if is_taken or not rows.follow(session, team_id, old=old, new=new):
-            return  # told before, or none of ours
+            return  # already handled, or not our channel
         outbox.readdress(session, team_id, old=old, new=new)
         if affected is not None:
             work = Work(session=session, sig=affected, now=clock())
@@ -63,17 +65,17 @@ def follow(db: Database, clock: Clock, *, team_id: str, old: str, new: str) -> N
 
 
 def greet(db: Database, clock: Clock, *, team_id: str, channel_id: str) -> None:
-    """Say, once in a channel that no group uses, what the bot does."""
+    """Introduce the bot, once, in a channel that no group uses."""
     with db.begin() as session:
         if rows.is_used(session, channel_id):
             return
         key = f"greeting:{team_id}:{channel_id}"
-        nobodys = Work(session=session, sig=Sig(), now=clock())
-        nobodys.send(MessageKind.BOT_GREETING, 0, to=channel_id, key=key)
+        work = Work(session=session, sig=Sig(), now=clock())
+        work.send(MessageKind.BOT_GREETING, 0, to=channel_id, key=key)
 
 
 def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
-    """Greet, once and alone, who comes into a group's channel and is not in it yet."""
+    """Send a one-off welcome to a non-member who joins a group's channel."""
     with db.begin() as session:
         sig = rows.by_channel(session, origin.team_id, origin.channel_id or "")
         mine = rows.of_person(session, origin.home_team_id, origin.user_id)
@@ -85,13 +87,13 @@ def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
 
 
 def is_free(db: Database, channel_id: str) -> bool:
-    """Say whether no group uses the channel yet."""
+    """Return whether no group uses the channel."""
     with db.read() as session:
         return not rows.is_used(session, channel_id)
 
 
 def for_message(db: Database, message: Message) -> Sig | None:
-    """Return the group a message speaks of, or None when its reason is gone."""
+    """Return the group for a message, or None if the message is obsolete."""
     with db.read() as session:
         sig = rows.get(session, message.object_id)
     reasons = {
@@ -124,7 +126,7 @@ def _see_home(work: Work, sighting: Sighting) -> None:
 
 
 def _see_chairs_channel(work: Work, sighting: Sighting) -> None:
-    """Give up a chairs' channel that is gone, or that others can read."""
+    """Stop using a chairs' channel that is unavailable or has been shared."""
     is_open = sighting.status in {None, ChannelStatus.OPEN}
     if is_open and not sighting.is_shared:
         return
@@ -134,7 +136,7 @@ def _see_chairs_channel(work: Work, sighting: Sighting) -> None:
 
 
 def _tell_leaders(work: Work, kind: MessageKind) -> None:
-    """Tell those who lead a group, each alone, what this version of it is about."""
+    """Send each leader a direct message, once per version of the group."""
     sig = work.sig
     for person in leaders(work.session, sig.id):
         key = f"sig:{sig.id}:{kind}:{sig.version}:{person.id}"

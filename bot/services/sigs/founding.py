@@ -1,4 +1,4 @@
-"""`/sig setup` in a channel of no group: founding one, or moving one there."""
+"""`/sig setup` in an unused channel: create a group, or move one there."""
 
 from dataclasses import dataclass, replace
 
@@ -28,24 +28,24 @@ from storage import themes as theme_rows
 from storage.database import Database, alone
 
 _ADMINS_ONLY = (
-    "Only an admin or owner of this workspace can make a channel the home of a group. "
-    "Ask one of them to type /sig setup here; whoever does it becomes the chair, and "
-    "can name others afterwards."
+    "Only a workspace admin or owner can set up a group. Ask one of them to type /sig "
+    "setup here. They'll become the chair and can then appoint others."
 )
 _NOT_YOURS = (
-    "Only the chair and the secretariat of that group, or an admin of this workspace, "
-    "can move it. Please ask one of them."
+    "Only the group's chair or secretariat, or a workspace admin, can move it. Please "
+    "ask one of them."
 )
 _HAS_CHANNEL = (
-    "{} has a channel that works. Archive that one first if the group should move here."
+    "{} already has a working channel. To move the group here, archive that channel "
+    "first."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Founder(Account):
-    """Somebody who sets a group up, as Slack describes the account.
+    """The Slack account that is setting up a group.
 
-    ``is_admin``: an admin or owner of the workspace ``team_id`` itself.
+    ``is_admin`` is set only for an admin or owner of the workspace ``team_id``.
     """
 
     is_admin: bool = False
@@ -53,10 +53,10 @@ class Founder(Account):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Founded:
-    """The group of the channel after somebody sent the form.
+    """The channel's group after the setup form was submitted.
 
-    ``is_theirs`` is False when another had set it up meanwhile; ``may_change`` says
-    whether they may change its settings all the same.
+    ``is_theirs`` is False if someone else set it up first. ``may_change`` says whether
+    the submitter may edit its settings anyway.
     """
 
     sig: Sig
@@ -65,48 +65,48 @@ class Founded:
 
 
 def at(db: Database, *, team_id: str, channel_id: str) -> Sig | None:
-    """Return the group whose home this channel is."""
+    """Return the group whose main channel this is."""
     with db.read() as session:
         return rows.by_channel(session, team_id, channel_id)
 
 
 def require_founder(founder: Founder) -> None:
-    """Let pass whoever may found a group.
+    """Check that someone may create a group.
 
     Raises:
-        NotAllowedError: it is no admin or owner of the workspace.
+        NotAllowedError: They are not a workspace admin or owner.
     """
     if not founder.is_admin:
         raise NotAllowedError(_ADMINS_ONLY)
 
 
 def require_successor(founder: Founder, sig: Sig) -> None:
-    """Let pass whoever may lead a group that nobody leads.
+    """Check that someone may take over a group that has no leaders.
 
     Raises:
-        NotAllowedError: it is no admin or owner of the workspace.
+        NotAllowedError: They are not a workspace admin or owner.
     """
     if not founder.is_admin:
         raise NotAllowedError(
-            f"Nobody leads {sig.name} at the moment. Ask an admin or owner of this "
-            "workspace to type /sig setup here; they can become its chair."
+            f"{sig.name} has no chair at the moment. Ask a workspace admin or owner "
+            "to type /sig setup here and become its chair."
         )
 
 
 def offers(db: Database, clock: Clock, *, founder: Founder) -> tuple[Sig, ...]:
     """Return the groups without a usable channel that this person may move."""
     with db.read() as session:
-        found = rows.homeless(session, founder.team_id)
+        groups = rows.homeless(session, founder.team_id)
         return tuple(
-            e for e in found if founder.is_admin or _leads(session, clock, e, founder)
+            e for e in groups if founder.is_admin or _leads(session, clock, e, founder)
         )
 
 
 def require_free(db: Database, *, team_id: str, channel_id: str) -> None:
-    """Let a channel pass in which nobody leads a group among themselves.
+    """Check that a channel can become a group's main channel.
 
     Raises:
-        SetupNeededError: it is such a channel, so it cannot be a home.
+        SetupNeededError: It is a chairs' private channel.
     """
     with db.read() as session:
         _require_no_leaders(session, team_id, channel_id)
@@ -121,15 +121,15 @@ def found(
     typed: Typed,
     is_shared: bool = False,
 ) -> Founded:
-    """Make the channel home of a new group and the founder its chair.
+    """Create a group in the channel, with the founder as its chair.
 
-    Sent twice it is one group, also by two people at the same moment: the second is
-    given the group of the first.
+    Repeated or concurrent submissions create only one group; later ones get the
+    existing group back.
 
     Raises:
-        NotAllowedError: the founder is no admin or owner of the workspace.
-        InvalidInputError: a sentence for each field that does not fit.
-        SetupNeededError: it is the channel in which others lead their group.
+        NotAllowedError: The founder is not a workspace admin or owner.
+        InvalidInputError: With a message per invalid field.
+        SetupNeededError: The channel is a chairs' private channel.
     """
     require_founder(founder)
     wanted = setup.applied(typed, FIELDS, to=Sig())
@@ -137,12 +137,12 @@ def found(
         wanted, team_id=founder.team_id, channel_id=channel_id, is_shared=is_shared
     )
     with db.begin() as session:
-        alone(session)  # no row to lock yet, and a name must stay free
-        known = rows.by_channel(session, founder.team_id, channel_id)
-        if known is not None:
-            leads = _leads(session, clock, known, founder)
-            is_same = setup.typed_of(known) == setup.typed_of(wanted)
-            return Founded(sig=known, is_theirs=leads and is_same, may_change=leads)
+        alone(session)  # no row to lock yet, and the name must stay unique
+        existing = rows.by_channel(session, founder.team_id, channel_id)
+        if existing is not None:
+            leads = _leads(session, clock, existing, founder)
+            is_same = setup.typed_of(existing) == setup.typed_of(wanted)
+            return Founded(sig=existing, is_theirs=leads and is_same, may_change=leads)
         _require_no_leaders(session, founder.team_id, channel_id)
         require_new_name(session, founder.team_id, wanted)
         require_chairs_channel(session, wanted)
@@ -150,7 +150,7 @@ def found(
         give_themes(session, sig)
         chair = _chair(session, sig, founder)
         work = Work(session=session, sig=sig, now=clock(), actor_id=chair.id)
-        note_notice(work, chair)  # the form shows it
+        note_notice(work, chair)  # the setup form includes the notice
         if sig.objectives:
             keep_objectives(work, sig)
         _announce(work, "set_up")
@@ -166,26 +166,26 @@ def move(
     channel_id: str,
     is_shared: bool = False,
 ) -> Sig:
-    """Make the channel home of a group that has lost its own, or never had one.
+    """Move a group without a usable channel to this one.
 
-    What waited for the old channel is posted in the new one.
+    Messages pending for the old channel are redirected.
 
     Raises:
-        NotFoundError: there is no such group in this workspace.
-        NotAllowedError: neither a leader of the group nor an admin.
-        InvalidTransitionError: the group's own channel works.
-        InvalidInputError: the channel belongs to another group.
-        SetupNeededError: it is the channel in which a group is led.
+        NotFoundError: The group is not in this workspace.
+        NotAllowedError: The person is neither a group leader nor an admin.
+        InvalidTransitionError: The group's current channel still works.
+        InvalidInputError: The channel belongs to another group.
+        SetupNeededError: The channel is a chairs' private channel.
     """
     with db.begin() as session:
         alone(session)
         sig, team_id = rows.lock(session, sig_id), founder.team_id
         if sig.team_id != team_id and sig not in rows.homeless(session, team_id):
-            raise NotFoundError("There is no such group.")
+            raise NotFoundError("I can't find that group.")
         if not (founder.is_admin or _leads(session, clock, sig, founder)):
             raise NotAllowedError(_NOT_YOURS)
         if sig.channel_id == channel_id:
-            return sig  # pressed twice
+            return sig  # a second click
         if sig.channel_id is not None and sig.state is SigState.ACTIVE:
             raise InvalidTransitionError(_HAS_CHANNEL.format(sig.name))
         _require_no_leaders(session, team_id, channel_id)
@@ -204,54 +204,56 @@ def move(
 
 
 def is_leaderless(db: Database, sig_id: int) -> bool:
-    """Say whether nobody is there who could change the group's settings."""
+    """Return whether no one is able to change the group's settings."""
     with db.read() as session:
         return not leaders(session, sig_id)
 
 
 def take_over(db: Database, clock: Clock, *, founder: Founder, channel_id: str) -> Sig:
-    """Make an admin chair of a group that nobody leads.
+    """Make an admin the chair of a group that has no leaders.
 
     Raises:
-        NotAllowedError: it is no admin or owner, or somebody leads the group.
-        NotFoundError: the channel is no group's home.
+        NotAllowedError: They are not an admin or owner, or the group has a leader.
+        NotFoundError: There is no group in the channel.
     """
     with db.begin() as session:
         sig = rows.by_channel(session, founder.team_id, channel_id)
         if sig is None:
-            raise NotFoundError("This channel is not the home of a group.")
+            raise NotFoundError("There's no group in this channel.")
         require_successor(founder, sig)
         rows.lock(session, sig.id)
-        there = leaders(session, sig.id)
-        if not there:
+        current = leaders(session, sig.id)
+        if not current:
             chair = _chair(session, sig, founder)
             work = Work(session=session, sig=sig, now=clock(), actor_id=chair.id)
             work.log("took_over", "sig", sig.id)
-        elif founder.user_id not in {person.user_id for person in there}:
-            raise NotAllowedError(f"{sig.name} has somebody who leads it by now.")
+        elif founder.user_id not in {person.user_id for person in current}:
+            raise NotAllowedError(
+                f"Someone else has taken over {sig.name} in the meantime."
+            )
     return sig
 
 
 def require_new_name(session: Session, team_id: str, wanted: Sig) -> None:
-    """Let a name pass that no other group of the workspace has.
+    """Check that no other group in the workspace has this name.
 
     Raises:
-        InvalidInputError: one has it, but for case, accents or script.
+        InvalidInputError: One does, ignoring case, accents and script.
     """
     for other in rows.of_team(session, team_id):
         if other.id != wanted.id and names.are_same(other.name, wanted.name):
             message = (
-                f"There is a group called {other.name} in this workspace already. "
-                "Please choose another name, so that nobody mixes them up."
+                f"There's already a group called {other.name} in this workspace. "
+                "Please choose a different name."
             )
             raise InvalidInputError({"name": message})
 
 
 def require_chairs_channel(session: Session, wanted: Sig) -> None:
-    """Let a chairs' channel pass that is no group's home.
+    """Check that the chairs' channel is not any group's main channel.
 
     Raises:
-        InvalidInputError: it is one.
+        InvalidInputError: It is.
     """
     chosen = wanted.chairs_channel_id
     if chosen is None:
@@ -259,24 +261,24 @@ def require_chairs_channel(session: Session, wanted: Sig) -> None:
     is_home = rows.by_channel(session, str(wanted.team_id), chosen) is not None
     if is_home or chosen == wanted.channel_id:
         message = (
-            "This is the home of a group. Please choose a private channel that only "
-            "those who lead the group can read, or leave it empty."
+            "This is a group's main channel. Please select a private channel that "
+            "only the chair and secretariat can read, or leave this blank."
         )
         raise InvalidInputError({"chairs_channel_id": message})
 
 
 def _require_no_leaders(session: Session, team_id: str, channel_id: str) -> None:
-    """Let a channel pass that is not the private one of those who lead a group."""
+    """Check that a channel is not any group's chairs' channel."""
     for sig in rows.by_chairs_channel(session, team_id, channel_id):
         raise SetupNeededError(
-            f"This is the private channel of those who lead {sig.name}, so it cannot "
-            "be the home of a group. For its settings type /sig setup in the group's "
-            "own channel; for another group take another channel."
+            f"This is the chairs' private channel for {sig.name}, so a group can't be "
+            "set up here. To change its settings, type /sig setup in the group's "
+            "main channel. To start a new group, use another channel."
         )
 
 
 def keep_objectives(work: Work, sig: Sig) -> None:
-    """Keep the text of the objectives with its day and its author."""
+    """Store a revision of the objectives with its date and author."""
     day, by = today(work.clock, sig), work.actor_id
     rows.add_objectives(work.session, sig.id, sig.objectives, set_on=day, author_id=by)
 
@@ -288,15 +290,15 @@ def _leads(session: Session, clock: Clock, sig: Sig, founder: Founder) -> bool:
 
 
 def _chair(session: Session, sig: Sig, founder: Founder) -> Person:
-    known = founder.find(session)
-    if known is not None and known.state is not PersonState.ACTIVE:
-        # Whoever types has an account again.
-        member_rows.save_person(session, replace(known, state=PersonState.ACTIVE))
+    existing = founder.find(session)
+    if existing is not None and existing.state is not PersonState.ACTIVE:
+        # A request proves that the account is active again.
+        member_rows.save_person(session, replace(existing, state=PersonState.ACTIVE))
     return make_chair(session, sig, founder)
 
 
 def _announce(work: Work, verb: str) -> None:
-    """Let the channel know that it is home of the group, once."""
+    """Announce the group in its channel, once."""
     sig = work.sig
     work.log(verb, "sig", sig.id)
     key = f"sig:{sig.id}:home:{sig.channel_id}"
@@ -309,17 +311,17 @@ def leaders(session: Session, sig_id: int) -> tuple[Person, ...]:
 
 
 def make_chair(session: Session, sig: Sig, account: Account) -> Person:
-    """Give somebody the chair of a group, or leave it with them."""
+    """Make someone a chair of the group, if they are not already."""
     person = account.find(session) or account.add(session)
-    known = member_rows.membership(session, sig.id, person.id)
-    if known is None or known.role is not Role.CHAIR:
-        place = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
-        cluster_id = known.cluster_id if known else None
-        member_rows.set_membership(session, replace(place, cluster_id=cluster_id))
+    existing = member_rows.membership(session, sig.id, person.id)
+    if existing is None or existing.role is not Role.CHAIR:
+        membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
+        cluster_id = existing.cluster_id if existing else None
+        member_rows.set_membership(session, replace(membership, cluster_id=cluster_id))
     return person
 
 
 def give_themes(session: Session, sig: Sig) -> None:
-    """Give a group that has no themes those that every group begins with."""
+    """Add the default themes to a group that has none."""
     if not theme_rows.all_themes(session, sig.id):
         theme_rows.ensure_themes(session, sig.id, DEFAULT_THEMES)

@@ -1,4 +1,4 @@
-"""The settings of a group: the operator's, and those that its leaders change."""
+"""A group's settings, from the server configuration and from its leaders."""
 
 import logging
 from collections.abc import Collection, Sequence
@@ -39,13 +39,13 @@ def set_up(
     zone: str,
     is_shared: bool = False,
 ) -> Sig:
-    """Make sure that the channel is home of a group and that it has its chairs.
+    """Ensure that the configured channel has a group with the configured chairs.
 
-    A group that was imported and has no channel yet moves in; so does the only group
-    that has its channel from the settings when these name another one. Running it
-    again changes nothing: a group that moved on in Slack stays there, a chair who was
-    removed from the settings stays chair, and one who gave the chair to somebody else
-    in Slack does not get it back, unless nobody has it.
+    An imported group without a channel moves in, as does the only configured group if
+    the configured channel has changed. This is idempotent and does not undo later
+    changes: a group moved in Slack stays there, a chair dropped from the configuration
+    remains chair, and one who stepped down in Slack is reinstated only if the group has
+    no chair.
     """
     new = Sig(
         name=name,
@@ -64,14 +64,14 @@ def set_up(
         rows.note_configured(session, sig.id, channel_id)
         has_chair = member_rows.members_with(session, sig.id, (Role.CHAIR,))
         for account in (Account(team_id=team_id, user_id=each) for each in chairs):
-            # Of those who are known the group itself has decided.
+            # For people it already knows, the group's own decision stands.
             if not (has_chair and account.find(session)):
                 make_chair(session, sig, account)
     return sig
 
 
 def _move_in(session: Session, new: Sig) -> Sig:
-    """Give the channel the group that waits for one, the only one, or a new one."""
+    """Assign the channel to a group without one, the only group, or a new group."""
     team_id, channel_id = str(new.team_id), str(new.channel_id)
     here = rows.configured(session, team_id)
     waiting = rows.without_channel(session)
@@ -91,10 +91,10 @@ def _move_in(session: Session, new: Sig) -> Sig:
 
 
 def only(db: Database, sig_id: int | None = None) -> Sig:
-    """Return the group with this id, or the only one there is.
+    """Return the group with this id, or the only group.
 
     Raises:
-        NotFoundError: there is none, or there are several and none was named.
+        NotFoundError: There is no group, or there are several and no id was given.
     """
     with db.read() as session:
         if sig := rows.chosen(session, sig_id):
@@ -104,7 +104,7 @@ def only(db: Database, sig_id: int | None = None) -> Sig:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Settings:
-    """What is decided about a group; since when its objectives hold, where known."""
+    """A group's settings, and when its objectives were last changed, if known."""
 
     sig: Sig
     objectives_since: date | None = None
@@ -112,7 +112,6 @@ class Settings:
 
 @reads(Permission.CHANGE_GROUP)
 def read(work: Asked) -> Settings:
-    """Return the settings."""
     return _settings(work.session, rows.get(work.session, work.sig.id))
 
 
@@ -120,22 +119,22 @@ def read(work: Asked) -> Settings:
 def conflict(
     work: Asked, *, version: int, typed: Typed, fields: Collection[str]
 ) -> Sig | None:
-    """Return the group as somebody else saved it since a form was opened, if so.
+    """Return the stored group if someone else has saved it since ``version``.
 
-    What is saved already, as typed, is no conflict: the form was sent twice.
+    Input that matches what is stored is a repeated submission, not a conflict.
     """
-    now = rows.get(work.session, work.sig.id)
-    is_new = setup.applied(typed, fields, to=now) != now
-    return now if is_new and now.version != version else None
+    stored = rows.get(work.session, work.sig.id)
+    is_new = setup.applied(typed, fields, to=stored) != stored
+    return stored if is_new and stored.version != version else None
 
 
 @saves(Permission.CHANGE_GROUP)
 def save(
     work: Asked, *, version: int, typed: Typed, fields: Collection[str]
 ) -> Settings:
-    """Store what was typed into these fields; the other settings stay."""
+    """Save the named fields, leaving the other settings unchanged."""
     session = work.session
-    alone(session)  # a name must stay free
+    alone(session)  # the name must stay unique
     before = rows.lock(session, work.sig.id)
     wanted = setup.applied(typed, fields, to=before)
     if wanted == before:
@@ -165,6 +164,8 @@ def _carry_into_paper(session: Session, sig: Sig) -> None:
 
 
 def _settings(session: Session, sig: Sig) -> Settings:
-    known = rows.objectives(session, sig.id)
-    is_known = bool(known) and known[-1].text == sig.objectives
-    return Settings(sig=sig, objectives_since=known[-1].set_on if is_known else None)
+    revisions = rows.objectives(session, sig.id)
+    is_known = bool(revisions) and revisions[-1].text == sig.objectives
+    return Settings(
+        sig=sig, objectives_since=revisions[-1].set_on if is_known else None
+    )
