@@ -69,23 +69,23 @@ class Convenor:
         self.slack = bolt.make(settings, deps.workspaces, listeners)
         hosted = deps.workspaces if isinstance(deps.workspaces, Hosted) else None
         self.routes = hosting.routes(hosted) if hosted else []
-        self._hosted = hosted
-        self._locksmith = Courier(tuple, hosted.works if hosted else tuple)
+        self._oauth = hosted
+        self._token_worker = Courier(tuple, hosted.works if hosted else tuple)
         self.deps = deps
         self._settings = settings
         self._delivery = delivery
-        self._courier = courier
+        self._outbox_worker = courier
         self._mails = mails
-        self._postman = Courier(mails.deliver_due, then=courier.wake)
-        self._upkeep = upkeep
+        self._mail_worker = Courier(mails.deliver_due, then=courier.wake)
+        self._periodic_jobs = upkeep
         self._homes = homes
-        self._chores = Chores(deps, settings.backup_folder)
-        self._caretaker = Courier(tuple, self._chores.when_due)
+        self._maintenance_jobs = Chores(deps, settings.backup_folder)
+        self._maintenance_worker = Courier(tuple, self._maintenance_jobs.when_due)
         self._pools = (listeners, slow)
         self._scheduler = BackgroundScheduler(timezone="UTC")
         self._socket: SocketConnection | None = None
         self._is_set_up = False
-        self._knows_slack = False
+        self._is_identified = False
         self._can_write = True
         self._is_shared = False
         self._is_closing = False
@@ -95,7 +95,7 @@ class Convenor:
     def start(self) -> None:
         """Start the scheduler and the connection to Slack, without blocking."""
         self._scheduler.add_job(
-            self._on_clock,
+            self._on_tick,
             "interval",
             seconds=TICK_SECONDS,
             id="tick",
@@ -104,8 +104,8 @@ class Convenor:
             misfire_grace_time=None,
         )
         self._scheduler.start()
-        self._locksmith.tick()
-        self._courier.tick()
+        self._token_worker.tick()
+        self._outbox_worker.tick()
         if self._settings.slack_app_token:
             self._socket = SocketConnection(
                 self.slack,
@@ -116,7 +116,7 @@ class Convenor:
             )
             self._socket.start()
         else:
-            self.deps.slow.submit(self._meet_slack)
+            self.deps.slow.submit(self._try_set_up)
 
     def set_up(self) -> None:
         """Identify the bot to Slack and set up the group in the configured channel.
@@ -127,22 +127,22 @@ class Convenor:
             SlackApiError: Slack rejects the token.
             OSError: Slack cannot be reached.
         """
-        if self._is_set_up and self._knows_slack:
+        if self._is_set_up and self._is_identified:
             return
         if isinstance(only := self.deps.workspaces, Only):
             answer = only.client.auth_test()
             only.team_id = str(answer["team_id"])
             only.bot_id, only.bot_user_id = answer.get("bot_id"), answer["user_id"]
-            if self._sees_channel(only.client):
+            if self._check_channel(only.client):
                 self.set_up_in(only.team_id)
         else:
             self._is_set_up = True  # no channel is configured
-        self._knows_slack = True
+        self._is_identified = True
         with suppress(RuntimeError):  # shutting down: the next start checks
-            self.deps.slow.submit(self._look_around)
-            self.deps.slow.submit(self._remember)
+            self.deps.slow.submit(self._check_all_channels)
+            self.deps.slow.submit(self._warm_up)
 
-    def _sees_channel(self, slack: WebClient) -> bool:
+    def _check_channel(self, slack: WebClient) -> bool:
         """Whether the configured channel is usable; if not, log what to do."""
         channel = self._settings.convenor_channel
         if channel is None:
@@ -175,7 +175,7 @@ class Convenor:
         self._is_shared = bool(info.get("is_ext_shared"))
         return True
 
-    def _look_around(self) -> None:
+    def _check_all_channels(self) -> None:
         try:
             for workspace in self.deps.workspaces.every():
                 if not self._is_closing:
@@ -183,7 +183,7 @@ class Convenor:
         except ConvenorError as error:
             logger.warning("The channels could not be checked: %s", error)
 
-    def _remember(self) -> None:
+    def _warm_up(self) -> None:
         with suppress(ConvenorError):  # the first form will load it instead
             practices.remember(self.deps.db)
 
@@ -204,13 +204,13 @@ class Convenor:
             )
         self._is_set_up = True
 
-    def _on_clock(self) -> None:
-        self._courier.tick()
-        self._postman.wake()
-        self._caretaker.tick()
-        self._locksmith.tick()
-        if self._socket is None and not self._knows_slack:
-            self._meet_slack()
+    def _on_tick(self) -> None:
+        self._outbox_worker.tick()
+        self._mail_worker.wake()
+        self._maintenance_worker.tick()
+        self._token_worker.tick()
+        if self._socket is None and not self._is_identified:
+            self._try_set_up()
         self.beat()
         self.deps.jobs.renew()
         self._resume_jobs()
@@ -218,11 +218,11 @@ class Convenor:
     def _resume_jobs(self) -> None:
         """Take over interrupted jobs, as many as can start at once."""
         with suppress(NotSavedError):
-            while self._knows_slack and len(self.deps.jobs.held) < SLOW_THREADS:
+            while self._is_identified and len(self.deps.jobs.held) < SLOW_THREADS:
                 if self._is_closing or not jobs.resume_next(self._listeners, self.deps):
                     return
 
-    def _meet_slack(self) -> None:
+    def _try_set_up(self) -> None:
         try:
             self.set_up()
         except (*refusals.UNANSWERED, ConvenorError) as error:
@@ -231,7 +231,9 @@ class Convenor:
     def beat(self) -> None:
         """Record a heartbeat, by the system clock: the demo's clock jumps."""
         try:
-            pulse.beat(self.deps.db, system_clock(), is_ready=not self._hindrances())
+            pulse.beat(
+                self.deps.db, system_clock(), is_ready=not self._slack_problems()
+            )
         except NotSavedError:
             self._can_write = False
         else:
@@ -244,13 +246,13 @@ class Convenor:
 
     def tick(self) -> None:
         """Run the periodic jobs and deliver due messages, in this thread."""
-        for work in self._hosted.works() if self._hosted else ():
+        for work in self._oauth.works() if self._oauth else ():
             work()
-        self._upkeep.run()
+        self._periodic_jobs.run()
         self._delivery.deliver_due()
         self._mails.deliver_due()
         self._homes.refresh()
-        self._chores.run()
+        self._maintenance_jobs.run()
         self._resume_jobs()
 
     def page(self, token: str, typed: Mapping[str, str]) -> Page:
@@ -271,19 +273,19 @@ class Convenor:
         """Return the reasons why the bot is not ready; empty if it is."""
         problems = [] if not self._is_closing else ["shutting down"]
         try:
-            problems += self._hindrances()
+            problems += self._slack_problems()
         except NotSavedError:
             return [*problems, "the database cannot be reached"]
         return problems if self._can_write else [*problems, "nothing can be saved"]
 
-    def _hindrances(self) -> list[str]:
+    def _slack_problems(self) -> list[str]:
         problems = []
         if self._socket is not None and not self._socket.is_healthy():
             problems.append("Slack is not connected")
-        elif not self._knows_slack:
+        elif not self._is_identified:
             problems.append("Slack has not responded yet")
         # One workspace's errors must not mark the server as unready for the others.
-        overdue = outbox.overdue_since(self.deps.db, untried=self._hosted is not None)
+        overdue = outbox.overdue_since(self.deps.db, untried=self._oauth is not None)
         if overdue and self.deps.clock() - overdue > LATE:
             problems.append("messages have been waiting for more than 10 minutes")
         return problems
@@ -299,21 +301,21 @@ class Convenor:
             self._socket.stop(drain_seconds=DRAIN_SECONDS)
         if self._scheduler.running:
             self._scheduler.shutdown(wait=False)
-        ending = threading.Thread(target=self._end_work, daemon=True)
+        ending = threading.Thread(target=self._drain, daemon=True)
         ending.start()
         ending.join(timeout=LAST_WORK_SECONDS)
         self.deps.jobs.release()
         self.deps.db.close()
         return not ending.is_alive()
 
-    def _end_work(self) -> None:
+    def _drain(self) -> None:
         for pool in self._pools:
             pool.shutdown(wait=True)
-        self._courier.close()
+        self._outbox_worker.close()
         self._homes.courier.close()
-        self._postman.close()
-        self._caretaker.close()
-        self._locksmith.close()
+        self._mail_worker.close()
+        self._maintenance_worker.close()
+        self._token_worker.close()
 
 
 def build(

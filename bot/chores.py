@@ -19,9 +19,9 @@ class Chores(Upkeep):
     def __init__(self, deps: Deps, folder: Path | None) -> None:
         super().__init__(*deps.given)
         self._deps, self._folder = deps, folder
-        self._begun_on: dict[str, date] = {}
+        self._started_on: dict[str, date] = {}
         self._retry_backup_at: datetime | None = None
-        self._turn = threading.Lock()
+        self._lock = threading.Lock()
 
     def works(self, groups: Sequence[Sig]) -> Iterator[Work]:
         context, retention = self._deps.given, self._deps.keeping
@@ -32,25 +32,25 @@ class Chores(Upkeep):
             partial(self._daily, "sweep", partial(privacy.sweep, *context, retention)),
         ]
         for work in works:
-            yield partial(self._in_turn, work)
+            yield partial(self._locked, work)
 
-    def _in_turn(self, work: Work) -> None:
+    def _locked(self, work: Work) -> None:
         """Serialise ``run`` with the background thread."""
-        with self._turn:
+        with self._lock:
             work()
 
     def _back_up(self) -> None:
         """Back up once a day; after a failure, try again every hour."""
         now, days = self.clock(), self._deps.keeping.backups
         is_retry = self._retry_backup_at is not None and self._retry_backup_at <= now
-        if is_retry or self._begun_on.get("backup") != now.date():
-            self._begun_on["backup"] = now.date()
+        if is_retry or self._started_on.get("backup") != now.date():
+            self._started_on["backup"] = now.date()
             self._retry_backup_at = now + timedelta(hours=1)
             if backups.nightly(*self._deps.given, self._folder, days=days):
                 self._retry_backup_at = None
 
     def _daily(self, name: str, work: Work) -> None:
         today = self.clock().date()
-        if self._begun_on.get(name) != today:
-            self._begun_on[name] = today
+        if self._started_on.get(name) != today:
+            self._started_on[name] = today
             work()

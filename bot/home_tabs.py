@@ -89,9 +89,9 @@ class HomeTabs:
                 )
             except SlackApiError as error:
                 if error.response.get("error") != _LATE:
-                    self._note_refusal(screen, error)
+                    self._record_rejection(screen, error)
                     return False
-                screen = self._read_anew(origin, other_than=shown_hash)
+                screen = self._reload(origin, other_than=shown_hash)
                 before, shown_hash = shown_hash, _hash_of(screen)
                 if shown_hash == before:
                     # No competing publish is recorded, so Slack's response was lost.
@@ -101,12 +101,12 @@ class HomeTabs:
                     return True  # the competing publish had the same content
             else:
                 fingerprint = _mark(_view(screen))
-                self._note(screen, str(answer["view"]["hash"]), fingerprint)
+                self._record(screen, str(answer["view"]["hash"]), fingerprint)
                 return True
         logger.warning("The Home tab was not published: every attempt conflicted.")
         return False
 
-    def _read_anew(self, origin: Origin, *, other_than: str | None) -> Screen:
+    def _reload(self, origin: Origin, *, other_than: str | None) -> Screen:
         """Reload the screen, giving a competing publish time to record its hash."""
         screen = home.screen(self.db, self.clock, origin=origin)
         for seconds in _MOMENTS:
@@ -116,12 +116,12 @@ class HomeTabs:
             screen = home.screen(self.db, self.clock, origin=origin)
         return screen
 
-    def _note(self, screen: Screen, shown_hash: str | None, mark: str) -> None:
+    def _record(self, screen: Screen, shown_hash: str | None, mark: str) -> None:
         home.note_shown(
             self.db, self.clock, screen=screen, shown_hash=shown_hash, mark=mark
         )
 
-    def _note_refusal(self, screen: Screen, error: SlackApiError) -> None:
+    def _record_rejection(self, screen: Screen, error: SlackApiError) -> None:
         """Stop refreshing a Home tab that Slack rejects, until it is opened again.
 
         Raises:
@@ -131,7 +131,7 @@ class HomeTabs:
         if refusal.wait is not None:
             raise error
         logger.warning("The Home tab was not published: %s", refusal.code)
-        self._note(screen, None, "")
+        self._record(screen, None, "")
 
 
 @dataclass(slots=True, kw_only=True)
@@ -154,13 +154,13 @@ class HomeKeeper:
         for origin in home.due(self.db, self.clock):
             team = origin.team_id
             if published[team] < _AT_ONCE and self.rests_until.get(team, now) <= now:
-                if screen := self._look_at(origin):
+                if screen := self._refresh_one(origin):
                     unchanged.append(screen)
                 else:
                     published[team] += 1
         home.note_unchanged(self.db, self.clock, screens=unchanged)
 
-    def _look_at(self, origin: Origin) -> Screen | None:
+    def _refresh_one(self, origin: Origin) -> Screen | None:
         wait = _REST_SECONDS
         try:
             workspace = self.workspaces.of(origin.team_id)

@@ -70,7 +70,7 @@ class Hosted:
     def of(self, team_id: str | None, /) -> Workspace | None:
         """Return a workspace, if the app is installed in it."""
         with self._db.read() as session:
-            return self._opened(rows.find(session, team_id or ""))
+            return self._workspace(rows.find(session, team_id or ""))
 
     def of_message(self, message: Message, /) -> Workspace | None:
         """Return the workspace of a message's group; a greeting has it in its key."""
@@ -78,11 +78,11 @@ class Hosted:
             return self.of(message.key.split(":")[1])
         with self._db.read() as session:
             team_id = sigs.get(session, message.sig_id).team_id
-            return self._opened(rows.find(session, team_id or ""))
+            return self._workspace(rows.find(session, team_id or ""))
 
     def every(self) -> Sequence[Workspace]:
         """Return all workspaces that have the app installed."""
-        return [*filter(None, map(self._opened, self.listed()))]
+        return [*filter(None, map(self._workspace, self.listed()))]
 
     def listed(self) -> Sequence[Installation]:
         """Return all installations, including removed ones not yet erased."""
@@ -116,7 +116,7 @@ class Hosted:
             name=team["name"],
             bot_id=identity["bot_id"],
             bot_user_id=identity["user_id"],
-            sealed=self._sealed(answer),
+            sealed=self._encrypt(answer),
             due_at=self._clock() + _EVERY,
         )
         with self._db.begin() as session:
@@ -131,36 +131,36 @@ class Hosted:
             SettingsError: no key decrypts them.
         """
         for each in self.listed():
-            if self._opened(each) and len(self.settings.keys) > 1:
+            if self._workspace(each) and len(self.settings.keys) > 1:
                 # Skip one that is being refreshed: that re-encrypts it too.
                 is_renewed = timedelta() < each.due_at - self._clock() <= _AGAIN
                 if not is_renewed:
-                    self._change(each, sealed=self._keys.rotate(each.sealed).decode())
+                    self._update(each, sealed=self._keys.rotate(each.sealed).decode())
 
     def doubt(self, team_id: str) -> None:
         """Verify an uninstall event, which may arrive after a reinstall."""
         with self._db.read() as session:
             installation = rows.find(session, team_id)
         if installation and not installation.removed_at:
-            self._check(installation, refusals.UNINSTALLED | {"invalid_auth"})
+            self._is_installed(installation, refusals.UNINSTALLED | {"invalid_auth"})
 
     def works(self) -> Iterator[Callable[[], None]]:
         """Yield the due jobs: refresh tokens and erase workspaces that have left."""
         with self._db.read() as session:
             due = rows.listed(session, due=self._clock())
         for each in due:
-            yield partial(self._erase if each.removed_at else self._renew, each)
+            yield partial(self._erase if each.removed_at else self._refresh, each)
 
-    def _renew(self, found: Installation) -> None:
+    def _refresh(self, found: Installation) -> None:
         """Refresh a token; claim the row first, as a refresh token works only once."""
-        claimed = self._change(found, due_at=self._clock() + _AGAIN)
+        claimed = self._update(found, due_at=self._clock() + _AGAIN)
         try:
-            if claimed and self._check(claimed, _REMOVED):
+            if claimed and self._is_installed(claimed, _REMOVED):
                 sealed = self._keys.rotate(claimed.sealed).decode()
                 if refresh := self._tokens(claimed).refresh:
                     grant = {"grant_type": "refresh_token", "refresh_token": refresh}
-                    sealed = self._sealed(self._exchange(**grant))
-                self._change(claimed, sealed=sealed, due_at=self._clock() + _EVERY)
+                    sealed = self._encrypt(self._exchange(**grant))
+                self._update(claimed, sealed=sealed, due_at=self._clock() + _EVERY)
         except refusals.UNANSWERED as error:
             why = refusals.word(error)
             logger.warning(
@@ -169,7 +169,7 @@ class Hosted:
                 why,
             )
 
-    def _check(self, found: Installation, removed: frozenset[str]) -> bool:
+    def _is_installed(self, found: Installation, removed: frozenset[str]) -> bool:
         """Return whether the app is still installed; if not, delete its tokens."""
         try:
             client(self.settings, self._tokens(found).access).auth_test()
@@ -178,7 +178,7 @@ class Hosted:
                 logger.info("Workspace %s removed the app.", found.team_id)
                 now = self._clock()
                 end = now + timedelta(self.settings.convenor_keep_removed_days)
-                self._change(found, sealed="", removed_at=now, due_at=end)
+                self._update(found, sealed="", removed_at=now, due_at=end)
                 return False
         return True
 
@@ -189,7 +189,7 @@ class Hosted:
                     erasing.erase_group(session, sig.id)
                 logger.info("Workspace %s has been erased.", found.team_id)
 
-    def _change(self, found: Installation, **values: Any) -> Installation | None:
+    def _update(self, found: Installation, **values: Any) -> Installation | None:
         with self._db.begin() as session:
             is_changed = rows.change(session, found, **values)
         return replace(found, **values) if is_changed else None
@@ -201,13 +201,13 @@ class Hosted:
             **asked,
         )
 
-    def _opened(self, found: Installation | None) -> Workspace | None:
+    def _workspace(self, found: Installation | None) -> Workspace | None:
         if found is None or found.removed_at:
             return None
         theirs = client(self.settings, self._tokens(found).access)
         return Workspace(theirs, found.team_id, found.bot_id, found.bot_user_id)
 
-    def _sealed(self, answer: SlackResponse) -> str:
+    def _encrypt(self, answer: SlackResponse) -> str:
         tokens = _Tokens(answer["access_token"], answer.get("refresh_token"))
         return self._keys.encrypt(json.dumps(tokens).encode()).decode()
 

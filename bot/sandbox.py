@@ -21,8 +21,8 @@ import sys
 import threading
 import time
 import traceback
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import wraps
 from pathlib import Path
 from typing import Any, ParamSpec, TypeVar
@@ -44,6 +44,10 @@ _IDLE_SECONDS = 60
 _USUAL_SECONDS = 3
 _USUAL_MEGABYTES = 250
 _NICE = 10
+# Our text parsers take at most about 50 ms for this many characters.
+_SHORT_TEXT = 4000
+_MEGABYTES_PER_MEGABYTE = 100
+_VIRTUAL, _RESIDENT = 0, 1  # fields of /proc/self/statm
 _KILLED_BY_LIMIT = {
     *(-signal.SIGPROF, -signal.SIGALRM),
     *(-signal.SIGKILL, -signal.SIGSEGV, -signal.SIGABRT),  # out of memory or stack
@@ -180,6 +184,11 @@ class _Child:
 run = Sandbox().run
 
 
+def run_on_text(function: Callable[[str], T], text: str) -> T:
+    """Like ``run``, but parse a short text here: a modal cannot wait for a child."""
+    return function(text) if len(text) <= _SHORT_TEXT else run(function, text)
+
+
 def isolated(function: Callable[P, T]) -> Callable[P, T]:
     """Decorate a module-level parser so that every call of it goes through ``run``."""
 
@@ -190,6 +199,42 @@ def isolated(function: Callable[P, T]) -> Callable[P, T]:
         return run(call, *args, **kwargs)
 
     return call
+
+
+class _OutOfTime(BaseException):
+    """Not an ``Exception``, so that no parser mistakes it for bad input."""
+
+
+@contextmanager
+def limited(file: Path) -> Iterator[None]:
+    """Limit this process's CPU time and memory, in proportion to a file's size.
+
+    For commands that load a whole group or backup in one transaction: those can be
+    larger than a child allows, and the command's process serves no one else. Use it
+    in the main thread only.
+
+    Raises:
+        LimitExceededError: the block took too much; its transaction is rolled back.
+    """
+
+    def interrupt(*_: object) -> None:
+        raise _OutOfTime
+
+    size = file.stat().st_size / 10**6 if file.is_file() else 0
+    megabytes = _megabytes(_VIRTUAL) + MEGABYTES + size * _MEGABYTES_PER_MEGABYTE
+    soft, hard = resource.getrlimit(resource.RLIMIT_AS)
+    handler = signal.signal(signal.SIGPROF, interrupt)
+    if soft == resource.RLIM_INFINITY and _megabytes(_VIRTUAL):
+        resource.setrlimit(resource.RLIMIT_AS, (int(megabytes * 10**6), hard))
+    signal.setitimer(signal.ITIMER_PROF, CPU_SECONDS * (1 + size))
+    try:
+        yield
+    except (_OutOfTime, MemoryError):
+        raise LimitExceededError from None
+    finally:
+        signal.setitimer(signal.ITIMER_PROF, 0)
+        signal.signal(signal.SIGPROF, handler)
+        resource.setrlimit(resource.RLIMIT_AS, (soft, hard))
 
 
 def serve(seconds: float, megabytes: int) -> None:
@@ -221,10 +266,10 @@ def serve(seconds: float, megabytes: int) -> None:
         answers.flush()
 
 
-def _megabytes() -> float:
-    """Return this process's resident memory, or 0 if the system does not report it."""
+def _megabytes(field: int = _RESIDENT) -> float:
+    """Return this process's memory, or 0 if the system does not report it."""
     with suppress(OSError):
-        pages = int(Path("/proc/self/statm").read_text("ascii").split()[1])
+        pages = int(Path("/proc/self/statm").read_text("ascii").split()[field])
         return pages * resource.getpagesize() / 10**6
     return 0
 

@@ -22,7 +22,7 @@ logger = logging.getLogger(__name__)
 
 PING_SECONDS = 3.0
 # The SDK treats a connection as stale after four pings; the watchdog acts just after.
-_DEAF_AFTER_PINGS = 4.5
+_SILENT_AFTER_PINGS = 4.5
 _CHECK_SECONDS = 1.0
 _FIRST_RETRY_SECONDS = 1.0
 _LAST_RETRY_SECONDS = 30.0
@@ -63,7 +63,7 @@ class SocketConnection:
         self._web_client = web_client
         self._before_connecting = before_connecting
         self._ping_seconds = PING_SECONDS
-        self._deaf_seconds = _DEAF_AFTER_PINGS * PING_SECONDS
+        self._silence_seconds = _SILENT_AFTER_PINGS * PING_SECONDS
         self._in_flight = in_flight
         self._handler: _Handler | None = None
         self._healthy_at = time.monotonic()
@@ -79,7 +79,7 @@ class SocketConnection:
     def is_healthy(self) -> bool:
         """Whether the socket is open and Slack answered a ping lately."""
         handler = self._handler
-        return handler is not None and self._hears(handler.client)
+        return handler is not None and self._is_responsive(handler.client)
 
     def stop(self, *, drain_seconds: float) -> None:
         """Let running requests finish and acknowledge, then close."""
@@ -97,27 +97,27 @@ class SocketConnection:
     def _supervise(self) -> None:
         pause = _FIRST_RETRY_SECONDS
         while not self._stopping.is_set():
-            if self._handler is not None and self._is_in_order():
+            if self._handler is not None and self._is_alive_or_recovering():
                 pause = _FIRST_RETRY_SECONDS
                 self._stopping.wait(_CHECK_SECONDS)
             elif not self._rebuild():
                 self._stopping.wait(pause)
                 pause = min(pause * 2, _LAST_RETRY_SECONDS)
 
-    def _is_in_order(self) -> bool:
+    def _is_alive_or_recovering(self) -> bool:
         if self.is_healthy():
             self._healthy_at = time.monotonic()
             return True
-        return time.monotonic() - self._healthy_at < self._deaf_seconds
+        return time.monotonic() - self._healthy_at < self._silence_seconds
 
-    def _hears(self, client: SocketModeClient) -> bool:
+    def _is_responsive(self, client: SocketModeClient) -> bool:
         session = client.current_session
         if session is None or not session.is_active():
             return False
         if not client.message_processor.is_alive():
             return False
         pong = session.last_ping_pong_time
-        return pong is None or system_clock().timestamp() - pong < self._deaf_seconds
+        return pong is None or system_clock().timestamp() - pong < self._silence_seconds
 
     def _rebuild(self) -> bool:
         if self._handler is not None:

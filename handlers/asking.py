@@ -228,13 +228,17 @@ class Asking:
         self, command: str, *words: str, then: Reads, anybody: bool = False
     ) -> None:
         """Register sub-commands of a slash command; "" is the bare command."""
-        self.listeners.word(command, *words, then=self._answer(then, anybody=anybody))
+        self.listeners.word(
+            command, *words, then=self._command_handler(then, anybody=anybody)
+        )
 
     def otherwise(self, command: str, then: Reads, *, anybody: bool = False) -> None:
         """Register the handler for text that starts with no known sub-command."""
-        self.listeners.command(command).otherwise = self._answer(then, anybody=anybody)
+        self.listeners.command(command).otherwise = self._command_handler(
+            then, anybody=anybody
+        )
 
-    def _answer(self, then: Reads, *, anybody: bool) -> Answer:
+    def _command_handler(self, then: Reads, *, anybody: bool) -> Answer:
         return lambda args, text: then(
             self.ask(args, None if anybody else caller(args, self.deps)), text
         )
@@ -319,7 +323,7 @@ class Asking:
         the group.
         """
         if whole is not None:
-            take = self._growing(callback_ids, take, whole)
+            take = self._expandable(callback_ids, take, whole)
 
         def run(args: Args) -> None:
             ask = self.ask(args)
@@ -348,7 +352,7 @@ class Asking:
         for callback_id in callback_ids:
             self.listeners.view(callback_id, take=run, then=follow)
 
-    def _growing(
+    def _expandable(
         self,
         callback_ids: Iterable[str],
         take: Callable[[Ask], Outcome],

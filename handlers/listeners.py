@@ -123,20 +123,25 @@ class Listeners:
 
     def __post_init__(self) -> None:
         """Register one dispatching Bolt listener for each type of request."""
-        app, command = self.app, self._welcoming(self._timed(_each(self.commands)))
+        app, command = (
+            self.app,
+            self._with_onboarding(self._timed(_each(self.commands))),
+        )
         app.command(ANYTHING, _one_of(self.commands))(
             ack=_acknowledge, lazy=[guarded(command)]
         )
-        press = guarded(readable(self._welcoming(self._timed(_each(self.actions)))))
-        app.action(ANYTHING, _one_of(self.actions))(
-            ack=_acknowledge, lazy=[self._on_screen(press)]
+        press = guarded(
+            readable(self._with_onboarding(self._timed(_each(self.actions))))
         )
-        shortcut = guarded(self._welcoming(self._timed(_each(self.shortcuts))))
+        app.action(ANYTHING, _one_of(self.actions))(
+            ack=_acknowledge, lazy=[self._with_home_refresh(press)]
+        )
+        shortcut = guarded(self._with_onboarding(self._timed(_each(self.shortcuts))))
         app.shortcut(ANYTHING, _one_of(self.shortcuts))(
             ack=_acknowledge, lazy=[shortcut]
         )
         take = _with_args(self._timed(_each(self.views)))
-        app.view(ANYTHING, _one_of(self.views))(ack=self._following(take), lazy=[])
+        app.view(ANYTHING, _one_of(self.views))(ack=self._with_follow_up(take), lazy=[])
         app.options(ANYTHING, _one_of(self.menus))(
             ack=_with_args(self._timed(_each(self.menus))), lazy=[]
         )
@@ -178,7 +183,7 @@ class Listeners:
         """Register a modal's submission handler."""
         self.views[callback_id] = take
         if then:
-            self.followed[callback_id] = self._on_screen(guarded(then))
+            self.followed[callback_id] = self._with_home_refresh(guarded(then))
 
     def event(self, name: str, *, then: Work) -> None:
         """Register an event; Slack may redeliver it, so ``then`` must be idempotent."""
@@ -199,7 +204,7 @@ class Listeners:
 
         return run
 
-    def _following(self, take: Work) -> Work:
+    def _with_follow_up(self, take: Work) -> Work:
         """Schedule a submission's follow-up; a lazy listener would copy the payload."""
         pool = self.app.listener_runner.listener_executor
 
@@ -218,7 +223,7 @@ class Listeners:
 
         return run
 
-    def _on_screen(self, work: Work) -> Work:
+    def _with_home_refresh(self, work: Work) -> Work:
         """Republish the Home tab with the result of a click or form started there."""
 
         def run(args: Args) -> None:
@@ -231,7 +236,7 @@ class Listeners:
 
         return run
 
-    def _welcoming(self, work: Work) -> Work:
+    def _with_onboarding(self, work: Work) -> Work:
         """Onboard a new user first if the handler needs to know the caller."""
 
         def run(args: Args) -> None:

@@ -106,7 +106,7 @@ class Database:
         self._is_sqlite = engine.dialect.name == "sqlite"
         self._writing = engine.execution_options(**{WRITING: True})
         self._reading = engine.execution_options(**self._snapshot_options())
-        self._turn = FairLock()
+        self._lock = FairLock()
         self._writer: int | None = None
 
     def __repr__(self) -> str:
@@ -128,7 +128,7 @@ class Database:
         Raises:
             NotSavedError: the database is unavailable; the message says why.
         """
-        with self._my_turn(), _explained("Nothing was saved: "):  # noqa: SIM117
+        with self._write_lock(), _explained("Nothing was saved: "):  # noqa: SIM117
             with Session(self._writing) as session, session.begin():
                 yield session
 
@@ -166,7 +166,7 @@ class Database:
         if self._is_sqlite:
             rebuild_index = f"INSERT INTO {WORDS}({WORDS}) VALUES ('rebuild')"  # noqa: S608 - constant
             steps = [rebuild_index, "VACUUM", "PRAGMA wal_checkpoint(TRUNCATE)"]
-        with self._my_turn(), closing(self._engine.raw_connection()) as connection:
+        with self._write_lock(), closing(self._engine.raw_connection()) as connection:
             raw: Any = connection.driver_connection
             if not self._is_sqlite:
                 connection.detach()  # keep an autocommit connection out of the pool
@@ -190,7 +190,7 @@ class Database:
         return {"isolation_level": "REPEATABLE READ", "postgresql_readonly": True}
 
     @contextmanager
-    def _my_turn(self) -> Iterator[None]:
+    def _write_lock(self) -> Iterator[None]:
         if (
             not self._is_sqlite
         ):  # PostgreSQL allows concurrent writers and locks per row
@@ -198,7 +198,7 @@ class Database:
             return
         if self._writer == get_ident():
             raise RuntimeError("begin() inside begin(): pass the session on instead")
-        if not self._turn.acquire(_TURN_SECONDS):
+        if not self._lock.acquire(_TURN_SECONDS):
             logger.warning(
                 "database: write lock not acquired within %s s", _TURN_SECONDS
             )
@@ -208,7 +208,7 @@ class Database:
             yield
         finally:
             self._writer = None
-            self._turn.release()
+            self._lock.release()
 
 
 class _Within(Database):

@@ -267,11 +267,11 @@ def life(path, scene):
             database_url=f"sqlite:///{copy}",
         )
         convenor = composition.build(settings, clock=clock, db=database)
-        convenor._courier.close()  # nothing is sent but in this thread
+        convenor._outbox_worker.close()  # nothing is sent but in this thread
         identity = convenor.deps.workspaces
         identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
         identity.bot_id = slack.workspace.bot_id
-        convenor._knows_slack = True
+        convenor._is_identified = True
         slack.courier._carrier = Direct(convenor.slack)
         try:
             yield Life(slack, convenor, scene, clock)

@@ -57,3 +57,7 @@ def inner():
 @isolated
 def outer():
     return os.getpid(), inner()
+
+
+def parser_pid(_text):
+    return os.getpid()

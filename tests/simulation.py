@@ -86,7 +86,9 @@ class Process:
             self.act(people, week + number)
 
     def planning(self):
-        for work in self.bot._upkeep.works([e[0].sig for e in self.groups.values()]):
+        for work in self.bot._periodic_jobs.works(
+            [e[0].sig for e in self.groups.values()]
+        ):
             work()
 
     def delivery(self):

@@ -1,6 +1,7 @@
 """Parsers run in child processes, and a runaway one costs only its caller."""
 
 import os
+import resource
 import signal
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
@@ -9,7 +10,7 @@ import pytest
 import runaway
 
 from bot.domain.errors import UnavailableError
-from bot.sandbox import LimitExceededError, Sandbox
+from bot.sandbox import LimitExceededError, Sandbox, limited, run_on_text
 
 
 @pytest.fixture
@@ -79,3 +80,22 @@ def test_many_threads_share_two_children_and_get_their_own_answers(sandbox):
 
     assert [value for value, _ in answers] == [*range(100)]
     assert len({pid for _, pid in answers}) <= 2
+
+
+def test_only_a_long_text_is_parsed_in_a_child():
+    assert run_on_text(runaway.parser_pid, "short") == os.getpid()
+    assert run_on_text(runaway.parser_pid, "long " * 1000) != os.getpid()
+
+
+@pytest.mark.parametrize("function", [runaway.backtrack, runaway.allocate])
+def test_a_command_limits_itself_and_then_lifts_the_limits(
+    function, tmp_path, monkeypatch
+):
+    monkeypatch.setattr("bot.sandbox.CPU_SECONDS", 0.3)
+    before = resource.getrlimit(resource.RLIMIT_AS)
+
+    with pytest.raises(LimitExceededError), limited(tmp_path / "empty"):
+        function()
+
+    assert resource.getrlimit(resource.RLIMIT_AS) == before
+    assert signal.getitimer(signal.ITIMER_PROF) == (0, 0)

@@ -14,6 +14,7 @@ from bot.domain.errors import UnavailableError
 from bot.domain.exchange import sheets
 from bot.domain.exchange.reading import MAX_BYTES
 from bot.domain.spreadsheets.columns import Kind
+from bot.sandbox import limited
 from bot.services import backups, exchange, sigs
 from bot.settings import load_database_url, load_without_slack
 from storage import migrate
@@ -63,7 +64,8 @@ def import_command(
     if file.suffix == ".zip":
         keeping.take_in(url, file)
     elif _is_table(file):
-        _import_table(url, file, encoding, sig)
+        with limited(file):
+            _import_table(url, file, encoding, sig)
     elif upload.is_returned:
         with opened(url) as database:
             upload.take_back(database)
@@ -74,7 +76,7 @@ def import_command(
         raise UnavailableError(_NO_FORM.format(file=file))
     else:
         _upgrade(url)
-        with closing(open_database(url)) as database:
+        with closing(open_database(url)) as database, limited(file):
             echo(exchange.import_file(database, system_clock, file, sig_id=sig).lines)
 
 

@@ -149,9 +149,9 @@ class Brought:
         if _PAPER in data and not self.kind:
             advice = f"Run: convenor whitepaper import {self.file}"
             raise ConvenorError(f"{self.file} is a draft of the white paper. {advice}")
-        classification = self._classified()
+        classification = self._classify()
         if classification.kind is ContentKind.TABLE:
-            self._take_table(db, data)
+            self._import_table(db, data)
         elif classification.kind is ContentKind.NOTES:
             raise ConvenorError(f"{self.file} looks like meeting notes. {_IN_SLACK}")
         elif classification.kind is ContentKind.PAPER:
@@ -160,9 +160,9 @@ class Brought:
             typer.echo(f"{self.file.name} is a paper. {_ONLY_TABLES}")
             papers.import_paper(db, sigs.only(db, self.sig_id), self.file, yes=self.yes)
         else:
-            self._take_practices(db, classification.text)
+            self._import_practices(db, classification.text)
 
-    def _classified(self) -> Classification:
+    def _classify(self) -> Classification:
         """Classify the file as Slack does, unless the options say what it is."""
         name, data = self.written
         if self.kind:
@@ -184,7 +184,7 @@ class Brought:
             return Classification(kind=ContentKind.TABLE)
         return classification
 
-    def _take_practices(self, db: Database, text: str) -> None:
+    def _import_practices(self, db: Database, text: str) -> None:
         """Import a completed form, or a document that describes one practice."""
         (name, data), sig = self.written, sigs.only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENTS):
@@ -199,11 +199,11 @@ class Brought:
             raise typer.Exit(1)
         cluster = practices.sponsor(db, sig, self.sponsor).cluster
         if self.yes or typer.confirm(f"Import for {cluster.name}?"):
-            self._draft(db, sig, reading)
+            self._save_drafts(db, sig, reading)
         else:
             typer.echo(_NOTHING)
 
-    def _take_table(self, db: Database, data: bytes) -> None:
+    def _import_table(self, db: Database, data: bytes) -> None:
         """Preview each row of a spreadsheet, ask for confirmation and save."""
         who = for_operator(db, sigs.only(db, self.sig_id), self.sponsor)
         told = Told(self.kind) if self.kind else None
@@ -228,13 +228,13 @@ class Brought:
         for new in edits.changes:
             if "content" in new.values and new.record is None:
                 draft = [Outside(content=new.values["content"])]
-                self._draft(db, sig, Reading(digest=new.digest, practices=draft))
+                self._save_drafts(db, sig, Reading(digest=new.digest, practices=draft))
         if updates := [e for e in edits.changes if e.record or "title" in e.values]:
             echo(
                 exchange.import_changes(db, system_clock, updates, sig_id=sig.id).lines
             )
 
-    def _draft(self, db: Database, sig: Sig, reading: Reading) -> None:
+    def _save_drafts(self, db: Database, sig: Sig, reading: Reading) -> None:
         """Create the drafts and print the result for each."""
         for result in practices.take_in_for(
             db, system_clock, sig=sig, cluster=self.sponsor, reading=reading

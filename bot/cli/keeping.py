@@ -10,6 +10,7 @@ import typer
 from bot.cli.opening import DatabaseUrl, Yes, opened
 from bot.domain.clock import system_clock
 from bot.domain.errors import ConvenorError, NotFoundError
+from bot.sandbox import limited
 from bot.services import backups, privacy
 from bot.settings import load_database_url, load_without_slack
 from storage import archives, migrate, sigs
@@ -81,7 +82,8 @@ def take_in(url: str, file: Path) -> None:
                     "convenor.json."
                 )
                 raise ConvenorError(f"{file} needs an empty database. {advice}")
-    archives.load(url, file)
+    with limited(file):
+        archives.load(url, file)
     typer.echo(f"Imported {_counted(manifest.rows)}")
 
 

@@ -28,6 +28,7 @@ from bot.domain.registers.typed import Typed
 from bot.domain.sigs import Sig
 from bot.domain.whitepaper.editions import Format, Publication
 from bot.domain.whitepaper.markers import MAX_BYTES, decoded
+from bot.sandbox import run
 from bot.services import pictures as brought
 from bot.services import whitepaper
 from bot.services.members import today
@@ -202,7 +203,7 @@ def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
     from templates.documents.manuscript import picture_addresses  # noqa: PLC0415 - late
 
     folder, images = file.resolve().parent, dict[str, bytes]()
-    for address in [] if is_packed(data) else picture_addresses(decoded(data)):
+    for address in [] if is_packed(data) else run(picture_addresses, decoded(data)):
         with suppress(
             OSError, ValueError, ConvenorError
         ):  # the preview lists missing images

@@ -90,9 +90,9 @@ class Delivery:
         scheme, _, address = message.recipient.partition(":")
         workspace = self.workspaces.of_message(message)
         if workspace is None:
-            self._wait(message, self.clock() + _LONGEST_PAUSE, is_try=False)
+            self._retry_at(message, self.clock() + _LONGEST_PAUSE, is_try=False)
         elif address:
-            self._carry(message, scheme)
+            self._send_by_carrier(message, scheme)
         elif message.kind in UPDATES:
             self._update(message, Poster(workspace.client))
         elif privacy.is_unwanted(self.db, message):
@@ -103,14 +103,14 @@ class Delivery:
     def _send(self, message: Message, poster: Poster) -> None:
         """Post a message, unless it is already in Slack or no longer relevant."""
         now = self.clock()
-        destination = self._place_of(message)
+        destination = self._destination(message)
         post = self._render(message) if destination else None
         try:
             posted = None
             if destination is not None and message.is_uncertain:
                 posted = poster.find(message, destination)
             if posted is not None:
-                self._confirm(message, *posted, now=self._when(posted[1], message))
+                self._confirm(message, *posted, now=self._posted_at(posted[1], message))
             elif destination is None or post is None:
                 self._cancel(message)
             elif _is_over(message, now):
@@ -121,11 +121,11 @@ class Delivery:
                 post = notices.marked_late(post, late=now - message.due_at > LATE)
                 self._confirm(message, *poster.post(message, post, destination))
         except SlackApiError as error:
-            self._refused(message, refusals.read(error))
+            self._handle_error(message, refusals.read(error))
         except DoubtfulError:
             self._fail(message, "I cannot find out whether it was posted")
         except refusals.UNANSWERED as error:
-            self._note_doubt(message, type(error).__name__)
+            self._retry_uncertain(message, type(error).__name__)
 
     def _render(self, message: Message) -> Post | None:
         """Render a message; a weekly digest includes the deferred ones."""
@@ -162,13 +162,13 @@ class Delivery:
             if refusal.code == "message_not_found":
                 self._finish(message, MessageState.CANCELLED, refusal.code)
             else:
-                self._refused(message, refusal)
+                self._handle_error(message, refusal)
         except refusals.UNANSWERED as error:
-            self._note_doubt(message, type(error).__name__)
+            self._retry_uncertain(message, type(error).__name__)
         else:
             self._confirm(message, channel, ts)
 
-    def _carry(self, message: Message, scheme: str) -> None:
+    def _send_by_carrier(self, message: Message, scheme: str) -> None:
         """Pass a message to the carrier for its address scheme."""
         carrier = self.carriers.get(scheme)
         if carrier is None:
@@ -180,20 +180,20 @@ class Delivery:
                 sent = carrier(message)
             except NotSentError as error:
                 logger.warning("Message %s is postponed: %s", message.id, error)
-                self._wait(message, self.clock() + error.wait)
+                self._retry_at(message, self.clock() + error.wait)
             except RefusedError as error:
                 self._fail(message, str(error))
             except SlackApiError as error:
-                self._refused(message, refusals.read(error))
+                self._handle_error(message, refusals.read(error))
             except refusals.UNANSWERED as error:
-                self._note_doubt(message, type(error).__name__)
+                self._retry_uncertain(message, type(error).__name__)
             else:
                 if sent is None:
                     self._cancel(message)
                 else:
                     self._confirm(message, message.recipient, sent)
 
-    def _place_of(self, message: Message) -> Place | None:
+    def _destination(self, message: Message) -> Place | None:
         """Return the destination; None for a reply whose parent was never posted."""
         if message.thread_key is None:
             return Place(recipient=message.recipient, thread_ts=message.thread_ts)
@@ -204,20 +204,20 @@ class Delivery:
         """Whether enough of the lease is left; if not, the next claim looks it up."""
         return self.clock() - since <= self.lease - self.lease / _MARGIN
 
-    def _refused(self, message: Message, refusal: Refusal) -> None:
+    def _handle_error(self, message: Message, refusal: Refusal) -> None:
         """Hold, retry or fail a message, depending on Slack's error."""
         now = self.clock()
         if refusal.lost is not None and outbox_cases.channel_lost(
             self.db, self.clock, message, refusal.lost
         ):
-            self._wait(message, None, is_try=False)
+            self._retry_at(message, None, is_try=False)
         elif refusal.meaning is Meaning.OFF:
             logger.warning(
                 "Message %s is on hold: Slack returned %s. Run: convenor doctor",
                 message.id,
                 refusal.code,
             )
-            self._wait(message, now + self.lease, is_try=False)
+            self._retry_at(message, now + self.lease, is_try=False)
         elif not refusal.passes or message.attempts >= _TRIES:
             self._fail(message, self._reason(message, refusal))
         else:
@@ -225,8 +225,8 @@ class Delivery:
             delay = timedelta(seconds=refusal.wait) if refusal.wait else self.lease
             if refusal.wait is not None:
                 self.blocked[message.recipient] = now + delay
-            retry_at = now + max(delay, self._pause(message))
-            self._wait(message, retry_at, is_doubtful=refusal.is_doubtful)
+            retry_at = now + max(delay, self._backoff(message))
+            self._retry_at(message, retry_at, is_doubtful=refusal.is_doubtful)
 
     def _reason(self, message: Message, refusal: Refusal) -> str:
         """Return Slack's error code, made more specific for direct messages."""
@@ -238,18 +238,18 @@ class Delivery:
         is_gone = workspace and Poster(workspace.client).is_deactivated(place)
         return "user_disabled" if is_gone else "user_not_found"
 
-    def _pause(self, message: Message) -> timedelta:
+    def _backoff(self, message: Message) -> timedelta:
         """Return the exponential backoff for a message's next attempt."""
         doubled = (1 << min(message.attempts - 1, _TRIES)) - 1
         return min(self.lease * doubled, _LONGEST_PAUSE)
 
-    def _note_doubt(self, message: Message, why: str) -> None:
+    def _retry_uncertain(self, message: Message, why: str) -> None:
         """Retry after one lease, with a lookup first: Slack may have the message."""
         logger.warning("Delivery of message %s is uncertain: %s", message.id, why)
         retry_at = self.clock() + self.lease
-        self._wait(message, retry_at, is_doubtful=True, is_try=False)
+        self._retry_at(message, retry_at, is_doubtful=True, is_try=False)
 
-    def _when(self, ts: str, message: Message) -> datetime:
+    def _posted_at(self, ts: str, message: Message) -> datetime:
         """Return when a message found in the history was posted.
 
         Slack's clock may differ from ours, so clamp it between the first attempt and
@@ -271,7 +271,7 @@ class Delivery:
                 now=now or self.clock(),
             )
 
-    def _wait(
+    def _retry_at(
         self,
         message: Message,
         until: datetime | None,

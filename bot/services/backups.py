@@ -14,6 +14,7 @@ from bot.domain.clock import Clock
 from bot.domain.errors import ConvenorError
 from bot.domain.outbox import Message, MessageKind
 from bot.domain.permissions import LEADERS, Role
+from bot.sandbox import limited
 from bot.services.upkeep import Upkeep
 from bot.services.work import Work, tells
 from storage import archives, members, migrate, planning, pulse, sigs
@@ -163,7 +164,8 @@ def restore(url: str, clock: Clock, file: Path) -> None:
     there before being posted.
     """
     made_at = archives.about(file).made_at
-    archives.load(url, file)
+    with limited(file):
+        archives.load(url, file)
     with closing(open_database(url, clock=clock)) as db:
         Upkeep(db, clock).run()
         with db.begin() as session:

@@ -3,7 +3,7 @@
 import shutil
 from contextlib import closing
 from pathlib import Path
-from zipfile import ZipFile
+from zipfile import ZIP_DEFLATED, ZipFile
 
 import pytest
 from clocks import Clock
@@ -47,14 +47,14 @@ def test_a_group_is_erased_after_a_yes_and_a_backup_brings_it_back():
     before = rows("practice_revision")
     run("backup backup.zip")
     assert Path("backup.zip").stat().st_mode & 0o077 == 0
-    assert "There are: 1" in run("erase 7", ends=1)
+    assert "Available groups: 1" in run("erase 7", ends=1)
     assert f"practices {len(rows('practice'))}" in run("erase 1", answer="n\n")
     assert rows("sig")
 
     run("erase 1 --yes")
     run("restore backup.zip", answer="n\n")
     assert not rows("sig")
-    assert "What was here is in" in run("restore backup.zip --yes")
+    assert "The previous data has been saved in" in run("restore backup.zip --yes")
 
     assert rows("practice_revision") == before
     assert rows("practice_search")
@@ -163,3 +163,19 @@ def test_the_site_loses_what_is_withdrawn_and_no_file_of_others():
     assert Path("public/CNAME").exists()
     Path("index.html").touch()
     assert "not mine" in run("site .", ends=1)
+
+
+@pytest.mark.parametrize("command", ["restore", "import"])
+def test_a_small_archive_that_unpacks_to_gigabytes_of_objects_is_refused(command):
+    run("backup backup.zip")
+    with ZipFile("backup.zip") as good, ZipFile("bomb.zip", "w", ZIP_DEFLATED) as bomb:
+        for name in good.namelist():
+            is_swollen = name == "practice.jsonl"
+            row = b"[" + b"[]," * 30_000_000 + b"0]" if is_swollen else good.read(name)
+            bomb.writestr(name, row)
+    if command == "import":
+        run("erase 1 --yes")
+    before = rows("practice")
+
+    assert "too large or too complex" in run(f"{command} bomb.zip --yes", ends=1)
+    assert rows("practice") == before
