@@ -9,11 +9,9 @@ from dataclasses import replace
 from bot.domain.externals import is_over
 from bot.domain.members import Member
 from bot.domain.owners import Owner, OwnerIndex
-from bot.domain.privacy import Consent
 from bot.services.work import Asked, Work, reads
 from storage import externals
 from storage.directory import Directory
-from storage.privacy import finding
 
 # Full names by Slack user id.
 SlackNames = Mapping[str, str]
@@ -72,8 +70,8 @@ def clusters_by_key(work: Work) -> dict[str, str]:
 def printed_names(work: Work, keys: Collection[str | None]) -> dict[str, str]:
     """Return how minutes name the owners with these keys.
 
-    A person appears as their organisation, else their role; their name is added only
-    if they have agreed to have it printed.
+    A person appears as their organisation, or else their role, but never by name:
+    consent to be named with a practice does not cover minutes.
     """
     who, session, sig_id = work.directory(), work.session, work.sig.id
     names, organisations = dict(who.names), externals.organisations(session, sig_id)
@@ -82,9 +80,6 @@ def printed_names(work: Work, keys: Collection[str | None]) -> dict[str, str]:
         if key is None or key not in keys:
             continue
         cluster = who.clusters.get(each.place.cluster_id or 0, "")
-        place = organisations.get(person.id) or who.names.get(cluster) or names[key]
-        is_named = person.display_name and finding.given(
-            session, sig_id, person.id
-        ).get(Consent.NAME)
-        names[key] = f"{person.display_name}, {place}" if is_named else place
+        organisation = organisations.get(person.id) or who.names.get(cluster)
+        names[key] = organisation or names[key]
     return names
