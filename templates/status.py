@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import Block
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import Meeting
 from bot.domain.outbox import LogLine, MessageKind, MessageState
@@ -13,6 +13,7 @@ from bot.domain.whitepaper import GapKind
 from templates import labels, meetings
 from templates.documents import missing_lines
 from templates.documents.words import count, long_date
+from templates.home import buttons as home_buttons
 from templates.messages import SECTION_LIMIT, Post, button, section, some
 from templates.text import cut, mrkdwn
 from templates.times import WEEKDAYS, reader_time
@@ -80,21 +81,34 @@ _WHY: Mapping[str, str] = {
 def screen(status: Status) -> Post:
     """Return the group's status on one screen."""
     parts = [
-        _head(status),
-        _meeting(status.meeting),
-        _practices(status),
-        _actions(status),
-        _paper(status),
-        _clusters(status),
-        _networks(status),
+        (_head(status), None),
+        (_meeting(status.meeting), _schedule_button(status)),
+        (_practices(status), _practice_button(status)),
+        (_actions(status), None),
+        (_paper(status), None),
+        (_clusters(status), None),
+        (_networks(status), None),
     ]
     if status.leaders is not None:
-        parts.append(_leaders(status.leaders))
-    texts = [cut("\n".join(lines), SECTION_LIMIT) for lines in parts]
-    blocks: list[Block] = [section(text) for text in texts]
-    if status.leaders is not None:
-        blocks[-1] = section(texts[-1], button("Delivery log", BUTTON))
-    return Post(text=cut("\n\n".join(texts), _TEXT), blocks=blocks)
+        parts.append((_leaders(status.leaders), button("Delivery log", BUTTON)))
+    rows = [(cut("\n".join(lines), SECTION_LIMIT), action) for lines, action in parts]
+    text = cut("\n\n".join(text for text, _ in rows), _TEXT)
+    return Post(text=text, blocks=[section(*row) for row in rows])
+
+
+def _schedule_button(status: Status) -> ButtonElement | None:
+    if status.meeting is not None or status.leaders is None:
+        return None
+    return home_buttons.button("Schedule meeting", home_buttons.SCHEDULE, status.sig.id)
+
+
+def _practice_button(status: Status) -> ButtonElement | None:
+    sig_id = status.sig.id
+    if not status.practices:
+        return home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
+    if status.waiting and status.leaders is not None:
+        return home_buttons.button("Review practices", home_buttons.INBOX, sig_id)
+    return None
 
 
 def clock_words(moment: datetime, zone: str) -> str:
@@ -147,7 +161,6 @@ def _head(status: Status) -> Iterator[str]:
 def _meeting(meeting: Meeting | None) -> Iterator[str]:
     if meeting is None:
         yield "*Next meeting:* none scheduled."
-        yield f"{_DO} Schedule one: `/meeting schedule`"
         return
     yield f"*Next meeting:* {meeting.ref} {cut(mrkdwn(meeting.title), _LINE)}"
     there = clock_words(meeting.starts_at, meeting.zone)
@@ -157,7 +170,6 @@ def _meeting(meeting: Meeting | None) -> Iterator[str]:
 def _practices(status: Status) -> Iterator[str]:
     if not status.practices:
         yield "*Practices:* none yet."
-        yield f"{_DO} Share the first one: `/practice`"
         return
     states = ", ".join(f"{n} {labels.STATUSES[each]}" for each, n in status.by_status)
     yield f"*Practices:* {len(status.practices)}; {states}."

@@ -104,7 +104,8 @@ def sent(found: Standing) -> Post:
     """Confirm that a survey has been sent."""
     return paragraph(
         f"Survey sent: {named(found)}\nThe channel will see how many clusters have "
-        f"answered, and I'll post the results after {until(found)}."
+        f"answered, and I'll post the results after {until(found)}.",
+        button("View", SHOW, value(found)),
     )
 
 

@@ -126,8 +126,9 @@ _PRIORITY = 150
 _PERIOD_LIMIT = 30
 _HUB = 100
 _PERIOD = re.compile(r"(\d{4})(?: ?[-–—] ?(\d{4}))?")  # noqa: RUF001 - dashes are typed
-_HUB_CODE = re.compile(r"(.*\S)\s*,\s*([A-Za-z]{2}[0-9A-Za-z]{0,3})")
-_HUB_SAYS = "Line {}: {} Please correct it, or enter the region's name instead."
+_UNKNOWN_HUB_CODE = (
+    "Line {}: there is no NUTS code {}. Please correct it, or enter the region's name."
+)
 # The European Cluster Collaboration Platform's criteria for registering a profile.
 _LEAST_STAFF = 0.5
 _LEAST_MEMBERS = 15
@@ -309,16 +310,15 @@ def _period(typed: Typed) -> str | None:
 def _hubs(typed: Typed) -> tuple[Hub, ...]:
     hubs = []
     for number, line in enumerate(typed.lines("hubs", most=MAX_HUBS, limit=_HUB), 1):
-        match = _HUB_CODE.fullmatch(line)
-        hub = Hub(city=match[1], nuts=match[2].upper()) if match else Hub(city=line)
-        if hub.nuts and nuts.edition_of(hub.nuts) is None:
-            unknown = f"there is no NUTS code {hub.nuts}."
-            typed.complain("hubs", _HUB_SAYS.format(number, unknown))
-        if not hub.nuts and "," in line:
-            typed.complain(
-                "hubs", _HUB_SAYS.format(number, "I do not see a NUTS code.")
-            )
-        hubs.append(hub)
+        city, _, region = (part.strip() for part in line.rpartition(","))
+        if not (city and nuts.is_code(region)):
+            # There is no table of region names, so a name stays part of the place.
+            hubs.append(Hub(city=line))
+            continue
+        code = region.upper()
+        if nuts.edition_of(code) is None:
+            typed.complain("hubs", _UNKNOWN_HUB_CODE.format(number, code))
+        hubs.append(Hub(city=city, nuts=code))
     return tuple(hubs)
 
 

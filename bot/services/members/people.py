@@ -173,7 +173,8 @@ def _order(entry: Entry) -> tuple[bool, bool, bool, str, bool, int, int]:
 
 def _fits(entry: Entry, only: str) -> bool:
     wanted = only.strip().casefold().replace(" ", "_").removesuffix("s")
-    if entry.member.place.role.value.startswith(wanted):
+    role = entry.member.place.role
+    if role.value.startswith(wanted) or (wanted == "guest" and role is Role.EXTERNAL):
         return True
     clusters = [each for each in (entry.cluster, entry.sponsor) if each]
     return bool(matching(clusters, only))
