@@ -18,7 +18,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS))
 endif
 
-.PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container wishes refused picture lock clean
+.PHONY: install demo test moments coverage check format bench crash fuzz soak simulate schema container strings wishes refused picture lock clean
 
 install: $(READY)  ## what running needs: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -88,6 +88,9 @@ schema: $(TOOLS)  ## keep a database of the present schema for the tests
 
 container: $(READY)  ## build the image and try it; needs root and buildah
 	$(BIN)/python .ci/container.py $(ARGS)
+
+strings: $(READY)  ## every text that people read, for proofreading
+	@$(BIN)/python tests/list_strings.py
 
 wishes: $(TOOLS)  ## learn again what people mean, from templates/wishes/*.txt
 	PYTHONPATH=.:tests $(BIN)/python tests/learn_wishes.py
