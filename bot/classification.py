@@ -1,4 +1,4 @@
-"""Decides what a file or a pasted text is, for Slack and for the command line."""
+"""Classifies a file or pasted text, for Slack and for the command line."""
 
 from bot import workbooks
 from bot.documents import read_text
@@ -22,10 +22,10 @@ _CERTAINLY_NOTES = 1.0
 
 @isolated
 def classify(name: str, data: bytes) -> Classification:
-    """Return what it is. What the bot itself wrote is recognised first.
+    """Classify content, checking for the bot's own file formats first.
 
     Raises:
-        InvalidInputError: it is nothing that can be read.
+        InvalidInputError: The file cannot be read.
     """
     if own := _own_kind(name, data):
         return Classification(kind=own)
@@ -45,7 +45,7 @@ def classify(name: str, data: bytes) -> Classification:
 
 
 def read_as(kind: ContentKind, name: str, data: bytes) -> str:
-    """Return the text of content whose sender has said what it is."""
+    """Return the text of content whose kind the sender has specified."""
     return "" if kind is ContentKind.TABLE else read_text(name, data)
 
 

@@ -1,7 +1,7 @@
-"""The one entrance for files and long texts: classified, then passed to a feature.
+"""The single entry point for files and long texts, which routes them to a feature.
 
-Nothing is stored here. A button that asks what something is, or which group it is
-for, carries where Slack has it, and it is fetched again when the button is pressed.
+Nothing is stored here. The buttons that ask for the kind or the group carry the
+content's location in Slack, and it is fetched again when one is pressed.
 """
 
 import logging
@@ -27,9 +27,9 @@ from templates.documents.exporting import is_paper
 from templates.home import answers
 
 logger = logging.getLogger(__name__)
-# The key of a request's body under which a pasted message keeps its formatting.
+# The key in the request body that holds a pasted message with its formatting.
 MESSAGE = "pasted_message"
-_NOT_YOURS = "Somebody else shared this. Please send it to me yourself."
+_NOT_YOURS = "Someone else shared this. Please send it to me yourself."
 _NEEDS = {
     ContentKind.PRACTICE: Permission.SUBMIT_PRACTICE,
     ContentKind.NOTES: Permission.TAKE_NOTES,
@@ -38,7 +38,7 @@ _NEEDS = {
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     on.event("file_shared", then=_file_shared)
     on.file("/practice import", then=_classify)
     on.action(*views.GROUPS, then=_group_chosen)
@@ -47,13 +47,13 @@ def register(on: Asking) -> None:
 
 
 def receive(ask: Ask, message: Mapping[str, Any] | None = None) -> None:
-    """Take in the file or the message of a request, once its group is clear."""
+    """Process the request's file or message, asking for the group if necessary."""
     if message is not None:
         ask.args.body[MESSAGE] = message
     groups = home.where(ask.deps.db, ask.origin)
     who = members.find(ask.deps.db, ask.origin) if len(groups) == 1 else None
     if who is not None and who.has_seen_notice:
-        # After a restart it goes on as if the sender had chosen this group.
+        # After a restart, resume as if the sender had chosen this group.
         chosen = press(views.GROUPS[0], views.value_of(who.sig.id, source_of(ask)))
         ask.run_job(lambda _: _pass_on(ask.of(who.sig.id)), resume=chosen)
     elif len(groups) > 1:
@@ -65,7 +65,7 @@ def receive(ask: Ask, message: Mapping[str, Any] | None = None) -> None:
 
 
 def source_of(ask: Ask) -> Source:
-    """Return where Slack has the file or the message of a request."""
+    """Return the location in Slack of the request's file or message."""
     body = ask.args.body
     message = body.get(MESSAGE) or {}
     return Source(
@@ -77,14 +77,16 @@ def source_of(ask: Ask) -> Source:
 
 
 def _file_shared(ask: Ask) -> None:
-    """Take in a file sent to the bot; in a channel, only an edited draft.
+    """Process a file sent to the bot; in a channel, only an edited draft.
 
-    In channels only the names of files are read: a draft comes back under the name
+    In channels only file names are checked, since a draft is returned under the name
     that the bot gave it.
     """
     event = ask.args.body["event"]
-    file_id, place = (str(event.get(key) or "") for key in ("file_id", "channel_id"))
-    is_direct = place.startswith("D")
+    file_id, channel_id = (
+        str(event.get(key) or "") for key in ("file_id", "channel_id")
+    )
+    is_direct = channel_id.startswith("D")
     if not file_id or event["user_id"] == ask.args.context.bot_user_id:
         return
     if not is_direct and not is_paper(slack_files.name_of(ask.args.client, file_id)):
@@ -96,20 +98,20 @@ def _file_shared(ask: Ask) -> None:
         sent = ask.as_if(body)
         sent.attempt(partial(receive, sent))
     else:
-        shared = ask.as_if(body | {"channel_id": place})
+        shared = ask.as_if(body | {"channel_id": channel_id})
         shared.later(partial(_take_draft, shared), _stay_silent)
 
 
 def _take_draft(ask: Ask) -> None:
     ask.require(Permission.IMPORT_WHITEPAPER)
     file = _fetch(ask)
-    found = classify(file.name, file.data)
-    if found.kind is ContentKind.PAPER:
-        _dispatch(ask, found.kind, file, found.text)
+    classification = classify(file.name, file.data)
+    if classification.kind is ContentKind.PAPER:
+        _dispatch(ask, classification.kind, file, classification.text)
 
 
 def _stay_silent(sentence: str) -> None:
-    logger.info("A file in a channel was left alone: %s", sentence)
+    logger.info("Ignored a file in a channel: %s", sentence)
 
 
 def _joinable(ask: Ask) -> list[Sig]:
@@ -131,9 +133,9 @@ def _pass_on(ask: Ask) -> None:
 def _classify(ask: Ask, file: SharedFile) -> None:
     if file.user != ask.who.person.user_id:
         raise NotAllowedError(_NOT_YOURS)
-    found = classify(file.name, file.data)
-    if found.kind is not None:
-        _dispatch(ask, found.kind, file, found.text)
+    classification = classify(file.name, file.data)
+    if classification.kind is not None:
+        _dispatch(ask, classification.kind, file, classification.text)
     elif source_of(ask).is_known:
         ask.tell(views.what_is_it(_offered(ask), ask.who.sig.id, source_of(ask)))
     else:  # pasted into the form that asks for a table
@@ -145,7 +147,7 @@ def _dispatch(ask: Ask, kind: ContentKind, file: SharedFile, text: str) -> None:
 
 
 def _offered(ask: Ask) -> list[ContentKind]:
-    """Return the kinds of content that the sender may bring."""
+    """Return the kinds of content that the sender may upload."""
     return [
         kind
         for kind in views.KINDS.values()
@@ -172,14 +174,14 @@ def _kind_chosen(ask: Ask) -> None:
             raise NotAllowedError(_NOT_YOURS)
         _dispatch(ask, kind, file, read_as(kind, file.name, file.data))
 
-    if kind is ContentKind.PRACTICE:  # its form opens without another press
+    if kind is ContentKind.PRACTICE:  # its form opens without a further click
         in_waiting_view(ask, run, title=views.READING_TITLE, said=views.READING)
     else:
         ask.run_job(lambda _: run())
 
 
 def _pressed(ask: Ask) -> Ask:
-    """Return the request in the group of its button, and about the button's source."""
+    """Return the request scoped to the button's group and source."""
     sig_id, source = views.read_value(ask.value)
     ask = ask.of(sig_id)
     members.require_access(ask.deps.clock, ask.who)  # a newcomer joins at this point
@@ -191,7 +193,7 @@ def _pressed(ask: Ask) -> Ask:
 
 
 def _fetch(ask: Ask) -> SharedFile:
-    """Return the file or the message of a request; each kind has its own limit too."""
+    """Fetch the request's file or message; each kind also has its own size limit."""
     body = ask.args.body
     if MESSAGE not in body:
         return slack_files.fetch(ask.args.client, body["file_id"], require=require_size)

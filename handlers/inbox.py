@@ -1,4 +1,4 @@
-"""The buttons of the chair's inbox that no other feature has."""
+"""Handlers for the buttons that are specific to the chair's inbox."""
 
 from bot.services import practices
 from handlers.asking import Ask, Asking
@@ -8,7 +8,7 @@ from templates.practices import buttons
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     on.action(views.ACCEPT_ALL, views.ACCEPT_AND_DRAFT, then=_accept_all)
     on.action(buttons.REMIND, then=_remind)
 

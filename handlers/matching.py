@@ -1,4 +1,4 @@
-"""`/sig offer` and `/sig match`: needs and offers that fit."""
+"""`/sig offer` and `/sig match`: offers, requests and introductions."""
 
 from dataclasses import replace
 
@@ -18,7 +18,7 @@ COMMAND = "/sig"
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     on.word(COMMAND, "offer", then=_offer)
     on.word(COMMAND, "match", then=lambda ask, _: _matches(ask))
     on.form(views.OFFER_FORM, take=_take, whole=_whole)
@@ -67,17 +67,17 @@ def _whole(ask: Ask) -> View:
 
 def _take(ask: Ask) -> Post | View:
     about, filled = Form.read(ask.view), views.read_filled(ask.view)
-    said, confirmed = filled.statement, about.confirmed
+    statement, confirmed = filled.statement, about.confirmed
     if about.offer_id is None:
         saved = ask.save(
-            matching.state, nonce=about.nonce, statement=said, confirmed=confirmed
+            matching.state, nonce=about.nonce, statement=statement, confirmed=confirmed
         )
     else:
         saved = ask.save(
             matching.change,
             offer_id=about.offer_id,
             version=about.version,
-            statement=said,
+            statement=statement,
             confirmed=confirmed,
         )
     if saved.offer is not None:
@@ -85,7 +85,7 @@ def _take(ask: Ask) -> Post | View:
     if saved.newer is not None:
         about = replace(about, version=saved.newer.version)
     if saved.warned:
-        about = replace(about, confirmed=fingerprint(said.text))
+        about = replace(about, confirmed=fingerprint(statement.text))
     themes = ask.read(matching.choices).themes
     return views.view(about, filled, themes, warned=saved.warned, newer=saved.newer)
 
@@ -104,14 +104,14 @@ def _turn(ask: Ask) -> None:
 
 def _close(ask: Ask) -> None:
     offer_id, place = views.read_row(ask.value)
-    said = views.closed(ask.save(matching.close, offer_id=offer_id))
-    ask.tell(_list(ask, place, said=said), instead=True)
+    confirmation = views.closed(ask.save(matching.close, offer_id=offer_id))
+    ask.tell(_list(ask, place, said=confirmation), instead=True)
 
 
 def _reopen(ask: Ask) -> None:
     offer_id, place = views.read_row(ask.value)
-    said = views.reopened(ask.save(matching.reopen, offer_id=offer_id))
-    ask.tell(_list(ask, place, said=said), instead=True)
+    confirmation = views.reopened(ask.save(matching.reopen, offer_id=offer_id))
+    ask.tell(_list(ask, place, said=confirmation), instead=True)
 
 
 def _matches(ask: Ask) -> None:
@@ -121,14 +121,14 @@ def _matches(ask: Ask) -> None:
 def _introduce(ask: Ask) -> None:
     need_id, offer_id, offset = ask.numbers
     match = ask.save(matching.propose, need_id=need_id, offer_id=offer_id)
-    found, said = ask.read(matching.matches), views.asked(match)
-    ask.tell(views.matches(found, offset=offset, said=said), instead=True)
+    matches, confirmation = ask.read(matching.matches), views.asked(match)
+    ask.tell(views.matches(matches, offset=offset, said=confirmation), instead=True)
 
 
 def _answer(ask: Ask) -> None:
     introduction_id, sig_id = ask.numbers
     yes = ask.pressed == asking.YES
-    asked = ask.of(sig_id).save(
+    request = ask.of(sig_id).save(
         matching.answer, introduction_id=introduction_id, yes=yes
     )
-    ask.tell(asking.request(asked), instead=True)
+    ask.tell(asking.request(request), instead=True)

@@ -1,4 +1,4 @@
-"""What features about practices share: finding one, and buttons that say which."""
+"""Helpers shared by the practice handlers: lookup, and decoding buttons."""
 
 from bot.domain.practices.practice import Practice, PracticeEvent
 from bot.domain.references import Kind, parse
@@ -11,21 +11,21 @@ COMMAND = "/practice"
 
 
 def pressed(ask: Ask) -> tuple[Ask, Target]:
-    """Return the request about the group that a button names, and what it says."""
+    """Return the request scoped to the button's group, and the button's target."""
     target = read_target(ask.value)
     return ask.of(target.sig_id), target
 
 
 def find(ask: Ask, name: str) -> Practice:
-    """Return the practice that somebody names."""
+    """Return the practice with a reference such as P-7."""
     return ask.read(practices.find, number=parse(name, Kind.PRACTICE))
 
 
 def has_moved_on(ask: Ask, target: Target, event: PracticeEvent) -> bool:
-    """Say what is true now where a button does not fit any more.
+    """Return whether a button is out of date and, if so, explain that.
 
-    Its message is brought up to date: the channel's announcement for everybody, a
-    private one for its reader.
+    The message is refreshed too: the channel's announcement for everyone, or a private
+    message for its recipient.
     """
     moved = ask.read(
         practices.moved_on,

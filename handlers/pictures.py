@@ -13,7 +13,7 @@ from templates.documents.photos import made_small
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     on.word(
         "/practice",
         "picture",
@@ -31,11 +31,11 @@ def _open(ask: Ask, number: int) -> None:
 def _take(ask: Ask) -> None:
     number, typed = ask.about.record_id, Typed(ask.typed)
     ask.read(pictures.present, number=number)
-    alt = typed.line(views.ALT, ALT_LIMIT, missing="Please say what it shows.") or ""
+    alt = typed.line(views.ALT, ALT_LIMIT, missing="Please describe the image.") or ""
     typed.require()
     added = uploads.read(ask.view, views.FILE)
     if added is None:
-        raise InvalidInputError({views.FILE: "Please add the picture."})
+        raise InvalidInputError({views.FILE: "Please upload an image."})
     require_size(added.size)
 
     def keep() -> None:

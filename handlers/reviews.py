@@ -1,4 +1,4 @@
-"""`/practice review`: the inbox, the review form, and what reviewers said."""
+"""`/practice review`: the inbox, the review form and the results of reviews."""
 
 from slack_sdk.models.views import View
 
@@ -17,7 +17,7 @@ from templates.practices.buttons import Target
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     on.word(COMMAND, "review", then=_review)
     on.action(buttons.REVIEW, then=_open_pressed)
     on.action(buttons.REVIEWS, then=_said)
@@ -29,19 +29,19 @@ def _review(ask: Ask, name: str) -> None:
     if name:
         _open(ask, find(ask, name).id)
         return
-    asked = [(task.practice, task.review) for task in ask.read(reviews.queue)]
+    requested = [(task.practice, task.review) for task in ask.read(reviews.queue)]
     decides = ask.who.may(ask.deps.clock, Permission.ACCEPT_PRACTICE)
-    if asked or not decides:
-        ask.tell(views.queue(asked))
+    if requested or not decides:
+        ask.tell(views.queue(requested))
     pending = ask.read(inbox.read)
-    if decides and (pending or not asked):
+    if decides and (pending or not requested):
         ask.tell(inbox_views.listing(pending))
 
 
 def _open_pressed(ask: Ask) -> None:
     ask, target = pressed(ask)
-    whatever_text = Target(practice_id=target.practice_id)
-    if not has_moved_on(ask, whatever_text, PracticeEvent.TAKE_UP):
+    any_revision = Target(practice_id=target.practice_id)
+    if not has_moved_on(ask, any_revision, PracticeEvent.TAKE_UP):
         _open(ask, target.practice_id)
 
 
@@ -52,8 +52,8 @@ def _open(ask: Ask, practice_id: int) -> None:
 
 def _said(ask: Ask) -> None:
     ask, target = pressed(ask)
-    said = ask.read(reviews.of_practice, practice_id=target.practice_id)
-    ask.open(views.said_view(said.practice, said.reviews, said.clusters))
+    summary = ask.read(reviews.of_practice, practice_id=target.practice_id)
+    ask.open(views.said_view(summary.practice, summary.reviews, summary.clusters))
 
 
 def _take_step_1(ask: Ask) -> Post | View:

@@ -1,4 +1,4 @@
-"""`/sig themes`: what the group works on."""
+"""`/sig themes`: list, edit, merge and remove the group's themes."""
 
 from slack_sdk.models.views import View
 
@@ -15,7 +15,7 @@ from templates.messages import Post, paragraph
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     own = themes.REGISTER
     bound = bind(on, own, listing=views.listing, card=views.card, form=_form)
     bound.offer("merge", views.ASK_MERGE, _ask_merge)
@@ -31,13 +31,13 @@ def _form(ask: Ask, about: About, edited: Edited[Theme], _card: object = None) -
 
 def _ask_merge(ask: Ask, card: ThemeCard) -> None:
     ask.require(Permission.MANAGE_THEMES)
-    found = ask.read(themes.listed)
+    active = ask.read(themes.listed)
     if card.successor:
         ask.tell(views.card(card))
-    elif found == (card.record,):
+    elif active == (card.record,):
         ask.tell(paragraph(views.ALONE))
     else:
-        ask.open(views.merge_form(ask.new().of(card.record), card, found))
+        ask.open(views.merge_form(ask.new().of(card.record), card, active))
 
 
 def _merge(ask: Ask) -> Post:
@@ -47,9 +47,9 @@ def _merge(ask: Ask) -> Post:
 
 def _undo(ask: Ask) -> None:
     card = ask.save(themes.undo_merge, record_id=int(ask.value))
-    ask.tell(views.card(card, said="The merge is undone. "), instead=True)
+    ask.tell(views.card(card, said="The merge has been undone. "), instead=True)
 
 
 def _remove(ask: Ask) -> None:
-    gone = ask.save(themes.remove, record_id=int(ask.value))
-    ask.tell(views.removed(gone), instead=True)
+    theme = ask.save(themes.remove, record_id=int(ask.value))
+    ask.tell(views.removed(theme), instead=True)

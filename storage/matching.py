@@ -1,4 +1,4 @@
-"""Needs and offers of clusters, and the introductions that follow from them."""
+"""Storage of offers, requests and introductions."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -18,8 +18,8 @@ from storage.statements import advance, insert_new
 from storage.successions.loading import PARTS
 from storage.tables import IntroductionRow, OfferRow, PracticeRow
 
-_NO_OFFER = "This need or offer does not exist any more."
-_NO_INTRODUCTION = "This introduction does not exist any more."
+_NO_OFFER = "This offer or request no longer exists."
+_NO_INTRODUCTION = "This introduction no longer exists."
 _OFFERS = Query(
     Offer,
     OfferRow,
@@ -34,7 +34,7 @@ introduction, lock_introduction = _INTRODUCTIONS.get, _INTRODUCTIONS.lock
 
 
 def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
-    """Return the needs and offers of the group, or some, newest first."""
+    """Return the group's offers and requests that match ``where``, newest first."""
     rows = _OFFERS.rows(session, sig_id=sig_id, **where)
     themes = _themes_by_id(session, sig_id) if rows else {}
     return tuple(
@@ -50,24 +50,24 @@ offer, lock_offer, first = _KEPT.get, _KEPT.lock, _KEPT.first
 
 
 def add_offer(session: Session, offer: Offer) -> Offer:
-    """Store a need or offer; the same nonce again returns the one stored first."""
+    """Insert an offer or request; a repeated nonce returns the existing one."""
     insert_new(session, OfferRow, **_values(session, offer))
     return only(offers(session, offer.sig_id, nonce=offer.nonce), _NO_OFFER)
 
 
 def save_offer(session: Session, before: Offer, after: Offer) -> Offer:
-    """Store a changed need or offer.
+    """Update an offer or request.
 
     Raises:
-        StaleVersionError: somebody saved it since ``before`` was read.
+        StaleVersionError: It has changed since ``before`` was read.
     """
-    stale = "Somebody changed this in the meantime. Please open it again."
+    stale = "Someone else has changed this in the meantime. Please open it again."
     advance(session, OfferRow, before, stale=stale, **_values(session, after))
     return offer(session, before.sig_id, before.id)
 
 
 def cluster_holders(session: Session, sig_id: int) -> Holders:
-    """Return who stands for each of the group's clusters today."""
+    """Return the current successors of each of the group's clusters."""
     found = CLUSTERS.rows(session, sig_id=sig_id)
     statuses = {row.id: OrganisationStatus(row.status) for row in found}
     done = PARTS.rows(session, sig_id=sig_id, undone_at=None)
@@ -76,22 +76,22 @@ def cluster_holders(session: Session, sig_id: int) -> Holders:
 
 
 def propose(session: Session, new: Introduction) -> tuple[Introduction, bool]:
-    """Store an introduction, locked, and say that it is new.
+    """Insert and lock an introduction; return it and whether it is new.
 
-    The same pair again returns the first one.
+    A repeated pair returns the existing one.
     """
     values = values_of(new, IntroductionRow)
     is_new = insert_new(session, IntroductionRow, **values)
     both = {"need_id": new.need_id, "offer_id": new.offer_id}
-    (known,) = column(session, IntroductionRow.id, **both)
-    return lock_introduction(session, new.sig_id, known), is_new
+    (introduction_id,) = column(session, IntroductionRow.id, **both)
+    return lock_introduction(session, new.sig_id, introduction_id), is_new
 
 
 def save_introduction(session: Session, changed: Introduction) -> Introduction:
-    """Store who is asked and what was said; ``changed`` was read under a lock."""
-    who = {"sig_id", "need_id", "offer_id", "proposed_by"}
-    values = values_of(changed, IntroductionRow, leave=who)
-    stale = "Somebody was faster. Please look again."
+    """Update the contacts and answers; ``changed`` must have been read under a lock."""
+    immutable = {"sig_id", "need_id", "offer_id", "proposed_by"}
+    values = values_of(changed, IntroductionRow, leave=immutable)
+    stale = "This has just been changed by someone else. Please try again."
     advance(session, IntroductionRow, changed, stale=stale, **values)
     return replace(changed, version=changed.version + 1)
 
@@ -105,11 +105,11 @@ def introductions(
 
 
 def _themes_by_id(session: Session, sig_id: int) -> Mapping[int, Theme]:
-    """Return the group's themes by id; one that was merged is its successor."""
-    known = theme_rows.all_themes(session, sig_id)
-    by_slug = {theme.slug: theme for theme in known}
-    last = successors(known)
-    return {theme.id: by_slug[last[theme.slug]] for theme in known}
+    """Return the group's themes by id, resolving merged ones to their successor."""
+    themes = theme_rows.all_themes(session, sig_id)
+    by_slug = {theme.slug: theme for theme in themes}
+    last = successors(themes)
+    return {theme.id: by_slug[last[theme.slug]] for theme in themes}
 
 
 def _values(session: Session, offer: Offer) -> dict[str, Any]:

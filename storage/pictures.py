@@ -1,4 +1,4 @@
-"""Pictures that people brought, by the name that the Markdown has for them."""
+"""Storage of uploaded images, keyed by their file name in the Markdown."""
 
 from collections.abc import Collection
 
@@ -14,16 +14,15 @@ _PICTURES = Query(Picture, PictureRow, "name")
 
 
 def named(session: Session, sig_id: int, names: Collection[str]) -> tuple[Picture, ...]:
-    """Return the pictures that there are of these names."""
+    """Return the stored images with these names."""
     return _PICTURES.all(session, sig_id=sig_id, name=names)
 
 
 def keep(session: Session, sig_id: int, picture: Picture) -> None:
-    """Store a picture in place of the one with its name."""
+    """Insert or replace an image."""
     key = {"sig_id": sig_id, "name": picture.name}
     put(session, PictureRow, key, values_of(picture, PictureRow))
 
 
 def remove(session: Session, sig_id: int, name: str) -> None:
-    """Forget a picture."""
     delete_rows(session, PictureRow, sig_id=sig_id, name=name)

@@ -35,7 +35,7 @@ def store(
 
 
 def undecided(session: Session, sig_id: int) -> tuple[Proposal, ...]:
-    """Return the proposals that wait for a decision."""
+    """Return the pending proposals."""
     return _KEPT.all(session, sig_id, state=ProposalState.OPEN)
 
 
@@ -47,7 +47,7 @@ def without_vote(session: Session, sig_id: int) -> set[int]:
 def decide(
     session: Session, proposal: Proposal, *, by: int, cluster_id: int | None
 ) -> Proposal:
-    """Store what became of a proposal: without a cluster it is declined."""
+    """Store the decision on a proposal; no cluster means that it was declined."""
     state = ProposalState.ACCEPTED if cluster_id else ProposalState.DECLINED
     values = {"state": state, "decided_by": by, "cluster_id": cluster_id}
     revise_rows(session, ClusterProposalRow, values, id=proposal.id)

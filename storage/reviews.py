@@ -1,4 +1,4 @@
-"""Reviews of practices: who was asked, what they said, who could be asked."""
+"""Storage of reviews, and the query for possible reviewers."""
 
 from collections.abc import Collection
 from dataclasses import replace
@@ -21,31 +21,31 @@ from storage.tables import MembershipRow, PersonRow, ReviewRow
 
 
 def add(session: Session, review: Review) -> Review:
-    """Ask somebody about a text; somebody who was asked already stays as they are."""
+    """Insert a review request; an existing one for that reviewer is returned as is."""
     insert_new(session, ReviewRow, **_values(review))
-    known = of_text(session, review.practice_id, review.revision)
-    return next(e for e in reversed(known) if e.reviewer_id == review.reviewer_id)
+    reviews = of_text(session, review.practice_id, review.revision)
+    return next(e for e in reversed(reviews) if e.reviewer_id == review.reviewer_id)
 
 
 def of_text(session: Session, practice_id: int, revision: int) -> tuple[Review, ...]:
-    """Return the reviews of one text, first asked first."""
+    """Return the reviews of one revision, in the order requested."""
     return _REVIEWS.all(session, practice_id=practice_id, revision=revision)
 
 
 def save(session: Session, review: Review) -> Review:
-    """Store what became of a review.
+    """Update a review.
 
     Raises:
-        StaleVersionError: it was changed since ``review`` was read.
+        StaleVersionError: It has changed since ``review`` was read.
     """
-    values = _values(review, leave={"reviewer_id", "cluster_id"})  # may be gone
-    stale = "This review was sent from elsewhere meanwhile. Please open it again."
+    values = _values(review, leave={"reviewer_id", "cluster_id"})  # may be deleted
+    stale = "This review has just been saved somewhere else. Please open it again."
     advance(session, ReviewRow, review, stale=stale, **values)
     return replace(review, version=review.version + 1)
 
 
 def close(session: Session, review: Review) -> None:
-    """Note that an answer is not needed any more; what was typed so far stays."""
+    """Close a review that is no longer needed, keeping its answers so far."""
     closed = {"state": ReviewState.CLOSED}
     revise_rows(session, ReviewRow, closed, id=review.id, state=ReviewState.OPEN)
 
@@ -53,20 +53,20 @@ def close(session: Session, review: Review) -> None:
 def queue(
     session: Session, sig_id: int, person_id: int
 ) -> tuple[tuple[Review, Practice], ...]:
-    """Return what somebody was asked to review and has not yet, longest first."""
+    """Return a person's pending reviews, oldest first."""
     theirs = {"sig_id": sig_id, "reviewer_id": person_id, "state": ReviewState.OPEN}
-    asked = sorted(_REVIEWS.all(session, **theirs), key=lambda each: each.asked_at)
-    ids = [each.practice_id for each in asked]
+    pending = sorted(_REVIEWS.all(session, **theirs), key=lambda each: each.asked_at)
+    ids = [each.practice_id for each in pending]
     waiting = load(session, id=ids, status=IN_REVIEW) if ids else ()
     texts = {(each.id, each.revision): each for each in waiting}
-    found = ((each, texts.get((each.practice_id, each.revision))) for each in asked)
-    return tuple((review, practice) for review, practice in found if practice)
+    pairs = ((each, texts.get((each.practice_id, each.revision))) for each in pending)
+    return tuple((review, practice) for review, practice in pairs if practice)
 
 
 def candidates(
     session: Session, sig_id: int, roles: Collection[Role]
 ) -> tuple[Candidate, ...]:
-    """Return the active people with these roles, and how much each was asked."""
+    """Return the active people with these roles, and their review workload."""
     rows = session.connection().execute(_candidates(*roles), {"sig_id": sig_id})
     return tuple(Candidate(**row._asdict()) for row in rows)
 
@@ -109,12 +109,12 @@ def _candidates(*roles: Role) -> Any:
 
 
 def _values(review: Review, *, leave: Collection[str] = ()) -> dict[str, Any]:
-    said = values_of(review.opinion, ReviewRow)
-    return values_of(review, ReviewRow, leave=leave) | said
+    opinion = values_of(review.opinion, ReviewRow)
+    return values_of(review, ReviewRow, leave=leave) | opinion
 
 
 def _review(row: ReviewRow) -> Review:
-    answers = {Criterion(key): Answer(said) for key, said in row.answers.items()}
+    answers = {Criterion(key): Answer(answer) for key, answer in row.answers.items()}
     return record_of(Review, row, opinion=record_of(Opinion, row, answers=answers))
 
 

@@ -1,7 +1,7 @@
-"""Themes of a group; one that was merged still answers to its short name.
+"""Storage of themes; the slug of a merged theme resolves to its successor.
 
-What hangs on a theme is found through the tables' foreign keys, so that a feature which
-is added later cannot be forgotten when it is moved and put back.
+References to a theme are discovered through the foreign keys, so that merging and
+undoing also cover tables that are added later.
 """
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -37,41 +37,41 @@ _POSITION = "position"
 
 def themes(session: Session, sig_id: int) -> tuple[Theme, ...]:
     """Return the group's themes in their order, without those that were merged."""
-    known = all_themes(session, sig_id)
-    return tuple(theme for theme in known if theme.merged_into is None)
+    stored = all_themes(session, sig_id)
+    return tuple(theme for theme in stored if theme.merged_into is None)
 
 
 def ensure_themes(session: Session, sig_id: int, wanted: Iterable[Theme]) -> None:
-    """Add the themes that the group does not have; known ones stay as they are."""
+    """Add the themes that the group lacks, leaving existing ones unchanged."""
     for theme in wanted:
         words = {"slug": theme.slug, "label": theme.label}
         insert_new(session, ThemeRow, sig_id=sig_id, position=theme.position, **words)
 
 
 def save_successors(session: Session, sig_id: int, themes: Iterable[Theme]) -> None:
-    """Store which themes went up in others; what hangs on them is stored elsewhere.
+    """Store which themes were merged into others, without moving references.
 
-    A circle leads nowhere: its themes stay.
+    Themes that form a cycle are left unmerged.
     """
-    known = {theme.slug: theme for theme in all_themes(session, sig_id)}
-    ids = {theme.slug: theme.id for theme in known.values()}
+    stored = {theme.slug: theme for theme in all_themes(session, sig_id)}
+    ids = {theme.slug: theme.id for theme in stored.values()}
     given = {theme.slug: theme for theme in themes}
-    last = successors(list((known | given).values()))
+    last = successors(list((stored | given).values()))
     for slug, theme in given.items():
-        leads_out = (known | given)[last[slug]].merged_into is None
+        leads_out = (stored | given)[last[slug]].merged_into is None
         if theme.merged_into and theme.merged_into in ids and leads_out:
             session.get_one(ThemeRow, ids[slug]).merged_into_id = ids[theme.merged_into]
     session.flush()
 
 
 def save_words(session: Session, theme: Theme) -> None:
-    """Store the name and the description of a theme that was locked before."""
+    """Update the name and description of a theme, which must be locked."""
     words = {"label": theme.label, "description": theme.description}
     revise_rows(session, ThemeRow, words, id=theme.id)
 
 
 def reorder(session: Session, sig_id: int, slugs: Sequence[str]) -> None:
-    """Put the themes into this order; those that are not named come after them."""
+    """Put the themes in this order, followed by any that are not listed."""
     places = {slug: place for place, slug in enumerate(slugs, start=1)}
     query = select(ThemeRow).where(ThemeRow.sig_id == sig_id)
     for row in session.exec(query.order_by(col(ThemeRow.position))):
@@ -80,13 +80,13 @@ def reorder(session: Session, sig_id: int, slugs: Sequence[str]) -> None:
 
 
 def merge(session: Session, theme: Theme, into: Theme) -> None:
-    """Let one theme take another's place, with everything that hangs on it."""
+    """Merge a theme into another, moving all references to it."""
     values = {"moved": _move(session, theme.id, into.id), "merged_into_id": into.id}
     revise_rows(session, ThemeRow, values, id=theme.id)
 
 
 def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
-    """Return the numbers of practices that got a new text since it was merged."""
+    """Return the numbers of the practices edited since the theme was merged."""
     (moved,) = column(session, ThemeRow.moved, id=theme.id)
     was = dict(moved["newest"]) if moved else {}
     wanted = PracticeRow.id, PracticeRow.number, PracticeRow.revision
@@ -95,7 +95,7 @@ def written_since_merge(session: Session, theme: Theme) -> tuple[int, ...]:
 
 
 def part(session: Session, theme: Theme) -> None:
-    """Undo a merge: what came from the theme goes back to it."""
+    """Undo a merge, moving the references back."""
     row = session.get_one(ThemeRow, theme.id)
     if row.moved and row.merged_into_id:
         _put_back(session, row.moved, old_id=theme.id, new_id=row.merged_into_id)
@@ -105,10 +105,10 @@ def part(session: Session, theme: Theme) -> None:
 
 
 def theme_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int]:
-    """Return the ids of themes; one that was merged gives that of its successor.
+    """Return the ids of themes, resolving merged ones to their successor.
 
     Raises:
-        InvalidInputError: one of them is not known.
+        InvalidInputError: One of them is unknown.
     """
     wanted = list(slugs)
     if not wanted:
@@ -117,20 +117,20 @@ def theme_ids(session: Session, sig_id: int, slugs: Iterable[str]) -> list[int]:
 
 
 def ids_by_slug(session: Session, sig_id: int) -> dict[str, int]:
-    """Return the id that each short name stands for now, for a change that names it.
+    """Map each slug to its current theme id, for a write that refers to it.
 
-    A merge of themes waits until that is saved, or it waits for the merge.
+    A shared lock serialises that write with any merge.
     """
     lock_rows(session, ThemeRow, shared=True, sig_id=sig_id)
-    known = all_themes(session, sig_id)
-    ids = {theme.slug: theme.id for theme in known}
-    return {slug: ids[last] for slug, last in successors(known).items()}
+    stored = all_themes(session, sig_id)
+    ids = {theme.slug: theme.id for theme in stored}
+    return {slug: ids[last] for slug, last in successors(stored).items()}
 
 
 def uses(session: Session, sig_id: int) -> dict[int, ThemeUse]:
-    """Return how much hangs on each theme of a group, by its id.
+    """Return the usage of each of a group's themes, by id.
 
-    A practice counts under each theme that its newest text names.
+    A practice counts under each theme of its latest revision.
     """
     ids = column(session, ThemeRow.id, sig_id=sig_id)
     links = (*_links(), metadata.tables["theme"].c.merged_into_id)
@@ -155,7 +155,7 @@ def uses(session: Session, sig_id: int) -> dict[int, ThemeUse]:
 
 
 def _move(session: Session, old_id: int, new_id: int) -> Json:
-    """Let everything that names one theme name another; return what puts it back."""
+    """Repoint all references to another theme; return the data to undo that."""
     texts = _newest(PracticeRow.id, PracticeRow.revision).where(
         col(PracticeThemeRow.theme_id) == old_id
     )
@@ -179,7 +179,7 @@ def _move(session: Session, old_id: int, new_id: int) -> Json:
 
 
 def _put_back(session: Session, moved: Json, *, old_id: int, new_id: int) -> None:
-    """Undo a move; links that are gone since stay gone."""
+    """Undo a move; links deleted since then are not restored."""
     for link in _links():
         name = link.table.name
         for key in moved["links"].get(name, ()):
@@ -197,7 +197,7 @@ def _links() -> Iterator[_Link]:
 
 
 def _newest(*wanted: Any) -> sa.Select[Any]:
-    """Return a query of the themes that the newest texts of practices name."""
+    """Return a query over the themes of each practice's latest revision."""
     text = PracticeRevisionRow
     return (
         sa.select(*wanted)
@@ -230,7 +230,7 @@ def _is(link: _Link, key: Sequence[int]) -> Any:
 def _join(
     session: Session, link: _Link, key: Sequence[int], *, old_id: int, new_id: int
 ) -> list[int]:
-    """Leave one link of two, at the better place; return the places they had."""
+    """Merge two links into one at the earlier position; return both positions."""
     table, connection = link.table, session.connection()
     place = table.c[_POSITION]
     found = sa.select(link, place).where(_is(link, key), link.in_((old_id, new_id)))

@@ -1,4 +1,4 @@
-"""Questions about a file or a long text: what it is, and which group it is for."""
+"""Prompts about a file or long text: what it is, and which group it is for."""
 
 from collections.abc import Sequence
 from dataclasses import astuple
@@ -30,11 +30,13 @@ def what_is_it(kinds: Sequence[ContentKind], sig_id: int, source: Source) -> Pos
         for action_id, kind in KINDS.items()
         if kind in kinds
     )
-    return paragraph("*What is this?* I'll take it from there.", *choices)
+    return paragraph(
+        "*What is this?* Choose one and I'll take it from there.", *choices
+    )
 
 
 def something_else(sig_id: int, source: Source) -> ButtonElement:
-    """Return the button for content that was taken for the wrong kind."""
+    """Return the button that corrects a wrong classification."""
     return _button("It's something else", OTHER, sig_id, source)
 
 
@@ -45,7 +47,7 @@ def which_group(groups: Sequence[Sig], source: Source) -> Post:
 
 
 def join_first(groups: Sequence[Sig], source: Source) -> Post:
-    """Ask a newcomer to join; what they sent is read as soon as they have."""
+    """Ask a newcomer to join; their upload is processed as soon as they do."""
     name = f"*{mrkdwn(groups[0].name)}*" if len(groups) == 1 else "your group"
     text = f"Thank you! Please join {name} first, and I'll read this straight away."
     label = "Join and continue" if len(groups) == 1 else "Join {}"
@@ -53,15 +55,15 @@ def join_first(groups: Sequence[Sig], source: Source) -> Post:
 
 
 def value_of(sig_id: int, source: Source) -> str:
-    """Return what a button carries."""
+    """Encode the group and the source as a button value."""
     return ":".join((str(sig_id), *astuple(source)))
 
 
 def read_value(value: str) -> tuple[int, Source]:
-    """Read the group and the source that a button carries.
+    """Decode the group and the source from a button value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
     sig_id, file_id, channel, ts, thread_ts = value.split(":")
     source = Source(file_id=file_id, channel=channel, ts=ts, thread_ts=thread_ts)

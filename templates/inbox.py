@@ -24,7 +24,7 @@ _TITLE = 150
 
 
 def blocks(inbox: Inbox, *, most: int = _PREVIEW) -> list[Block]:
-    """Return the list with a button for each item; nothing when it is empty."""
+    """Return the inbox with a button for each item, or no blocks if it is empty."""
     if not inbox:
         return []
     items = [*_items(inbox)][:most]
@@ -49,49 +49,55 @@ def listing(inbox: Inbox) -> Post:
 
 
 def waiting_for_draft(inbox: Inbox) -> Post | None:
-    """Say what a draft left out, and offer to accept it and draft again."""
+    """List what a draft omits, and offer to accept it and create a new draft."""
     waiting, ideas = inbox.acceptable[:_FULL], len(inbox.ideas) + inbox.new_ideas
-    note = f"{_ideas(ideas)} left out: no permission to print yet." if ideas else ""
-    review = home_buttons.button("Review them", home_buttons.INBOX, inbox.sig_id)
+    note = (
+        f"{_ideas(ideas)} not included: no permission to publish yet." if ideas else ""
+    )
+    review = home_buttons.button("Review", home_buttons.INBOX, inbox.sig_id)
     if not waiting:
         return paragraph(note, *([review] if inbox.ideas else [])) if note else None
     head = (
-        f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval*, and "
-        "not in this draft yet:"
+        f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval* and "
+        "not yet in this draft:"
     )
     lines = [f"• {named(each)}{' (edited)' * each.has_newer_text}" for each in waiting]
-    accept = _accept_all("Accept and draft again", ACCEPT_AND_DRAFT, inbox)
+    accept = _accept_all("Accept and update draft", ACCEPT_AND_DRAFT, inbox)
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 
 
 def accepted(total: int, refused: list[str], *, draft_of: int | None) -> Post:
     """Confirm that practices were accepted; ``draft_of`` offers that group's draft."""
     done = total - len(refused)
-    lines = [f"{count(done, 'practice')} accepted. I've told the authors."] * bool(done)
+    lines = [f"{count(done, 'practice')} accepted. I've notified the authors."] * bool(
+        done
+    )
     lines += map(mrkdwn, refused)
     if draft_of is None or not done:
         return paragraph("\n".join(lines))
-    draft = home_buttons.button("Draft the paper", home_buttons.DRAFT, draft_of)
+    draft = home_buttons.button("Create draft", home_buttons.DRAFT, draft_of)
     return paragraph("\n".join(lines), draft)
 
 
 def reminded(practice: Practice) -> Post:
     """Confirm that the author of an idea will be asked."""
-    return paragraph(f"I'll ask the author of {named(practice)} to allow printing.")
+    return paragraph(
+        f"I'll ask the author of {named(practice)} for permission to publish it."
+    )
 
 
 def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
-    """Read the group, and the revision of each practice by its id.
+    """Decode the group's id and each practice's revision from a button value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
     sig_id, *numbers = map(int, value.split(":"))
     return sig_id, dict(zip(numbers[::2], numbers[1::2], strict=True))
 
 
 def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
-    """The button names the revisions that were listed, so no other is accepted."""
+    """Return a button that accepts only the revisions that were listed."""
     listed = inbox.acceptable[:_FULL]
     numbers = (number for each in listed for number in (each.id, each.revision))
     return button(text, action_id, inbox.sig_id, *numbers, style="primary")
@@ -111,7 +117,7 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
         decide = recommendations.open_button(proposed)
         yield [section(text, button("Decide", str(decide.action_id), decide.value))]
     for idea in inbox.ideas:
-        text = f"{named(idea)}\nIdea without permission to print"
+        text = f"{named(idea)}\nIdea, no permission to publish yet"
         remind = buttons.button("Ask the author", buttons.REMIND, idea)
         yield [section(text, remind if idea.author_user_id else buttons.read(idea))]
 
@@ -131,7 +137,7 @@ def _practice(practice: Practice) -> list[Block]:
 def _new_ideas(inbox: Inbox) -> str:
     if not inbox.new_ideas:
         return ""
-    return f"{_ideas(inbox.new_ideas)} still waiting for permission to print."
+    return f"{_ideas(inbox.new_ideas)} still waiting for permission to publish."
 
 
 def _ideas(number: int) -> str:

@@ -1,4 +1,4 @@
-"""The form for the picture of a practice, or the logo of the group."""
+"""The form for uploading a practice's image or the group's logo."""
 
 from slack_sdk.models.views import View
 
@@ -11,32 +11,40 @@ from templates.text import mrkdwn
 
 FORM, REMOVE = "picture", "picture_remove"
 FILE, ALT = "file", "alt"
-_RIGHTS = "Only one that you may publish, and no patient who could be recognised."
+_RIGHTS = "You must have the right to publish it, and no patient may be identifiable."
 
 
 def form(about: About, present: Picture | None) -> View:
-    """Ask for a picture and its words; ``about`` has the number of the practice."""
+    """Ask for an image and its alt text; ``about`` holds the practice's number."""
     number = about.record_id
-    remove = button("Take it out", REMOVE, number)
-    alt = "One sentence for those who cannot see it."
+    remove = button("Remove", REMOVE, number)
+    alt = "One sentence for people who can't see the image."
     return forms.modal(
         FORM,
         about,
-        section(f"Now: {mrkdwn(present.alt)}", remove) if present else None,
-        uploads.ask(FILE, "Picture", ENDINGS, hint=_RIGHTS, required=True),
+        section(f"Current image: {mrkdwn(present.alt)}", remove) if present else None,
+        uploads.ask(FILE, "Image", ENDINGS, hint=_RIGHTS, required=True),
         forms.text(
-            ALT, "What does it show?", None, limit=ALT_LIMIT, hint=alt, required=True
+            ALT,
+            "Description (alt text)",
+            None,
+            limit=ALT_LIMIT,
+            hint=alt,
+            required=True,
         ),
-        title=f"Picture of P-{number}" if number else "Logo of the group",
+        title=f"Image for P-{number}" if number else "Group logo",
     )
 
 
 def kept(number: int) -> Post:
-    """Say where it will be seen."""
-    what = f"The picture of P-{number}" if number else "The logo"
-    return paragraph(f"{what} is saved, for the booklet, slides and the web pages.")
+    """Confirm the upload and say where the image will appear."""
+    what = f"The image for P-{number}" if number else "The logo"
+    return paragraph(
+        f"{what} has been saved. It will appear in the booklet, the slides and the "
+        "website."
+    )
 
 
 def not_kept(why: str, alt: str) -> Post:
-    """Say what is wrong, with what was typed."""
-    return paragraph(f"{mrkdwn(why)}\nYour words for it were: {mrkdwn(alt)}")
+    """Report a failed upload, quoting the alt text so that it is not lost."""
+    return paragraph(f"{mrkdwn(why)}\nYour description was: {mrkdwn(alt)}")

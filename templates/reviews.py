@@ -1,4 +1,4 @@
-"""Reviews: who is asked and reminded, the queue, the form, what reviewers said."""
+"""Review requests and reminders, the review queue, the form and the results."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -29,9 +29,9 @@ from templates.practices.words import named
 from templates.text import cut, mrkdwn
 
 _SAID: Mapping[str, str] = {
-    Verdict.ACCEPT: "would accept it",
-    Verdict.CHANGES: "asks for changes",
-    Verdict.DECLINE: "would not accept it",
+    Verdict.ACCEPT: "recommends accepting it",
+    Verdict.CHANGES: "requests changes",
+    Verdict.DECLINE: "recommends rejecting it",
 }
 _ROWS = 40
 _TITLE = 110
@@ -40,77 +40,79 @@ STEP_1 = "review_step_1"
 STEP_2 = "review_step_2"
 _NO_PATIENT = "names_no_patient"
 _NOTE = (
-    "About ten minutes. The author reads what you ask to change, without your name or "
-    "cluster; the rest is for those who decide. Answers are never added up."
+    "This takes about ten minutes. The author will see any changes you request, but "
+    "not your name or cluster. The rest is only for the chair or secretariat. Your "
+    "answers aren't scored."
 )
 _CHANGED = (
-    ":warning: *The author saved a new text while you were writing.* Your review is in "
-    "this form and not sent yet. Please look at what changed and send it again."
+    ":warning: *The author saved a new version while you were reviewing.* Your review "
+    "hasn't been sent yet. Please check the changes and submit it again."
 )
 _ANSWERS = {str(each): each.word for each in Answer}
 _VERDICTS = {str(each): each.word for each in Verdict}
 _HINTS: Mapping[str, str] = {
-    Criterion.RELEVANCE: "A need that others have too, or a strategy it serves.",
-    Criterion.DESIGN: "Aims, steps, those who take part, the time it took.",
-    Criterion.EVIDENCE: "Figures, a study, or at least a reason to expect it.",
-    Criterion.ETHICS: "Consent, privacy, no harm, conflicts of interest said.",
-    Criterion.EFFECTIVENESS: "Results against aims, and what it costs.",
-    Criterion.EQUITY: "Rural areas, older people, people with little money.",
-    Criterion.TRANSFERABILITY: "What is needed elsewhere is said.",
-    Criterion.SUSTAINABILITY: "Money, people and rules for the years to come.",
-    Criterion.COLLABORATION: "Health, research, companies, authorities.",
-    Criterion.PARTICIPATION: "Patients, staff or citizens took part.",
+    Criterion.RELEVANCE: "It meets a need that others share, or supports a strategy.",
+    Criterion.DESIGN: "Aims, steps, participants and timescale.",
+    Criterion.EVIDENCE: "Figures, a study, or at least a sound rationale.",
+    Criterion.ETHICS: "Consent, privacy, safety and declared conflicts of interest.",
+    Criterion.EFFECTIVENESS: "Results compared with aims and costs.",
+    Criterion.EQUITY: "Rural areas, older people, people on low incomes.",
+    Criterion.TRANSFERABILITY: "It explains what others would need.",
+    Criterion.SUSTAINABILITY: "Funding, staff and regulation for the years ahead.",
+    Criterion.COLLABORATION: "Healthcare, research, industry and public authorities.",
+    Criterion.PARTICIPATION: "Patients, staff or citizens were involved.",
 }
 _LABELS: Mapping[str, str] = {
-    Label.GOOD: "Good practice: it works, and it is shown",
-    Label.PROMISING: "Promising practice: it works, evidence is still thin",
-    Label.LESSONS_LEARNT: "Lessons learnt: what went wrong teaches others",
+    Label.GOOD: "Good practice: proven to work",
+    Label.PROMISING: "Promising practice: seems to work, but evidence is limited",
+    Label.LESSONS_LEARNT: "Lessons learnt: others can learn from what went wrong",
 }
 
 
 def asked(practice: Practice, review: Review) -> Post:
-    """Ask somebody to review a practice."""
+    """Ask someone to review a practice."""
     if review.kind is ReviewKind.REFEREE:
         text = (
-            f"The reviewers of {named(practice)} disagree. Would you read it too? "
-            "What you say decides."
+            f"The reviewers of {named(practice)} disagree. Could you give a third "
+            "opinion? Yours will be the deciding one."
         )
     elif review.revision > 1:
         text = (
-            f"{named(practice)} has a new text. Would you look again? Your answers of "
-            "last time are in the form."
+            f"{named(practice)} has been updated. Could you take another look? Your "
+            "previous answers are already filled in."
         )
     else:
         text = (
-            f"Would you review {named(practice)}? Ten questions, yes, partly or no: "
-            "about ten minutes. Its author never sees your name."
+            f"Could you review {named(practice)}? There are ten short questions, "
+            "which take about ten minutes. The author won't see your name."
         )
     return paragraph(text, *_buttons(practice))
 
 
 def nudge(practice: Practice, review: Review) -> Post:
-    """Remind somebody, in private, of a review that waits."""
+    """Remind a reviewer privately of a pending review."""
     since = review.asked_at
     day = f"<!date^{int(since.timestamp())}^{{date_short}}|{since:%Y-%m-%d}>"
     text = (
-        f"{named(practice)} has been waiting for your review since {day}. No time? "
-        "Tell your chair, who asks somebody else."
+        f"{named(practice)} has been waiting for your review since {day}. If you "
+        "don't have time, let the chair know so that they can ask someone else."
     )
     return paragraph(text, *_buttons(practice))
 
 
 def over(practice: Practice) -> Post:
-    """Tell somebody that a review is not needed any more."""
-    said = f"*{practice.ref}* is {practice.status.word}"
-    return paragraph(f"{said}: you need not review it any more. Thank you!")
+    """Tell a reviewer that their review is no longer needed."""
+    status = f"*{practice.ref}* is now {practice.status.word}"
+    return paragraph(f"{status}, so you no longer need to review it. Thank you!")
 
 
 def missing(practice: Practice, found: int) -> Post:
-    """Tell those who lead the group that there are too few reviewers to ask."""
+    """Tell the chair and secretariat that there are too few reviewers."""
     who = "nobody" if not found else "only one person" if found == 1 else f"{found}"
     text = (
-        f"{named(practice)} needs reviewers: of other clusters I could ask {who}. "
-        "Give somebody the role of a reviewer with `/sig members`, or decide yourself."
+        f"{named(practice)} needs more reviewers: I found {who} to ask in other "
+        "clusters. Give someone the reviewer role with `/sig members`, or decide "
+        "yourself."
     )
     return paragraph(text, *_buttons(practice), *_decide(practice))
 
@@ -122,67 +124,66 @@ def to_decide(practice: Practice) -> Post:
 
 
 def advice(practice: Practice, reviews: Sequence[Review]) -> Post:
-    """Tell those who lead the group that reviewers cannot bring it further.
+    """Ask the chair and secretariat to decide when the reviews are inconclusive.
 
-    Reviewers advise; not accepting a practice is for those who lead the group.
+    Reviewers only advise: a practice can only be rejected by the group's leaders.
     """
     verdicts = {each.verdict for each in reviews} - {None}
-    said = "would not accept it"
+    summary = "recommends rejecting it"
     if verdicts == {Verdict.ACCEPT}:
-        said = "would accept it, but there are fewer of them than it needs"
+        summary = "recommend accepting it, but there aren't enough reviews"
     elif Verdict.ACCEPT in verdicts:
-        said = "disagree, and there is nobody left to ask"
-    text = f"The reviewers of {named(practice)} {said}. Please decide."
-    seen = button("What reviewers said", buttons.REVIEWS, practice)
-    return paragraph(text, seen, *_decide(practice))
+        summary = "disagree, and there's no one else to ask"
+    text = f"The reviewers of {named(practice)} {summary}. Please decide."
+    view_reviews = button("View reviews", buttons.REVIEWS, practice)
+    return paragraph(text, view_reviews, *_decide(practice))
 
 
 def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
-    """List what somebody was asked to review, each with its button."""
+    """List a user's pending reviews, each with a button."""
     if not practices:
-        return paragraph("No practice waits for your review. Thank you!")
-    wait = "waits" if len(practices) == 1 else "wait"
-    head = f"*{words.many(len(practices))} {wait} for your review*"
+        return paragraph("You have no practices to review.")
+    head = f"*{words.many(len(practices))} waiting for your review*"
     if len(practices) > _ROWS:
-        head += f", here are the {_ROWS} that have waited longest"
+        head += f" (showing the oldest {_ROWS})"
     rows = []
     for each, review in practices[:_ROWS]:
-        again = " (new text)" if review.revision > 1 else ""
-        said = f"*{each.ref}* {cut(mrkdwn(each.content.title), _TITLE)}{again}"
-        rows.append(section(said, button("Review", buttons.REVIEW, each)))
+        again = " (updated)" if review.revision > 1 else ""
+        line = f"*{each.ref}* {cut(mrkdwn(each.content.title), _TITLE)}{again}"
+        rows.append(section(line, button("Review", buttons.REVIEW, each)))
     lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
     return Post.of(head, rows, text=spoken(head, *map(mrkdwn, lines), limit=_SECTION))
 
 
 def thanks(practice: Practice, review: Review) -> Post:
-    """Thank a reviewer and say what follows."""
+    """Thank a reviewer and say what happens next."""
     if practice.status is PracticeStatus.ACCEPTED:
-        follows = f"It is {words.accepted_as(practice.label)} now."
+        follows = f"It has now been {words.accepted_as(practice.label)}."
     elif practice.status is PracticeStatus.CHANGES_REQUESTED:
-        follows = "Its author is told what to change, without your name."
+        follows = "I'll pass your comments on to the author without your name."
     elif review.verdict is Verdict.DECLINE:
-        follows = "The others are heard, and then those who lead the group decide."
+        follows = "The chair or secretariat will decide once the other reviews are in."
     else:
-        follows = "It waits for the others now."
-    return paragraph(f"Thank you for your review of *{practice.ref}*. {follows}")
+        follows = "It's now waiting for the other reviews."
+    return paragraph(f"Thank you for reviewing *{practice.ref}*. {follows}")
 
 
 def said_view(
     practice: Practice, reviews: Sequence[Review], clusters: Mapping[int, Cluster]
 ) -> View:
-    """Show those who decide what reviewers said; clusters are named, not people."""
-    said = [_said(review, clusters) for review in reviews]
-    nobody = "Nobody was asked to review this text."
-    return showing(practice.ref, words.headed(practice), said or nobody)
+    """Show the reviews to a decision-maker, naming clusters but not people."""
+    sections = [_said(review, clusters) for review in reviews]
+    empty = "No one has been asked to review this version."
+    return showing(practice.ref, words.headed(practice), sections or empty)
 
 
 def _said(review: Review, clusters: Mapping[int, Cluster]) -> Content:
     cluster = clusters.get(review.cluster_id or 0)
-    who = mrkdwn(cluster.name) if cluster else "Somebody without a cluster"
+    who = mrkdwn(cluster.name) if cluster else "A reviewer with no cluster"
     if review.kind is ReviewKind.REFEREE:
         who += " (third opinion)"
     if review.verdict is None:
-        return f"*{who}* has not answered yet."
+        return f"*{who}* hasn't replied yet."
     opinion = review.opinion
     kind = f" as {opinion.label.word}" if opinion.label else ""
     answers = "\n".join(
@@ -205,19 +206,19 @@ def _buttons(practice: Practice) -> list[ButtonElement]:
 
 
 def _decide(practice: Practice) -> list[ButtonElement]:
-    reject = button("Do not accept", buttons.REJECT, practice)
+    reject = button("Reject", buttons.REJECT, practice)
     return [buttons.accept(practice), reject]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answers:
-    """What somebody entered in one step."""
+    """The values submitted in one step of the review form."""
 
     values: Mapping[str, Any] = field(default_factory=dict)
     parts: Sequence[str] | None = None
 
     def onto(self, opinion: Opinion) -> Opinion:
-        """Return ``opinion`` with what this step asks; earlier remarks are kept."""
+        """Return ``opinion`` with this step's values, keeping earlier remarks."""
         if self.parts is None:
             return replace(opinion, **self.values)
         kept = {name: opinion.remarks.get(name, "") for name in self.parts}
@@ -226,7 +227,10 @@ class Answers:
 
 def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
     """Return the first step: the questions and the verdict."""
-    opinion, elements = review.opinion, [button("Read it", buttons.READ, practice)]
+    opinion, elements = (
+        review.opinion,
+        [button("Read practice", buttons.READ, practice)],
+    )
     if practice.revision > 1:
         elements.append(buttons.compare(practice))
     blocks = (
@@ -234,7 +238,7 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
         f"{words.headed(practice)}\n{_NOTE}",
         row(*elements, block_id="review_actions"),
         (
-            # Whether it is needed depends on the verdict, so the bot says it.
+            # Optional in Slack: the verdict decides whether an answer is required.
             forms.menu(
                 each.value,
                 each.word,
@@ -245,90 +249,96 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
             )
             for each in Criterion
         ),
-        forms.radios(
-            "verdict", "What should happen with it?", _VERDICTS, opinion.verdict
-        ),
+        forms.radios("verdict", "Your recommendation", _VERDICTS, opinion.verdict),
         forms.menu(
-            "label", "If accepted: as what?", _LABELS, opinion.label, placeholder=None
+            "label",
+            "If accepting, which category?",
+            _LABELS,
+            opinion.label,
+            placeholder=None,
         ),
         forms.many(
             "parts",
-            "If you ask for changes: where?",
+            "If requesting changes, to which parts?",
             {name: words.field(name) for name in REMARKABLE},
             [name for name in REMARKABLE if name in opinion.remarks],
             placeholder=None,
-            hint="On the next page you say what should change in each.",
+            hint="You can describe each change on the next page.",
         ),
         forms.ticks(
             _NO_PATIENT,
             "Privacy",
-            {_NO_PATIENT: "No patient can be recognised in the text"},
+            {_NO_PATIENT: "No patient can be identified from the text"},
             [_NO_PATIENT] if opinion.names_no_patient else (),
         ),
         forms.text(
             "comment",
-            "A word to those who decide",
+            "Comment for the chair or secretariat",
             opinion.comment,
             limit=MAX_COMMENT,
             lines=True,
-            hint="Needed only if it should not be accepted. The author does not see "
-            "it.",
+            hint=(
+                "Only required if you recommend rejecting it. The author won't see "
+                "this."
+            ),
         ),
     )
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
-    return forms.modal(STEP_1, meta, blocks, title=title, submit="Go on")
+    return forms.modal(STEP_1, meta, blocks, title=title, submit="Continue")
 
 
 def step_2(practice: Practice, review: Review) -> View:
     """Return the second step: one comment for each field that should change."""
     note = (
-        f"{words.headed(practice)}\nThe author's form opens "
-        "at these fields, with your words beside them."
+        f"{words.headed(practice)}\nThe author will see your comments next to these "
+        "fields."
     )
     hint = "For example: since when? Which year is the figure from?"
     ask = partial(forms.text, limit=MAX_REMARK, lines=True, hint=hint, required=True)
-    said = review.opinion.remarks
-    asks = [ask(e, words.field(e), said[e]) for e in REMARKABLE if e in said]
+    remarks = review.opinion.remarks
+    inputs = [ask(e, words.field(e), remarks[e]) for e in REMARKABLE if e in remarks]
     meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
-    return forms.modal(STEP_2, meta, note, asks, title=title, submit="Ask for changes")
+    return forms.modal(
+        STEP_2, meta, note, inputs, title=title, submit="Request changes"
+    )
 
 
 def not_needed(practice: Practice, opinion: Opinion) -> View:
-    """Say that a review is not needed any more, and give back what was typed."""
+    """Say that a review is no longer needed, and show what was entered."""
     text = (
-        f"*{practice.ref}* is {practice.status.word} since you began, so the review is "
-        "not needed any more. Nothing else happens; thank you for your time."
+        f"*{practice.ref}* is now {practice.status.word}, so your review is no longer "
+        "needed. Thank you for your time."
     )
-    said = {words.field(name): text for name, text in opinion.remarks.items()}
-    said["Your comment"] = opinion.comment
-    typed = [words.Part(name, text).blocks() for name, text in said.items() if text]
-    lead = "What you wrote, should you want to keep it:" if typed else ""
+    entered = {words.field(name): text for name, text in opinion.remarks.items()}
+    entered["Your comment"] = opinion.comment
+    typed = [words.Part(name, text).blocks() for name, text in entered.items() if text]
+    lead = "Here's what you wrote, in case you'd like to keep it:" if typed else ""
     return showing(practice.ref, text, lead, typed)
 
 
 def read_answers(view: Mapping[str, Any]) -> Answers:
-    """Read what was entered in whichever step ``view`` is."""
-    given = forms.read_typed(view)
+    """Return the values submitted in either step of the form."""
+    values = forms.read_typed(view)
     if view.get("callback_id") == STEP_2:
-        remarks = {name: str(said or "") for name, said in given.items()}
+        remarks = {name: str(value or "") for name, value in values.items()}
         return Answers(values={"remarks": remarks})
-    verdict, chosen = given.get("verdict"), given.get("label")
+    verdict, chosen = values.get("verdict"), values.get("label")
     return Answers(
         values={
             "answers": {
-                criterion: Answer(said)
+                criterion: Answer(value)
                 for criterion in Criterion
-                if (said := given.get(criterion.value))
+                if (value := values.get(criterion.value))
             },
             "verdict": Verdict(verdict) if verdict else None,
             "label": Label(chosen) if chosen else None,
-            "names_no_patient": bool(given.get(_NO_PATIENT)),
-            "comment": given.get("comment") or "",
+            "names_no_patient": bool(values.get(_NO_PATIENT)),
+            "comment": values.get("comment") or "",
         },
-        parts=tuple(given.get("parts") or ()),
+        parts=tuple(values.get("parts") or ()),
     )
 
 
 def read_id(view: Mapping[str, Any]) -> int:
-    """Read which review the view is about."""
+    """Return the review's id from the modal's metadata."""
     return int(forms.unpacked(view)["r"])

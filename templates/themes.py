@@ -1,4 +1,4 @@
-"""Themes in Slack: list, card, form, and the merging of two."""
+"""Slack views of themes: the list, the card, the form and merging."""
 
 from collections.abc import Sequence
 
@@ -21,17 +21,21 @@ UNDO = "themes_undo_merge"
 REMOVE = "themes_remove"
 ALONE = "There is no other theme to merge this one into."
 _MEANWHILE = (
-    ":warning: Somebody else saved this theme while you were typing. Yours is below, "
-    "not saved yet; press *Save* again to keep it. It now says: *{label}*\n{text}"
+    ":warning: Someone else saved this theme while you were editing. Your changes "
+    "below haven't been saved yet; select *Save* again to keep them. Their version: "
+    "*{label}*\n{text}"
 )
 
 
 def listing(found: Shelf[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
-    total, gone = len(found.cards), sum(bool(each.successor) for each in found.cards)
-    head = f"*{count(total - gone, 'theme')}*{pages.Page(found.cards, offset).shown}"
-    if gone:
-        head += f", and {gone} merged at the end"
+    total, merged_count = (
+        len(found.cards),
+        sum(bool(each.successor) for each in found.cards),
+    )
+    head = f"*{count(total - merged_count, 'theme')}*{pages.Page(found.cards, offset).shown}"
+    if merged_count:
+        head += f", plus {merged_count} merged (listed last)"
     rows = [(each.record.id, _line(each)) for each in found.cards]
     return registers.listing(
         "theme", head, rows, offset=offset, may_add=found.may_manage
@@ -39,61 +43,61 @@ def listing(found: Shelf[ThemeCard], offset: int = 0) -> Post:
 
 
 def card(shown: ThemeCard, said: str = "") -> Post:
-    """Show one theme with what can be done about it; ``said`` comes first."""
+    """Show a theme with its actions; ``said`` is a confirmation shown first."""
     theme = shown.record
     lines = [f"{said}*{mrkdwn(theme.label)}*", mrkdwn(theme.description)]
     lines += [_used(shown.use)]
     if shown.successor:
         lines.append(f"Merged into *{mrkdwn(shown.successor.label)}*.")
     text = "\n".join(line for line in lines if line)
-    slug = f"short name {mrkdwn(theme.slug)}; it stays when the name changes"
+    slug = f"Short name: {mrkdwn(theme.slug)} (stays the same if you rename the theme)"
     buttons = _buttons(shown) if shown.may_manage else []
     return Post.of(text, forms.note(slug), buttons, text=spoken(text))
 
 
 def merged(shown: ThemeCard) -> Post:
-    """Confirm a merge, with the way back."""
+    """Confirm a merge, with an undo button."""
     into = mrkdwn(shown.successor.label) if shown.successor else ""
-    said = (
-        f"*{mrkdwn(shown.record.label)}* is now part of *{into}*. Its practices, "
-        "recommendations and offers are there; its old name still works in links and "
-        "files. You can undo this until one of the practices gets a new text."
+    text = (
+        f"*{mrkdwn(shown.record.label)}* has been merged into *{into}*, along with "
+        "its practices, recommendations and offers. The old name still works in "
+        "links and files. You can undo this until one of the practices is edited."
     )
-    return paragraph(said, _undo(shown.record))
+    return paragraph(text, _undo(shown.record))
 
 
 def removed(theme: Theme) -> Post:
-    """Confirm that a theme is gone."""
-    return paragraph(f"*{mrkdwn(theme.label)}* is removed. Nothing hung on it.")
+    """Confirm that a theme has been removed."""
+    return paragraph(f"*{mrkdwn(theme.label)}* has been removed.")
 
 
 def form(about: About, edited: Edited[Theme], themes: Sequence[Theme]) -> View:
-    """Return the form, with what somebody else saved meanwhile."""
+    """Return the form, with a warning if someone else has saved in the meantime."""
     theme, stored = edited.shown, edited.stored
     blocks: list[Content] = [*registers.inputs(theme)]
     if edited.typed:
-        text = mrkdwn(stored.description) or "_without a description_"
-        said = _MEANWHILE.format(label=mrkdwn(stored.label), text=text)
-        blocks.insert(0, forms.note(cut(said, SECTION_LIMIT)))
+        text = mrkdwn(stored.description) or "_No description_"
+        warning = _MEANWHILE.format(label=mrkdwn(stored.label), text=text)
+        blocks.insert(0, forms.note(cut(warning, SECTION_LIMIT)))
     if theme.merged_into is None:
         others = {e.slug: f"After: {e.label}" for e in themes if e.slug != theme.slug}
         places, after = {FIRST: "First"} | others, current_place(themes, theme.slug)
-        hint = "Lists and the chapters of the paper follow this order."
-        blocks.append(forms.menu("after", "Its place", places, after, hint=hint))
+        hint = "Lists and the white paper's chapters follow this order."
+        blocks.append(forms.menu("after", "Position", places, after, hint=hint))
     title = "Theme" if about.record_id else "Add a theme"
     return forms.modal(WORDS, about, blocks, title=title)
 
 
 def merge_form(about: About, shown: ThemeCard, themes: Sequence[Theme]) -> View:
-    """Ask which theme should take this one's place."""
+    """Ask which theme to merge this one into."""
     theme = shown.record
     others = {each.slug: each.label for each in themes if each.id != theme.id}
-    said = (
-        f"*{mrkdwn(theme.label)}* goes up in another theme. {_used(shown.use)} "
-        "All of that moves; its old name keeps working in links and files."
+    text = (
+        f"Merge *{mrkdwn(theme.label)}* into another theme. This will move: "
+        f"{_used(shown.use)} The old name will still work in links and files."
     )
-    into = forms.menu("into", "Into which theme?", others, None, required=True)
-    return forms.modal(MERGE, about, said, into, title="Merge a theme", submit="Merge")
+    into = forms.menu("into", "Merge into", others, None, required=True)
+    return forms.modal(MERGE, about, text, into, title="Merge a theme", submit="Merge")
 
 
 def _line(shown: ThemeCard) -> str:
@@ -107,7 +111,7 @@ def _used(use: ThemeUse) -> str:
     parts = (
         count(use.practices, "practice"),
         count(use.recommendations, "recommendation"),
-        count(use.offers, "need or offer", "needs or offers"),
+        count(use.offers, "offer or request", "offers or requests"),
     )
     return f"{', '.join(parts)}."
 
@@ -118,9 +122,9 @@ def _buttons(shown: ThemeCard) -> list[ButtonElement]:
     if shown.successor:
         return [edit, _undo(theme)]
     merge = button("Merge", ASK_MERGE, theme.id)
-    remove = registers.remove("theme", theme.id, f"Nothing hangs on {theme.label}.")
+    remove = registers.remove("theme", theme.id, f"{theme.label} isn't used anywhere.")
     return [edit, merge] if shown.use.is_used else [edit, merge, remove]
 
 
 def _undo(theme: Theme) -> ButtonElement:
-    return button("Undo the merge", UNDO, theme.id)
+    return button("Undo merge", UNDO, theme.id)

@@ -29,8 +29,8 @@ from storage import migrate
 from storage.database import open_database
 from templates import help as helps
 
-# When messages are due on a usual day: summaries at nine in both time zones of the
-# members, reminders of the meetings at ten and at two, the end of a poll.
+# The times at which messages are typically due: digests at nine in both of the members'
+# time zones, reminders of the meetings at ten and two, and a poll's deadline.
 _HOURS = (
     *(time(8), time(9), time(9, 45), time(10)),
     *(time(13, 45), time(14), time(17)),
@@ -38,33 +38,36 @@ _HOURS = (
 _MORNING = time(10)
 _ACK_SECONDS = 5
 _FIRST_STEP = (
-    f"An empty workspace. Choose {first_day.PEOPLE[0].name} and type /sig setup."
+    f"The workspace is empty. Choose {first_day.PEOPLE[0].name} and type /sig setup."
 )
 _WELCOME = (
-    "Welcome! Members: type /practice to share what works in your place, or "
-    "/practice list to see what the others do. What waits for you is on Convenor's "
-    "Home. As the chair, I type /whitepaper draft to put it all into our paper."
+    "Welcome! Type /practice to share what works in your region, or /practice list to "
+    "see what others are doing. Convenor's Home tab shows what needs your attention. "
+    "As chair, I use /whitepaper draft to turn it all into our paper."
 )
 _PAPER = (
-    "Our paper so far. Edit the file, track changes or add comments if you like, and "
-    "share it here again."
+    "Here's our paper so far. Feel free to edit it, track changes or add comments, "
+    "then share it here again."
 )
 
 
 def demo(
     *,
-    port: Annotated[int, typer.Option(help="0 picks a free one.")] = 0,
+    port: Annotated[
+        int, typer.Option(help="Port to listen on; 0 picks a free one.")
+    ] = 0,
     keep: Annotated[
-        Path | None, typer.Option(help="Folder that stays; else a temporary one.")
+        Path | None,
+        typer.Option(help="Keep the data in this folder, not a temporary one."),
     ] = None,
     once: Annotated[
-        bool, typer.Option("--once", help="Play the story as text and end.")
+        bool, typer.Option("--once", help="Print a scripted walkthrough and exit.")
     ] = False,
     empty: Annotated[
         bool, typer.Option("--empty", help="Start with six people and no group.")
     ] = False,
 ) -> None:
-    """Try everything on this machine: a local Slack, empty or with a sample group."""
+    """Try Convenor in a simulated Slack, empty or with a fictional sample group."""
     try:
         with _folder(keep, keep_temporary=once) as folder:
             if once:
@@ -83,7 +86,7 @@ def demo(
 
 
 def _tell_first_day(folder: Path, port: int) -> None:
-    """Play the first day in a database of its own; only its paper is kept."""
+    """Play the first day in a temporary database, keeping only its paper."""
     with (
         tempfile.TemporaryDirectory(prefix="convenor-") as data,
         running_empty(Path(data), port=port, watch=Watch(system_clock)) as stage,
@@ -92,7 +95,10 @@ def _tell_first_day(folder: Path, port: int) -> None:
 
 
 def _show_sample(folder: Path, port: int, *, once: bool) -> None:
-    typer.echo("\n" * once + "Making a sample group and its paper: a few seconds…")
+    typer.echo(
+        "\n" * once
+        + "Creating a fictional sample group and its paper. This takes a few seconds…"
+    )
     sys.stdout.flush()
     with running(folder, port=port, watch=Watch(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")
@@ -104,7 +110,7 @@ def _show_sample(folder: Path, port: int, *, once: bool) -> None:
 
 def _serve(stage: Stage) -> None:
     typer.echo(f"Open this page in a browser: {stage.slack.url}/")
-    typer.echo("Press Ctrl-C to end.")
+    typer.echo("Press Ctrl-C to stop.")
     sys.stdout.flush()
     _wait_for_signal()
 
@@ -150,7 +156,7 @@ def _local_slack(port: int, watch: Watch) -> Playground:
 def _bot(
     slack: Playground, folder: Path, watch: Watch, group: Mapping[str, Any]
 ) -> Iterator[Stage]:
-    """Run the bot; ``group`` has the settings that give it a group from the start."""
+    """Run the bot; ``group`` holds the settings that preconfigure a group."""
     settings = load(
         None,
         slack_bot_token=slack.bot_token,
@@ -172,7 +178,7 @@ def _bot(
 
 
 def _pass_day(watch: Watch, convenor: Convenor) -> None:
-    """Make it the next morning, and do on the way whatever is due, when it is due."""
+    """Advance the clock to the next morning, running due jobs along the way."""
     now = watch.now().astimezone(zone_of(ZONE)).replace(tzinfo=None)
     days = (now.date(), now.date() + timedelta(days=1))
     last = datetime.combine(days[-1], _MORNING)
@@ -183,8 +189,8 @@ def _pass_day(watch: Watch, convenor: Convenor) -> None:
 
 
 def _let_finish(slack: Playground) -> None:
-    """Wait until the bot has heard of everything that happened last."""
-    # What the bot still posts would come back as an event while its socket closes.
+    """Wait until all pending events have been delivered to the bot."""
+    # Further posts by the bot would come back as events while its socket closes.
     slack.installation.events = set()
     with contextlib.suppress(TimeoutError):
         slack.wait_until(
@@ -206,7 +212,7 @@ def _populate(slack: Playground) -> None:
     slack.workspace.add_user(
         id="UOTHER",
         name="other-network",
-        real_name="Somebody from another network",
+        real_name="Visitor from another network",
         tz="Europe/Vienna",
         team_id="TOTHER",
     )
@@ -219,7 +225,7 @@ def _populate(slack: Playground) -> None:
 def _prepare(
     slack: Playground, folder: Path, clock: Clock
 ) -> tuple[datetime | None, Path]:
-    """Make the group and its paper; return when it meets and the paper's page."""
+    """Create the group and its paper; return its next meeting and the HTML file."""
     url, team_id = _database_url(folder), slack.team_id
     migrate.upgrade(url)
     with contextlib.closing(open_database(url)) as database:

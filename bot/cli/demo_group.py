@@ -1,9 +1,8 @@
-"""The demo's group: the sample file brought into the present, and what lies ahead.
+"""The demo's group: the sample file shifted to the present, plus upcoming events.
 
-So a Tuesday stays a Tuesday, 14:00 in Brussels stays 14:00 in Brussels whatever the
-clocks do, and everything keeps its order and its distance in days. What people wrote,
-and what is said of the world outside of the group (when a practice began, on which day
-its facts were true), stays as it is.
+Dates move by whole weeks, so weekdays, wall times and intervals are preserved. Free
+text and dates outside the group's own calendar (when a practice began, when its facts
+were checked) are unchanged.
 """
 
 import contextlib
@@ -31,7 +30,7 @@ from templates import documents
 from templates.documents import pictures
 from templates.documents.exporting import export, file_name, to_edit
 
-# The day on which the sample group is as its file says.
+# The date that the sample file represents.
 AS_OF = date(2021, 11, 15)
 _WEEK = timedelta(weeks=1)
 _DAYS = frozenset({"due", "done_on", "given_on", "moved_from"})
@@ -39,20 +38,20 @@ _WALL, _INSTANT = "starts_local", "starts_utc"
 
 
 def weeks_until(today: date) -> int:
-    """Return by how many weeks to move, so that ``AS_OF`` comes into this week."""
+    """Return how many weeks to shift so that ``AS_OF`` falls in this week."""
     monday = today - timedelta(days=today.weekday())
     return (monday - (AS_OF - timedelta(days=AS_OF.weekday()))) // _WEEK
 
 
 def moved(value: Any, weeks: int) -> Any:
-    """Return a value of the exchange format with its dates so many weeks later."""
+    """Return a value of the exchange format with its dates shifted by ``weeks``."""
     if isinstance(value, list):
         return [moved(each, weeks) for each in value]
     if not isinstance(value, Mapping):
         return value
     changed = {key: _moved(key, each, weeks) for key, each in value.items()}
     if _INSTANT in changed:
-        # The wall time counts; its instant may be another one in summer.
+        # The wall time is authoritative; its UTC offset changes with daylight saving.
         wall = datetime.fromisoformat(changed[_WALL])
         instant = resolve(wall, changed["tz"]).starts_at
         changed[_INSTANT] = f"{instant.astimezone(UTC):%Y-%m-%dT%H:%MZ}"
@@ -80,26 +79,26 @@ _OFFERS = (
         "need",
         "cl-fr",
         "telehealth",
-        "Somebody who has tried video consultations with nurses in villages.",
+        "A partner with experience of nurse-led video consultations in rural areas.",
     ),
     (
         "offer",
         "cl-ee",
         "telehealth",
-        "We show visitors how remote monitoring is run, from contract to nurse.",
+        "Study visits showing how we run remote monitoring, from contract to bedside.",
     ),
-    ("need", "cl-dk", "ai", "Data to test a triage model with."),
+    ("need", "cl-dk", "ai", "Data for testing a triage model."),
 )
 _LOCKED = "executive_summary"
-# Whoever tries the demo as this person finds something to answer.
+# This user has not replied yet, so there is something to try in the demo.
 _LATE = "UFRANCE"
 _DAYS_TO_CALL = 2
 
 
 class Role(NamedTuple):
-    """Somebody of the demo: what people see, and their place in the sample group.
+    """A demo user: their Slack profile and their membership of the sample group.
 
-    Who ``is_known`` was here before: they have read what is stored about them.
+    One who ``is_known`` has already joined and seen the privacy notice.
     """
 
     user_id: str
@@ -110,21 +109,21 @@ class Role(NamedTuple):
 
     @property
     def is_guest(self) -> bool:
-        """Whether the account is one of a guest."""
+        """Whether this is a guest account."""
         return self.key.startswith("ext-")
 
     @property
     def key(self) -> str:
-        """Who they are in the sample group."""
+        """Their key in the sample group."""
         return self.place.get("key", self.user_id.lower())
 
     def origin(self, team_id: str) -> Origin:
-        """Return where their requests come from."""
+        """Return the origin of their requests."""
         return Origin(team_id=team_id, user_id=self.user_id, channel_id=CHANNEL)
 
     @property
     def short_name(self) -> str:
-        """The name as others mention it."""
+        """Their handle for mentions."""
         return re.sub(r"[^a-z0-9]+", "-", self.name.lower()).strip("-")
 
 
@@ -155,10 +154,10 @@ _AUTHORS = {each.place["cluster"]: each.key for each in CAST if "cluster" in eac
 
 
 def settle(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
-    """Give an empty database the sample group; one that was kept stays as it is.
+    """Import the sample group into an empty database; leave an existing one alone.
 
     Returns:
-        When the new group meets next.
+        The start of the new group's next meeting.
     """
     with contextlib.suppress(NotFoundError):
         sigs.only(db)
@@ -183,9 +182,9 @@ def settle(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
 
 
 def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Path:
-    """Write the newest edition as files; return the path of the page.
+    """Write the latest edition to files, and return the path of the HTML file.
 
-    It is the stored one, so it can be edited and imported again.
+    It is the stored edition, so it can be edited and imported again.
     """
     edition, drawn = whitepaper.edition(db, clock, _chair(db, team_id), version="")
     for form in (Format.MARKDOWN, Format.HTML):
@@ -223,7 +222,7 @@ def sample_of(team_id: str, *, today: date) -> dict[str, Any]:
 
 
 def _offers(today: date) -> Iterator[dict[str, Any]]:
-    """Yield what clusters look for and offer; the first two fit each other."""
+    """Yield the sample offers and requests; the first two match."""
     for number, (kind, cluster, theme, text) in enumerate(_OFFERS, start=1):
         yield {
             "id": f"O-{number}",
@@ -257,14 +256,14 @@ def _seat_cast(sample: dict[str, Any], team_id: str) -> None:
 
 
 def _chair(db: Database, team_id: str) -> Caller:
-    found = callers.find(db, CAST[0].origin(team_id))
-    if found is None:
+    caller = callers.find(db, CAST[0].origin(team_id))
+    if caller is None:
         raise NotFoundError("The chair of the demo has left the group.")
-    return found
+    return caller
 
 
 def _plan_calls(db: Database, clock: Clock, chair: Caller) -> Scheduled:
-    """Plan a call every two weeks, the first one so near that it is spoken of."""
+    """Schedule a fortnightly call, the first soon enough to be announced."""
     typed: Values = {
         "title": "Drafting call",
         "day": _working_day(clock, _DAYS_TO_CALL).isoformat(),
@@ -283,18 +282,18 @@ def _plan_calls(db: Database, clock: Clock, chair: Caller) -> Scheduled:
 
 def _ask_for_a_date(db: Database, clock: Clock, chair: Caller) -> Poll:
     blank = polls.blank(db, clock, chair)
-    titled = {**blank.values, "title": "Workshop: the priorities of next year"}
-    asked = polls.suggest(db, clock, chair, values=titled, shown=blank.shown)
-    return polls.open_poll(db, clock, chair, nonce="workshop", values=asked.values)
+    titled = {**blank.values, "title": "Workshop: next year's priorities"}
+    suggested = polls.suggest(db, clock, chair, values=titled, shown=blank.shown)
+    return polls.open_poll(db, clock, chair, nonce="workshop", values=suggested.values)
 
 
 def _answer(
     db: Database, clock: Clock, who: Caller, meeting: Meeting, poll: Poll
 ) -> None:
-    """Let somebody come to the next call, and choose a date."""
+    """Reply for a user: attend the next call and vote in the poll."""
     rsvps.answer(db, clock, who, meeting_id=meeting.id, said=Rsvp.YES)
-    says = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
-    answers = {slot.id: next(says).value for slot in poll.slots}
+    replies = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
+    answers = {slot.id: next(replies).value for slot in poll.slots}
     polls.answer(db, clock, who, poll_id=poll.id, zone=poll.zone, answers=answers)
 
 
@@ -307,7 +306,7 @@ def _draft(db: Database, clock: Clock, chair: Caller) -> None:
 
 
 def _working_day(clock: Clock, days: int) -> date:
-    """Return the day in so many days, or the Monday after it."""
+    """Return the date ``days`` from now, or the next Monday if it is a weekend."""
     day = clock().date() + timedelta(days=days)
     while day.weekday() >= _SATURDAY:
         day += timedelta(days=1)

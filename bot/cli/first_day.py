@@ -1,4 +1,4 @@
-"""The first part of the demo's story: a new group, from its setup to its first draft.
+"""Part 1 of the demo's walkthrough: a new group, from setup to its first draft.
 
 Everything here is fictional: the people, their clusters and their projects.
 """
@@ -19,7 +19,7 @@ from bot.scopes import SAVE_SHORTCUT
 
 
 class Character(NamedTuple):
-    """Somebody in the empty workspace, and the cluster they will add."""
+    """A user in the empty workspace, and the cluster that they will add."""
 
     user_id: str
     name: str
@@ -38,7 +38,7 @@ PEOPLE = (
 )
 _GROUP = {
     "name": "Digital Health SIG",
-    "objectives": "Share what works in the digitalisation of health care.",
+    "objectives": "Share what works in digital healthcare.",
 }
 _LINK = "https://meet.example.org/sig"
 _TYPED = {
@@ -93,20 +93,20 @@ def populate(slack: Playground) -> None:
 
 
 def play(stage: Stage) -> None:
-    """Play the story and print it.
+    """Play the walkthrough and print it.
 
     Raises:
-        ConvenorError: a step did not come out as told.
+        ConvenorError: A step did not have the expected result.
     """
     chair, *members = (stage.person(each.user_id) for each in PEOPLE[:4])
-    chapter("Part 1. A new group has its first practices in the draft on day one")
+    chapter("Part 1. Day one: a new group gets its first practices into a draft")
     _set_up(stage, chair)
     for member, character in zip(members, PEOPLE[1:], strict=False):
         _join(stage, member, character)
     _share_five(stage, *members)
     stage.types(chair, "/practice", "review")
     inbox = stage.answer(chair, "Needs your decision", *_TITLES)
-    stage.says(chair, "alone sees:", inbox.text)
+    stage.says(chair, "sees privately:", inbox.text)
     chair.press(inbox, "Accept all practices")
     accepted = stage.answer(chair, "5 practices accepted")
     stage.says(chair, "presses [Accept all practices] and sees:", accepted.text)
@@ -122,7 +122,7 @@ def _set_up(stage: Stage, chair: Person) -> None:
     stage.types(chair, "/sig", "setup")
     _submit(stage, chair, "sig_setup", _GROUP)
     checklist = stage.answer(chair, "Get started")
-    stage.says(chair, "gives the group a name and sees:", checklist.text)
+    stage.says(chair, "names the group and sees:", checklist.text)
     chair.press(checklist, "Schedule")
     day = (stage.watch.now() + timedelta(weeks=2)).date().isoformat()
     _submit(
@@ -133,7 +133,9 @@ def _set_up(stage: Stage, chair: Person) -> None:
     )
     while chair.view is not None:  # the preview of the dates
         expect(not chair.submit().errors, "the monthly meeting")
-    stage.says(chair, "presses [Schedule], and adds the link of the monthly call.")
+    stage.says(
+        chair, "presses [Schedule] and adds the join link for the monthly meeting."
+    )
     chair.press(checklist, "Invite")
     invited = stage.answer(chair, "invitations")
     stage.says(chair, "presses [Invite] and sees:", invited.text)
@@ -151,9 +153,9 @@ def _join(stage: Stage, member: Person, character: Character) -> None:
 def _share_five(stage: Stage, bruno: Person, clara: Person, david: Person) -> None:
     stage.types(bruno, "/practice")
     _share(stage, bruno, "fills in the form and ticks the box.", _TYPED)
-    stage.says(clara, "types /practice, followed by a text:", _COMMAND)
+    stage.says(clara, "types /practice, followed by a description:", _COMMAND)
     clara.command("/practice", _COMMAND, channel=CHANNEL)
-    _share(stage, clara, "finds the form filled in, and ticks the box.")
+    _share(stage, clara, "checks the prefilled form and ticks the box.")
     stage.says(david, "pastes a description into a message to Convenor:", _PASTED)
     david.say(stage.slack.workspace.direct_channel(david.id).id, _PASTED)
     _check_and_share(stage, david, "Video visits")

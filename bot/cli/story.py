@@ -1,4 +1,4 @@
-"""The demo's story as plain text: what the people of a group do, and what they see."""
+"""The demo's walkthrough as plain text: what a group's members do and see."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -23,50 +23,49 @@ from templates.actions.words import DONE
 from templates.rsvps import YES
 from templates.whitepaper.imports import TAKE
 
-# Longer answers are shown from their beginning: the story is to be read at once.
+# Longer messages are truncated to keep the walkthrough short.
 _LINES = 6
 _WIDTH = 200
 _DRAFT_SECONDS = 120
 
-_TITLE = "Remote heart check in villages without a doctor"
+_TITLE = "Remote heart checks in villages without a doctor"
 _IDEA: Mapping[str, Any] = {
     "title": _TITLE,
     "what": "A nurse visits three villages, records an ECG and talks to the "
     "cardiologist by video while the patient is there.",
     "where": "Estonia",
-    "result": "412 checks in 2025; 37 people were sent to hospital in time.",
+    "result": "412 checks in 2025; 37 people were referred to hospital in time.",
 }
-_WANTED = "send the figures of the remote checks"
-# The day of the week on which the group meets, and so one on which people work.
+_WANTED = "send the figures for the remote checks"
+# Falls on the group's meeting day, and therefore on a working day.
 _DAYS = timedelta(days=8)
-_POINT = "Licence of the paper"
-_SENTENCE = "Whoever knows a network well introduces the group to it."
+_POINT = "Licence for the paper"
+_SENTENCE = "Members with good contacts in a network introduce the group to it."
 _SECTION = "networks"
 
 
 class Watch:
-    """A clock that can be put forward, so that a story need not wait for a day."""
+    """A clock that can be advanced, so that the walkthrough need not wait."""
 
     def __init__(self, clock: Clock) -> None:
         self._clock = clock
         self._ahead = timedelta()
 
     def now(self) -> datetime:
-        """Return the time that it shows."""
+        """Return the current simulated time."""
         return self._clock() + self._ahead
 
     def put_forward(self, moment: datetime) -> None:
-        """Show this moment now, unless it is over."""
+        """Advance to this moment, unless it has already passed."""
         self._ahead += max(moment - self.now(), timedelta())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stage:
-    """Where the story takes place: ``tick`` does what is due by the ``watch``.
+    """The running demo; ``tick`` runs the jobs that are due by the ``watch``.
 
-    ``paper`` is the sample group's paper.
-    ``meets_at`` is when the group meets next, in a group that is played for the first
-    time: of each meeting it is reminded once.
+    ``paper`` is the sample group's paper. ``meets_at`` is the group's next meeting, and
+    is set only for a newly created group, since each reminder is sent only once.
     """
 
     slack: Playground
@@ -77,29 +76,29 @@ class Stage:
     meets_at: datetime | None = None
 
     def person(self, user_id: str) -> Person:
-        """Return somebody of the demo."""
+        """Return a demo user."""
         return self.slack.person(user_id)
 
     def message(self, person: Person, *parts: str) -> Message:
-        """Wait for a message in the channel with all these parts."""
+        """Wait for a channel message that contains all these parts."""
         return self.newest(lambda: person.messages(CHANNEL), *parts)
 
     def answer(self, person: Person, *parts: str) -> Message:
-        """Wait for a message in the channel that this person alone sees."""
+        """Wait for an ephemeral message that contains all these parts."""
         shown = partial(person.messages, CHANNEL)
         return self.newest(lambda: [each for each in shown() if each.ephemeral], *parts)
 
     def newest(self, among: Callable[[], Sequence[Message]], *parts: str) -> Message:
-        """Wait for a message with all these parts."""
+        """Wait for a message that contains all these parts."""
 
         def fits(message: Message) -> bool:
             return all(each in f"{message.text}{message.blocks}" for each in parts)
 
-        found: list[Message] = self.slack.wait_until(lambda: [*filter(fits, among())])
-        return found[-1]
+        matches: list[Message] = self.slack.wait_until(lambda: [*filter(fits, among())])
+        return matches[-1]
 
     def view(self, person: Person, part: str) -> None:
-        """Wait for a form with this part."""
+        """Wait for a modal that contains this text."""
         self.slack.wait_until(lambda: part in str(person.view))
 
     def types(self, person: Person, command: str, text: str = "") -> None:
@@ -108,7 +107,7 @@ class Stage:
         person.command(command, text, channel=CHANNEL)
 
     def says(self, person: Person, what: str, text: str = "") -> None:
-        """Tell what somebody does, or sees: a text as it is on their screen."""
+        """Print what a person does, and the text that they see."""
         typer.echo(f"\n{person.user.real_name} {what}")
         space = self.slack.workspace
         reader = Reader(
@@ -126,27 +125,29 @@ class Stage:
 
 
 def play(stage: Stage) -> None:
-    """Play the story and print it; the files of the paper stay in the stage's folder.
+    """Play the walkthrough and print it; the paper stays in the stage's folder.
 
     Raises:
-        ConvenorError: a step did not come out as told.
+        ConvenorError: A step did not have the expected result.
     """
     member, chair = stage.person("UESTONIA"), stage.person("UCHAIR")
     secretariat = stage.person("USECRETARIAT")
-    chapter("Part 2. A month in a group that has been at work for a year")
+    chapter("Part 2. A month in the life of an established group")
     chapter("1. An idea becomes a practice")
     _share(stage, member)
     _accept(stage, member, chair)
-    chapter("2. A meeting: agenda, answer, reminder")
+    chapter("2. A meeting: agenda, reply and reminder")
     _propose(stage, secretariat)
     _attend(stage, member)
-    chapter("3. An action item, from a message to done")
+    chapter("3. An action item, from message to completion")
     _act(stage, chair, member)
-    chapter("4. The paper: what was written by hand stays in the next draft")
+    chapter("4. The paper: edits carry over into the next draft")
     _edit(stage, secretariat, stage.paper)
     stage.types(chair, "/whitepaper", "draft")
     written = save_draft(stage, chair, "after-the-story", _TITLE, _SENTENCE)
-    typer.echo("\nThe end. The paper holds the practice and the sentence:")
+    typer.echo(
+        "\nThe end. The paper now includes the new practice and the added sentence:"
+    )
     for path in written:
         typer.echo(f"  {path}")
 
@@ -155,25 +156,26 @@ def _share(stage: Stage, author: Person) -> None:
     stage.types(author, "/practice")
     stage.view(author, "'block_id': 'what'")
     stage.says(
-        author, "says what it does, where and what came of it, but ticks no box."
+        author,
+        "enters a description, a place and a result, but leaves the box unticked.",
     )
     author.fill(_IDEA)
     expect(not author.submit().errors, "the idea")
     answer = stage.answer(author, "has been saved as an idea")
-    stage.says(author, "alone sees:", answer.text)
-    announced = stage.message(author, _TITLE, "is a new idea")
-    stage.says(author, "and everybody else in the channel see:", announced.text)
-    author.press(answer, "Allow printing")
+    stage.says(author, "sees privately:", answer.text)
+    announced = stage.message(author, _TITLE, "has been shared as an idea")
+    stage.says(author, "and everyone else in the channel see:", announced.text)
+    author.press(answer, "Allow publication")
     sent = stage.answer(author, "has been sent")
-    stage.says(author, "presses [Allow printing] and sees:", sent.text)
+    stage.says(author, "presses [Allow publication] and sees:", sent.text)
 
 
 def _accept(stage: Stage, author: Person, chair: Person) -> None:
-    announced = stage.message(chair, _TITLE, "was submitted")
+    announced = stage.message(chair, _TITLE, "has been submitted")
     ref = re.findall(r"P-\d+", announced.text)[0]
     stage.types(chair, "/practice", f"accept {ref}")
-    told = stage.newest(author.direct_messages, ref, "was accepted")
-    stage.says(author, "gets a direct message:", told.text)
+    notification = stage.newest(author.direct_messages, ref, "has been accepted")
+    stage.says(author, "gets a direct message:", notification.text)
 
 
 def _propose(stage: Stage, secretariat: Person) -> None:
@@ -187,36 +189,36 @@ def _propose(stage: Stage, secretariat: Person) -> None:
         for line in agenda.text.splitlines()
         if any(part in line for part in ("Agenda of", "planned", _POINT))
     ]
-    said = "fills in how long it takes, and sees in the agenda:"
-    stage.says(secretariat, said, "\n".join(lines))
+    narration = "enters a duration and sees the agenda:"
+    stage.says(secretariat, narration, "\n".join(lines))
 
 
 def _attend(stage: Stage, member: Person) -> None:
-    """Answer the invitation, and be reminded."""
+    """Reply to the invitation, then receive the reminder."""
     stage.types(member, "/meeting", "next")
     shown = stage.answer(member, YES, "Add to my calendar")
     stage.says(member, "sees:", shown.text)
     member.press(shown, YES)
     answered = stage.answer(member, "Your answer")
-    stage.says(member, "presses [Yes] and alone sees:", answered.text)
+    stage.says(member, "presses [Yes] and sees privately:", answered.text)
     if stage.meets_at is not None:
         stage.watch.put_forward(stage.meets_at - timedelta(days=1))
         stage.tick()
-        typer.echo("\nThe day before the meeting comes.")
+        typer.echo("\nIt is now the day before the meeting.")
         reminder = stage.message(member, "*Reminder:*")
-        stage.says(member, "and all others see in the channel:", reminder.text)
+        stage.says(member, "and everyone else in the channel see:", reminder.text)
 
 
 def _act(stage: Stage, chair: Person, owner: Person) -> None:
-    """Ask for something, make it an action item, and do it."""
+    """Turn a request in the channel into an action item, and complete it."""
     due = (stage.watch.now() + _DAYS).date()
     text = f"@{owner.user.name} {_WANTED} by {due:%-d %B}"
     stage.says(chair, "writes in the channel:", text)
     message = chair.say(CHANNEL, text)
     stage.says(
         chair,
-        "chooses [Save as action item] in the menu of this message; who does what "
-        "until when stands in the form already, to be corrected.",
+        "chooses [Save as action item] from the message's menu. The task, owner and "
+        "due date are already filled in.",
     )
     chair.message_shortcut(SAVE_ACTION_SHORTCUT, CHANNEL, message.ts)
     stage.view(chair, _WANTED)
@@ -226,39 +228,37 @@ def _act(stage: Stage, chair: Person, owner: Person) -> None:
     stage.says(owner, "sees in the channel:", card.text)
     owner.press(card, DONE)
     done = stage.message(owner, _WANTED, "white_check_mark")
-    stage.says(owner, "sends them, presses [Done] and sees:", done.text)
+    stage.says(owner, "sends the figures, presses [Done] and sees:", done.text)
 
 
 def _edit(stage: Stage, secretariat: Person, paper: Path) -> None:
-    """Add a sentence to what is written by hand in the paper's file, and import it."""
+    """Add a sentence to an editable section of the paper, and import the file."""
     edited = paper.with_suffix(".md")
     mark = f"\n<!-- sig:end {_SECTION} -->"
     head, end, rest = edited.read_text("utf-8").partition(mark)
-    expect(end, "the marks of the section")
+    expect(end, "the section markers")
     edited.write_text(f"{head} {_SENTENCE}{end}{rest}", "utf-8")
-    stage.says(
-        secretariat, f"writes a sentence into the file {edited.name}:", _SENTENCE
-    )
+    stage.says(secretariat, f"adds a sentence to {edited.name}:", _SENTENCE)
     stage.types(secretariat, "/whitepaper", "import")
     stage.view(secretariat, "whitepaper_import")
     added = secretariat.new_file(edited.name, edited.read_bytes())
     secretariat.fill({"file": [added]})
     expect(not secretariat.submit().errors, "the edited draft")
     preview = stage.answer(secretariat, TAKE)
-    stage.says(secretariat, "adds the file and sees:", preview.text)
+    stage.says(secretariat, "uploads the file and sees:", preview.text)
     secretariat.press(preview, TAKE)
-    taken = stage.answer(secretariat, "*Imported:*")
-    stage.says(secretariat, "presses [Import] and sees:", taken.text)
+    imported = stage.answer(secretariat, "*Imported:*")
+    stage.says(secretariat, "presses [Import] and sees:", imported.text)
 
 
 def save_draft(stage: Stage, chair: Person, folder: str, *passages: str) -> list[Path]:
-    """Wait for a draft that has these passages, and return where its files are."""
+    """Wait for a draft that contains these passages; save and return its files."""
     posted = stage.slack.wait_until(lambda: _draft(chair), _DRAFT_SECONDS)
     stage.says(chair, "sees in the channel:", posted.text)
-    place, paths = stage.folder / folder, []
-    place.mkdir(exist_ok=True)
+    directory, paths = stage.folder / folder, []
+    directory.mkdir(exist_ok=True)
     for file in posted.files:
-        paths.append(place / file.name)
+        paths.append(directory / file.name)
         paths[-1].write_bytes(chair.download(file))
     (text,) = (each.read_text("utf-8") for each in paths if each.suffix == ".md")
     for passage in passages:
@@ -267,7 +267,7 @@ def save_draft(stage: Stage, chair: Person, folder: str, *passages: str) -> list
 
 
 def _draft(chair: Person) -> Message | None:
-    """Return the message in which the bot brought a paper as Markdown."""
+    """Return the bot's latest message with a Markdown draft attached."""
     for message in reversed(chair.messages(CHANNEL)):
         is_paper = any(file.name.endswith(".md") for file in message.files)
         if is_paper and message.user != chair.id:
@@ -276,15 +276,15 @@ def _draft(chair: Person) -> Message | None:
 
 
 def chapter(title: str) -> None:
-    """Begin another part of the story."""
+    """Print a chapter heading."""
     typer.echo(f"\n\n{title}\n{'=' * len(title)}")
 
 
 def expect(fulfilled: object, what: str) -> None:
-    """Stop where the story did not go on as told.
+    """Stop the walkthrough if a step failed.
 
     Raises:
-        ConvenorError: naming the place.
+        ConvenorError: Names the step.
     """
     if not fulfilled:
-        raise ConvenorError(f"The story went wrong at {what}.")
+        raise ConvenorError(f"The walkthrough failed at {what}.")

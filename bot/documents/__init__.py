@@ -24,13 +24,13 @@ _HTML = re.compile(r"\s*+<(?:!doctype html|html)\b", re.IGNORECASE)
 
 @isolated
 def read_text(name: str, data: bytes) -> str:
-    """Return the text of a file. Its content decides how it is read, not its name.
+    """Return the text of a file, detecting its format from the content.
 
-    Text files (Markdown and transcripts too) come back as they are written.
+    Text files, including Markdown and transcripts, are returned unchanged.
 
     Raises:
-        InvalidInputError: the file is empty, damaged, protected, scanned or of
-            another type.
+        InvalidInputError: The file is empty, damaged, protected, scanned or
+            unsupported.
     """
     text = clean_with_tabs(_read(name, data)).strip("\n").rstrip()
     if not text:
@@ -58,8 +58,8 @@ def _read(name: str, data: bytes) -> str:
 def _why_not_ole(data: bytes) -> str:
     if _OUTLOOK in data:
         return (
-            "I can't read Outlook (.msg) files. Please save the e-mail as .eml or "
-            "PDF, or paste its text."
+            "I can't read Outlook (.msg) files. Please save the email as .eml or PDF, "
+            "or paste its text."
         )
     if _ENCRYPTED in data:
         return "This file is password-protected. Please send a copy without a password."

@@ -11,7 +11,7 @@ _DEEPEST = 6
 _LONGEST_HEADING = 200
 _LONGEST_BOLD_HEADING = 100
 _LARGER = 1.15
-_OPENING = 12  # the title is the largest of the first so many paragraphs
+_OPENING = 12  # the title is the largest text among this many opening paragraphs
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,7 +36,7 @@ def row(cells: Iterable[str]) -> Block:
 
 
 def as_cell(blocks: Iterable[Block]) -> str:
-    """Return the paragraphs of a cell on one line, parted by a semicolon if need be."""
+    """Join the paragraphs of a cell on one line, with semicolons where needed."""
     texts = [text for block in blocks if (text := block.text.strip())]
     parted = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
     return " ".join([*parted, *texts[-1:]])

@@ -9,7 +9,7 @@ _FEWEST_BORDERS = 3  # two are only a frame
 
 
 class Cell(NamedTuple):
-    """A cell, by the height of its row's upper border and its column from 0."""
+    """A cell, identified by the y of its row's top border and its column from 0."""
 
     top: int
     column: int
@@ -31,7 +31,7 @@ class Grid:
         self._pen = (0.0, 0.0)
 
     def visit(self, operator: bytes, operands: Sequence[Any], cm: Any, _: Any) -> None:
-        """Note what one operator of the page's content draws."""
+        """Record the lines drawn by one operator of the page's content stream."""
         numbers = [each for each in operands if isinstance(each, int | float)]
         match operator, numbers:
             case b"m", [x, y]:
@@ -50,7 +50,7 @@ class Grid:
             self._vertical.append(_Rule(left, low, high))
 
     def cell(self, x: float, y: float) -> Cell | None:
-        """Return the cell in which text that starts at a point stands, if any."""
+        """Return the cell that contains text starting at this point, if any."""
         if len(self._horizontal) + len(self._vertical) > _MOST_RULES:
             return None
         borders: list[float] = []

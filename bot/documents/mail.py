@@ -1,4 +1,4 @@
-"""Reads the subject and body of a saved e-mail (.eml), and the text of HTML."""
+"""Reads the subject and body of a saved email (.eml), and the text of HTML."""
 
 import re
 from email import message_from_bytes, policy
@@ -10,7 +10,7 @@ from bot.domain.encodings import decode
 
 _HEADER = re.compile(rb"^([\w-]+):", re.MULTILINE)
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")
-# A pasted e-mail has "From:" and "Subject:" too, but none of these.
+# A pasted email has "From:" and "Subject:" too, but none of these.
 _TECHNICAL = {b"mime-version", b"message-id", b"received", b"content-type"}
 _ADVICE = "Please paste its text instead."
 _INVISIBLE = {"title", "style", "script", "template", "noscript"}
@@ -22,7 +22,7 @@ _SPACE = re.compile(r"\s+")
 
 
 def is_message(data: bytes) -> bool:
-    """Return whether a file starts with the headers of an e-mail."""
+    """Return whether a file starts with email headers."""
     head = _END_OF_HEADERS.split(data[:100_000], maxsplit=1)[0]
     names = {name.lower() for name in _HEADER.findall(head)}
     starts = _HEADER.match(head) or head.startswith(b"From ")
@@ -49,7 +49,7 @@ def read(data: bytes) -> str:
             text = decode(content, _ADVICE).text
     # The header parser raises all of these on malformed input.
     except (MessageError, LookupError, ValueError, AttributeError, RecursionError):
-        raise refused(f"This e-mail is damaged. {_ADVICE}") from None
+        raise refused(f"This email is damaged. {_ADVICE}") from None
     is_html = body.get_content_subtype() == "html"
     return f"{subject}\n\n{read_html(text) if is_html else text}"
 
@@ -60,7 +60,10 @@ def read_html(html: str) -> str:
     try:
         reader.feed(html)
         reader.close()
-    except (AssertionError, ValueError):  # html.parser's answer to a broken declaration
+    except (
+        AssertionError,
+        ValueError,
+    ):  # html.parser raises these for a malformed declaration
         raise refused(f"This file is damaged. {_ADVICE}") from None
     reader.end_row()
     return as_text(reader.blocks)

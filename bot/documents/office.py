@@ -1,7 +1,7 @@
-"""Reads the text of Word and PowerPoint files straight from their XML.
+"""Reads the text of Word and PowerPoint files directly from their XML.
 
-The libraries for these formats are optional extras, load every picture, and know
-nothing of hidden text.
+The libraries for these formats are optional extras, load every image, and do not detect
+hidden text.
 """
 
 import posixpath
@@ -34,7 +34,7 @@ _UNSEEN = {"del", "moveFrom", "Fallback", "pPrChange", "rPrChange"}
 _CHARACTERS = {"tab": "\t", "br": "\n", "cr": "\n", "noBreakHyphen": "-"}
 _HEADING = re.compile(r"heading (\d)")
 _OFF = {"0", "false", "off"}
-_BODY_TEXT = 9  # the outline level of what is no heading
+_BODY_TEXT = 9  # the outline level of body text
 _SLIDE_FURNITURE = {"sldNum", "dt", "ftr", "hdr"}
 
 
@@ -83,16 +83,19 @@ def _part(file: ZipFile, path: str) -> Element:
 
 
 def _relationships(file: ZipFile, path: str) -> dict[str, tuple[str, str]]:
-    """Return the type and target of what a part refers to, by id."""
+    """Return the type and target of a part's relationships, by id."""
     folder, name = posixpath.split(path)
     listing = posixpath.join(folder, "_rels", f"{name}.rels")
-    found = {}
+    relationships = {}
     for each in _part(file, listing) if listing in file.namelist() else ():
         target = each.get("Target", "")
         if each.get("TargetMode") != "External":
             target = posixpath.normpath(posixpath.join(folder, target)).lstrip("/")
-        found[each.get("Id", "")] = each.get("Type", "").rpartition("/")[2], target
-    return found
+        relationships[each.get("Id", "")] = (
+            each.get("Type", "").rpartition("/")[2],
+            target,
+        )
+    return relationships
 
 
 def _outermost(parent: Element, *tags: str) -> Iterator[Element]:

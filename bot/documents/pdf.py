@@ -52,9 +52,9 @@ def read(data: bytes) -> str:
     text = text.replace("\t", " ")
     letters = sum(map(str.isalpha, text))
     if letters < _LETTERS_PER_PAGE * max(1, sum(map(bool, pages))):
-        raise refused(f"This PDF is a scan or picture with no text in it. {_PASTE}")
+        raise refused(f"This PDF is a scan or image with no text in it. {_PASTE}")
     if letters < sum(not each.isprintable() or each == "\ufffd" for each in text) * 4:
-        raise refused(f"The text in this PDF can't be copied out of it. {_PASTE}")
+        raise refused(f"I can't extract the text from this PDF. {_PASTE}")
     lines = [line for page in _without_furniture(pages) for line in page]
     return as_text(with_visual_headings([*_blocks(lines)]))
 
@@ -138,7 +138,7 @@ def _table_row(lines: Sequence[Sequence[_Line]], grid: Grid) -> _Line | None:
 
 
 def _with_tabs(pieces: Sequence[_Line]) -> str:
-    """Return a line's text, with a tab where a gap parts the cells of a table."""
+    """Return a line's text, with a tab where a gap separates table cells."""
     cells, end = [""], math.inf
     for piece in pieces:
         if piece.text.strip():
@@ -178,7 +178,7 @@ def _without_furniture(pages: Sequence[Sequence[_Line]]) -> Iterator[list[_Line]
 
 
 def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
-    """Return whether a line is in a margin, which a gap parts from the page's body."""
+    """Return whether a line is in a margin, separated from the body by a gap."""
     for edge in (ordered[:4], ordered[:-5:-1]):
         if line in edge:
             inward = edge[edge.index(line) :]
@@ -188,7 +188,7 @@ def _is_apart(line: _Line, ordered: Sequence[_Line]) -> bool:
 
 
 def _blocks(lines: Sequence[_Line]) -> Iterator[Block]:
-    # The usual line spacing is that inside sentences.
+    # Measure the normal line spacing from lines that wrap mid-sentence.
     wrapped = [(a, b) for a, b in pairwise(lines) if a.size and b.text[0].islower()]
     steps = [(a.y - b.y) / a.size for a, b in wrapped if a.y > b.y]
     leading = max(median(steps), 1) if steps else _USUAL_LEADING
@@ -232,14 +232,14 @@ def _continues(
         return False
     if len(group) == 1 and last.is_bold != line.is_bold:
         return False
-    # A line was ended on purpose if the next word would still have fitted on it.
+    # A line break is deliberate if the next word would still have fitted.
     next_word = line.text.partition(" ")[0]
     is_full = len(last.text) + len(next_word) >= width * _SHORT_LINE
     return is_full or (is_open and last.is_bold and line.is_bold)
 
 
 def _joined(lines: Sequence[_Line]) -> str:
-    """Join lines, mending the words that were hyphenated at a line's end."""
+    """Join lines, rejoining words that were hyphenated at a line break."""
     parts = []
     for line, following in pairwise(lines):
         text = line.text

@@ -1,4 +1,4 @@
-"""What people send to the bot: a file or a long text, and the kinds it can be."""
+"""The kinds of file or long text that people send to the bot."""
 
 import re
 from dataclasses import dataclass
@@ -8,11 +8,11 @@ from bot.domain.errors import InvalidInputError
 from bot.domain.practices.checks import LIMITS
 from bot.domain.practices.extraction import extract_practice
 
-# Brochures and slides with photographs are the largest files that people bring.
+# Brochures and slides with photographs are the largest files that people upload.
 MAX_BYTES = 25_000_000
-# Scores of ``looks_like_notes``: probably notes, and possibly.
+# Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
 NOTES, _MAYBE_NOTES = 0.5, 0.3
-# Words from which a text is more than a search, a request, or even a long request.
+# Word counts above which a text is more than a search, a request or a long request.
 _DESCRIPTION, _PASTED, _LONG = 6, 18, 60
 _PASTED_LINES = 3
 _HEAD, _SAMPLE = 300, 3000
@@ -35,10 +35,10 @@ _PROJECT = re.compile(
 
 
 class ContentKind(StrEnum):
-    """What a file or a pasted text is.
+    """The kind of a file or pasted text.
 
-    A ``FORM`` is the practice form for people without Slack, filled in; an ``EXPORT``
-    is one of the bot's own tables that comes back with changes.
+    A ``FORM`` is a completed offline practice form; an ``EXPORT`` is an edited copy of
+    one of the bot's own spreadsheets.
     """
 
     PRACTICE = "practice"
@@ -51,9 +51,9 @@ class ContentKind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Classification:
-    """What some content was found to be; ``kind`` is None when that is unclear.
+    """The result of classifying content; ``kind`` is None if it is unclear.
 
-    ``text`` is its readable text, where it had to be read to decide.
+    ``text`` is the extracted text, if classification needed it.
     """
 
     kind: ContentKind | None
@@ -62,7 +62,7 @@ class Classification:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Source:
-    """Where Slack has some content: the id of a file, or the place of a message."""
+    """Where content is stored in Slack: a file id, or a message's channel and ts."""
 
     file_id: str = ""
     channel: str = ""
@@ -71,20 +71,20 @@ class Source:
 
     @property
     def is_known(self) -> bool:
-        """Whether it can be fetched again; what is pasted into a form cannot."""
+        """Whether it can be fetched again; text pasted into a modal cannot."""
         return bool(self.file_id or self.ts)
 
 
 def require_size(size: int) -> None:
-    """Refuse a file that is too large for any kind; ``size`` is in bytes.
+    """Check the overall size limit for uploads; ``size`` is in bytes.
 
     Raises:
-        InvalidInputError: it is.
+        InvalidInputError: The file is too large.
     """
     if size > MAX_BYTES:
         sentence = (
-            f"This file is larger than {MAX_BYTES // 1_000_000} MB, which is the most "
-            "I can read. Please send it without its pictures, or paste its text."
+            f"This file is over the {MAX_BYTES // 1_000_000} MB limit. Please send it "
+            "without its images, or paste the text."
         )
         raise InvalidInputError({"file": sentence})
 
@@ -105,9 +105,9 @@ def is_content(text: str) -> bool:
 
 
 def kind_of_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
-    """Return what a running text is, or None if that is unclear.
+    """Classify prose, or return None if its kind is unclear.
 
-    ``notes`` is how much it looks like meeting notes, from 0 to 1.
+    ``notes`` scores its resemblance to meeting notes, from 0 to 1.
     """
     if notes >= NOTES:
         return ContentKind.NOTES

@@ -1,4 +1,4 @@
-"""What needs a decision from those who lead a group."""
+"""The items that need a decision from the chair or secretariat."""
 
 from dataclasses import dataclass
 from datetime import timedelta
@@ -7,17 +7,17 @@ from bot.domain.members import Proposal
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import Proposed
 
-# By then its author has been asked for the permission to print, or is about to be.
+# By then the author has been asked for permission to publish, or is about to be.
 STALLED_AFTER = timedelta(days=7)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inbox:
-    """Everything that waits, oldest first within each list.
+    """All pending items, oldest first within each list.
 
-    ``edits`` are new texts of practices that are printed already. ``ideas`` have gone
-    without their author's permission for a while; ``new_ideas`` counts the others.
-    ``clusters`` were added by newcomers and have no vote yet.
+    ``edits`` are new revisions of accepted practices. ``ideas`` have lacked their
+    author's permission for a while; ``new_ideas`` counts the others. ``clusters`` were
+    added by newcomers and have no vote yet.
     """
 
     sig_id: int = 0

@@ -1,4 +1,4 @@
-"""Pictures: those that the paper draws, and those that people bring."""
+"""Images: charts generated for the paper, and uploads."""
 
 import hashlib
 import re
@@ -9,16 +9,16 @@ from bot.domain.errors import InvalidInputError
 LOGO = "logo.jpg"
 ALT_LIMIT = 200
 MAX_BYTES = 10_000_000
-# What came in a Word file is called after its content, so twice is once.
+# Images from Word files are named by content hash, which deduplicates them.
 PASTED = re.compile(r"picture-[0-9a-f]{12}\.jpg")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Picture:
-    """One picture; ``name`` is what the Markdown writes: ``![alt](coverage.png)``.
+    """An image; ``name`` is its path in the Markdown: ``![alt](coverage.png)``.
 
-    ``alt`` says in words what it shows (WCAG 2.2, 1.1.1). What is drawn is PNG, what
-    people bring JPEG.
+    ``alt`` is its text alternative (WCAG 2.2, 1.1.1). Generated images are PNG, uploads
+    JPEG.
     """
 
     name: str
@@ -27,22 +27,22 @@ class Picture:
 
     @property
     def is_brought(self) -> bool:
-        """Whether somebody brought it."""
+        """Whether it was uploaded rather than generated."""
         return self.name.endswith(".jpg")
 
 
 def name_of(number: int) -> str:
-    """Return what the picture of a practice is called; without one it is the logo."""
+    """Return the file name of a practice's image, or of the logo for number 0."""
     return f"p-{number}.jpg" if number else LOGO
 
 
 def pasted_name(content: bytes) -> str:
-    """Return what a picture in a hand-written text is called."""
+    """Return the file name for an image pasted into an edited section."""
     return f"picture-{hashlib.sha256(content).hexdigest()[:12]}.jpg"
 
 
 def require_size(size: int) -> None:
-    """Let pass what is not too large, or raise ``InvalidInputError``."""
+    """Raise ``InvalidInputError`` if an image is too large."""
     if size > MAX_BYTES:
-        said = f"Please choose a picture of up to {MAX_BYTES // 1_000_000} MB."
-        raise InvalidInputError({"file": said})
+        message = f"Please choose an image of up to {MAX_BYTES // 1_000_000} MB."
+        raise InvalidInputError({"file": message})

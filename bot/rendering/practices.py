@@ -1,4 +1,4 @@
-"""Messages about practices and their reviews."""
+"""Renderers for outbox messages about practices and their reviews."""
 
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -18,9 +18,9 @@ from templates.practices import cards, imports, news, questions
 
 
 def _edited(db: Database, message: Message) -> Post | None:
-    """Tell an author what an editor changed, and ask whether an idea is right now."""
-    if found := practices.completed(db, message):
-        return questions.completed(found)
+    """Tell an author about an editor's change; for an idea, also ask for consent."""
+    if question := practices.completed(db, message):
+        return questions.completed(question)
     return _practice(news.edited)(db, message)
 
 

@@ -1,4 +1,4 @@
-"""The picture of a practice and the logo of the group; number 0 is the logo."""
+"""Practice images and the group's logo; number 0 means the logo."""
 
 from collections.abc import Iterable
 
@@ -13,33 +13,33 @@ from storage.database import Database
 
 @reads(None)
 def present(work: Asked, *, number: int) -> Picture | None:
-    """Return the picture that there is, to whoever may change it."""
-    found = rows.named(work.session, work.sig.id, [_name(work, number)])
-    return found[0] if found else None
+    """Return the current image, if the caller may change it."""
+    images = rows.named(work.session, work.sig.id, [_name(work, number)])
+    return images[0] if images else None
 
 
 @saves(None)
 def keep(work: Asked, *, number: int, alt: str, content: bytes) -> None:
-    """Store a picture in place of the one that was there."""
+    """Store an image, replacing the current one."""
     picture = Picture(name=_name(work, number), alt=alt, content=content)
     rows.keep(work.session, work.sig.id, picture)
 
 
 @saves(None)
 def remove(work: Asked, *, number: int) -> None:
-    """Take a picture out of everything that is made from now on."""
+    """Remove an image, so that future documents leave it out."""
     rows.remove(work.session, work.sig.id, _name(work, number))
 
 
 def keep_for(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
-    """Store pictures of the operator, or of a Word file that is looked at."""
+    """Store images from the command line or from a Word file being previewed."""
     for each in pictures:
         with db.begin() as session:
             rows.keep(session, sig_id, each)
 
 
 def printed(db: Database, sig_id: int, numbers: Iterable[int]) -> tuple[Picture, ...]:
-    """Return the logo, and the pictures of practices that are printed."""
+    """Return the logo and the images of the given practices."""
     with db.read() as session:
         return rows.named(session, sig_id, [name_of(each) for each in (0, *numbers)])
 

@@ -1,4 +1,4 @@
-"""Reviews: my queue, giving one, what verdicts lead to, what a message speaks of."""
+"""Use cases for reviews: the queue, submitting one, and acting on the verdicts."""
 
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
@@ -42,23 +42,23 @@ from storage import practices as practice_rows
 from storage import reviews as rows
 from storage.database import Database
 
-# What speaks of one text is of no use when there is another one.
+# These messages concern one revision, and are obsolete once there is a newer one.
 _OF_ONE_TEXT = {MessageKind.REVIEW_MISSING, MessageKind.REVIEW_ADVICE}
 
 
 class Sent(StrEnum):
-    """What became of a review that was sent."""
+    """The result of submitting a review."""
 
     GIVEN = "given"
-    # The author saved a new text since: the form comes back, with what was typed.
+    # The author has saved a new revision: the form is shown again with its values.
     TEXT_CHANGED = "text_changed"
-    # Withdrawn or decided since: nobody needs the review, and it is not lost.
+    # The practice has been withdrawn or decided: the review is kept but not needed.
     OVER = "over"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Task:
-    """What somebody reviews, and what they said so far."""
+    """A practice and the caller's review of it so far."""
 
     practice: Practice
     review: Review
@@ -67,7 +67,7 @@ class Task:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Said:
-    """What reviewers said about the newest text; ``clusters`` are the group's by id."""
+    """The reviews of the latest revision; ``clusters`` are the group's, by id."""
 
     practice: Practice
     reviews: tuple[Review, ...]
@@ -76,23 +76,23 @@ class Said:
 
     @property
     def asked(self) -> tuple[Cluster, ...]:
-        """The clusters that were asked, never the people."""
+        """The reviewers' clusters; the reviewers themselves stay anonymous."""
         found = (self.clusters.get(each.cluster_id or 0) for each in self.reviews)
         return tuple(each for each in found if each is not None)
 
 
 @reads(Permission.REVIEW_PRACTICE)
 def queue(work: Asked) -> tuple[Task, ...]:
-    """Return what the caller was asked to review, longest waiting first."""
-    found = rows.queue(work.session, work.sig.id, work.caller.person.id)
-    return tuple(Task(review=review, practice=practice) for review, practice in found)
+    """Return the caller's pending reviews, oldest first."""
+    pending = rows.queue(work.session, work.sig.id, work.caller.person.id)
+    return tuple(Task(review=review, practice=practice) for review, practice in pending)
 
 
 @reads(Permission.ACCEPT_PRACTICE)
 def of_practice(work: Asked, *, practice_id: int) -> Said:
-    """Return what reviewers said about the newest text, for those who decide."""
-    found = practice_rows.by_id(work.session, practice_id)
-    return _said(work.session, of_group(work.caller, found))
+    """Return the reviews of the latest revision, for a decision-maker."""
+    practice = practice_rows.by_id(work.session, practice_id)
+    return _said(work.session, of_group(work.caller, practice))
 
 
 @reads(None)
@@ -102,15 +102,15 @@ def has_reviewers(work: Asked) -> bool:
 
 
 def asked(db: Database, practice: Practice) -> int:
-    """Return how many people review the newest text of a practice."""
+    """Return the number of reviewers of a practice's latest revision."""
     with db.read() as session:
-        known = rows.of_text(session, practice.id, practice.revision)
-    return sum(each.state is not ReviewState.CLOSED for each in known)
+        existing = rows.of_text(session, practice.id, practice.revision)
+    return sum(each.state is not ReviewState.CLOSED for each in existing)
 
 
 @reads(None)
 def remarks(work: Asked, *, practice: Practice) -> dict[str, tuple[str, ...]]:
-    """Return what should change in the text that the caller is editing, by field."""
+    """Return the changes requested to the practice being edited, by field."""
     require_editable(work.clock, work.caller, practice)
     if practice.status is not PracticeStatus.CHANGES_REQUESTED:
         return {}
@@ -119,22 +119,22 @@ def remarks(work: Asked, *, practice: Practice) -> dict[str, tuple[str, ...]]:
 
 @tells
 def said_of(work: Work, message: Message) -> Said | None:
-    """Return what a message about reviews of a practice speaks of."""
+    """Load the reviews for a message, or None if the message is obsolete."""
     practice = telling.spoken_of(work, message)
     if practice is None:
         return None
-    said = replace(
+    summary = replace(
         _said(work.session, practice), has_reviewers=telling.has_reviewers(work)
     )
     is_old = f":r{practice.revision}:" not in message.key
     if message.kind in _OF_ONE_TEXT and (is_old or practice.status not in IN_REVIEW):
         return None
-    return said
+    return summary
 
 
 @tells
 def task_of(work: Work, message: Message) -> Task | None:
-    """Return the review a message speaks of, or None when its reason is gone."""
+    """Load the review for a message, or None if the message is obsolete."""
     review = rows.get(work.session, work.sig.id, message.object_id)
     practice = practice_rows.by_id(work.session, review.practice_id)
     is_open = review.state is ReviewState.OPEN and practice.status in IN_REVIEW
@@ -149,8 +149,10 @@ def _said(session: Session, practice: Practice) -> Said:
         for each in rows.of_text(session, practice.id, practice.revision)
         if each.state is not ReviewState.CLOSED
     )
-    known = {each.id: each for each in cluster_rows.clusters(session, practice.sig_id)}
-    return Said(practice=practice, reviews=reviews, clusters=known)
+    clusters = {
+        each.id: each for each in cluster_rows.clusters(session, practice.sig_id)
+    }
+    return Said(practice=practice, reviews=reviews, clusters=clusters)
 
 
 Change = Callable[[Opinion], Opinion]
@@ -158,22 +160,22 @@ Change = Callable[[Opinion], Opinion]
 
 @saves(Permission.REVIEW_PRACTICE)
 def take_up(work: Asked, *, practice_id: int) -> Task:
-    """Begin to review a practice, asked or not; the first one makes it under review."""
+    """Start a review, requested or not; the first puts the practice under review."""
     practice = locked(work, practice_id)
     _require_independent(work, practice)
     if practice.status not in IN_REVIEW:
-        said = f"{practice.ref} is {practice.status.word}"
-        raise InvalidTransitionError(f"{said}, so there is nothing to review now.")
+        status = f"{practice.ref} is {practice.status.word}"
+        raise InvalidTransitionError(f"{status}, so there's nothing to review.")
     review = _own(work, practice)
     if review.state is ReviewState.GIVEN:
-        message = f"You sent your review of {practice.ref} already. Thank you!"
+        message = f"You've already reviewed {practice.ref}. Thank you!"
         raise InvalidTransitionError(message)
     return Task(practice=_begin(work, practice), review=review)
 
 
 @saves(Permission.REVIEW_PRACTICE)
 def keep(work: Asked, *, review_id: int, change: Change) -> Task:
-    """Keep the first page of a review that goes on with a second one."""
+    """Save the first page of a review that continues on a second."""
     practice, review = _locked(work, review_id)
     opinion = tidy_opinion(change(review.opinion))
     require_valid(check_checklist(opinion))
@@ -186,10 +188,10 @@ def keep(work: Asked, *, review_id: int, change: Change) -> Task:
 def give(
     work: Asked, *, review_id: int, change: Change, needed: int = DEFAULT_REVIEWS
 ) -> Task:
-    """Send a review; the verdicts together decide what follows.
+    """Submit a review and act on the verdicts so far; idempotent.
 
-    Where the author saved a new text since, or the practice is decided or gone, what
-    was typed is kept and the result says so. Sending again changes nothing.
+    If the practice has since been edited, decided or withdrawn, the review is saved but
+    not submitted, and the result says why.
     """
     practice, review = _locked(work, review_id)
     if review.state is ReviewState.GIVEN:
@@ -200,7 +202,9 @@ def give(
     sent = Sent.GIVEN if practice.status in BEING_REVISED else Sent.OVER
     if sent is Sent.GIVEN and review.revision != practice.revision:
         sent, review = Sent.TEXT_CHANGED, _own(work, practice)
-    if review.state is ReviewState.GIVEN:  # sent from another device meanwhile
+    if (
+        review.state is ReviewState.GIVEN
+    ):  # submitted from another device in the meantime
         return Task(practice=practice, review=review)
     review = replace(review, opinion=opinion)
     if sent is not Sent.GIVEN:
@@ -214,7 +218,7 @@ def give(
 
 
 def _locked(work: Asked, review_id: int) -> tuple[Practice, Review]:
-    """Return the caller's review and its practice, as they are under the lock."""
+    """Lock the practice, and return it with the caller's review reloaded."""
     found = _mine(work, review_id)
     practice = practice_rows.lock(work.session, found.practice_id)
     return practice, _mine(work, review_id)
@@ -231,8 +235,8 @@ def _require_independent(work: Asked, practice: Practice) -> None:
     actor = work.caller.actor
     if actor.cluster_id is None and actor.role in CLUSTER_VOICES:
         raise NotAllowedError(
-            "I do not know yet which cluster you speak for, and nobody reviews what "
-            "comes from their own. Please tell your chair."
+            "I need to know which cluster you represent, because no one can review "
+            "their own cluster's practices. Please ask the chair to set it."
         )
     require_independent(
         practice, person_id=actor.person_id, cluster_id=actor.cluster_id
@@ -240,17 +244,17 @@ def _require_independent(work: Asked, practice: Practice) -> None:
 
 
 def _own(work: Asked, practice: Practice) -> Review:
-    """Return the caller's review of this text, made now if they were not asked."""
+    """Return the caller's review of this revision, creating it if necessary."""
     caller = work.caller
-    known = rows.of_text(work.session, practice.id, practice.revision)
+    existing = rows.of_text(work.session, practice.id, practice.revision)
     cluster_id = caller.actor.cluster_id
-    for each in known:
+    for each in existing:
         if each.reviewer_id == caller.person.id:
             return each
-    for each in known:
+    for each in existing:
         is_same = cluster_id is not None and each.cluster_id == cluster_id
         if is_same and each.state is not ReviewState.CLOSED:
-            message = f"Somebody of your cluster reviews {practice.ref} already."
+            message = f"Someone from your cluster is already reviewing {practice.ref}."
             raise NotAllowedError(message)
     new = Review(
         sig_id=caller.sig.id,
@@ -272,35 +276,37 @@ def _begin(work: Asked, practice: Practice) -> Practice:
 def _follow(
     work: Asked, practice: Practice, review: Review, *, needed: int
 ) -> Practice:
-    """Do what the verdicts on this text lead to."""
+    """Act on the outcome of the verdicts on this revision."""
     if practice.status is PracticeStatus.CHANGES_REQUESTED:
-        if review.verdict is Verdict.CHANGES:  # a second wish about the same text
+        if (
+            review.verdict is Verdict.CHANGES
+        ):  # a second request for changes to this revision
             kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
             key = f"review:{review.id}:v{review.version}:changes:author"
             work.send(kind, practice.id, to=author, key=key, until=NEWS)
         return practice
     practice = _begin(work, practice)
     reviews = rows.of_text(work.session, practice.id, practice.revision)
-    follows = outcome(reviews, needed=needed)
-    if follows is Outcome.CHANGES:
+    result = outcome(reviews, needed=needed)
+    if result is Outcome.CHANGES:
         return _ask_author(work, practice, reviews)
-    if follows is Outcome.ACCEPT:
+    if result is Outcome.ACCEPT:
         accepted = practice.accept(work.now, label=label_of(reviews), is_ruling=False)
         practice = telling.step(work, PracticeEvent.ACCEPT, practice, accepted)
         telling.close(work, practice, practice.revision)
         return practice
-    if follows is Outcome.ASK_REFEREE:
-        goes_on = telling.ask_referee(work, practice)
+    if result is Outcome.ASK_REFEREE:
+        is_pending = telling.ask_referee(work, practice)
     else:
         is_waiting = any(each.state is ReviewState.OPEN for each in reviews)
-        goes_on = follows is Outcome.WAIT and is_waiting
-    if not goes_on:  # reviewers cannot bring it further
+        is_pending = result is Outcome.WAIT and is_waiting
+    if not is_pending:  # the reviews are inconclusive
         telling.tell_leaders(work, practice, MessageKind.REVIEW_ADVICE)
     return practice
 
 
 def _ask_author(work: Asked, practice: Practice, reviews: Iterable[Review]) -> Practice:
-    """Send it back; those who have not answered are asked again with the next text."""
+    """Request changes; pending reviewers are asked again about the next revision."""
     after = telling.step(work, PracticeEvent.ASK, practice, practice.ask_for_changes())
     for each in reviews:
         telling.cancel_nudges(work, each)

@@ -1,4 +1,4 @@
-"""The register of themes: what hangs on each; add, edit, merge, remove."""
+"""Use cases for themes: list with usage, add, edit, merge and remove."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -28,18 +28,18 @@ def listed(work: Asked) -> tuple[Theme, ...]:
 
 @saves(Permission.MANAGE_THEMES)
 def add(work: Asked, *, nonce: str, typed: Values) -> Theme:
-    """Add a theme; the same nonce adds it once."""
+    """Add a theme; ``nonce`` makes this idempotent."""
     alone(work.session)
     form, session, sig_id = Typed(typed), work.session, work.sig.id
     new = read_form(form, rules.BLANK)
-    known = rows.all_themes(session, sig_id)
+    existing = rows.all_themes(session, sig_id)
     if not work.is_first("theme", nonce):
-        return added_before("theme", new.label, known, field="label")
-    _check_name(form, new, known)
+        return added_before("theme", new.label, existing, field="label")
+    _check_name(form, new, existing)
     slug = names.slug(new.label, _SLUG, between="_") or "theme"
-    slug = names.unused(slug, {each.slug for each in known}, between="_")
-    living = [each for each in known if each.merged_into is None]
-    order = rules.read_place(form, [*living, replace(new, slug=slug)], slug)
+    slug = names.unused(slug, {each.slug for each in existing}, between="_")
+    active = [each for each in existing if each.merged_into is None]
+    order = rules.read_place(form, [*active, replace(new, slug=slug)], slug)
     form.require()
     added = rows.add_theme(session, sig_id, replace(new, slug=slug))
     rows.reorder(session, sig_id, order)
@@ -49,14 +49,14 @@ def add(work: Asked, *, nonce: str, typed: Values) -> Theme:
 
 @saves(Permission.MANAGE_THEMES)
 def edit(work: Asked, *, record_id: int, version: int, typed: Values) -> Edited[Theme]:
-    """Save name, description and place; whatever hangs on the theme stays with it."""
+    """Save a theme's name, description and position; links to it are unaffected."""
     alone(work.session)
     form, session, sig_id = Typed(typed), work.session, work.sig.id
     stored = rows.lock(session, sig_id, record_id)
     changed = read_form(form, stored)
     _check_name(form, changed, rows.all_themes(session, sig_id))
-    living = rows.themes(session, sig_id)
-    order = rules.read_place(form, living, stored.slug)
+    active = rows.themes(session, sig_id)
+    order = rules.read_place(form, active, stored.slug)
     form.require()
     if changed != stored:
         if stored.version != version:
@@ -64,7 +64,7 @@ def edit(work: Asked, *, record_id: int, version: int, typed: Values) -> Edited[
         rows.save_words(session, changed)
         reindex(session, sig_id)
         work.log("edited", "theme", changed.id)
-    if stored.merged_into is None and order != tuple(each.slug for each in living):
+    if stored.merged_into is None and order != tuple(each.slug for each in active):
         rows.reorder(session, sig_id, order)
         work.log("moved", "theme", changed.id)
     return Edited(stored=rows.lock(session, sig_id, record_id))
@@ -72,9 +72,9 @@ def edit(work: Asked, *, record_id: int, version: int, typed: Values) -> Edited[
 
 @saves(Permission.MANAGE_THEMES)
 def merge(work: Asked, *, record_id: int, into: str) -> ThemeCard:
-    """Let a theme go up in another; doing it again changes nothing.
+    """Merge a theme into another; idempotent.
 
-    Practices, recommendations and offers move. The old short name keeps its meaning.
+    Practices, recommendations and offers move. The old slug resolves to the new theme.
     """
     alone(work.session)
     theme = rows.lock(work.session, work.sig.id, record_id)
@@ -84,15 +84,15 @@ def merge(work: Asked, *, record_id: int, into: str) -> ThemeCard:
         work.log("merged", "theme", theme.id)
     elif theme.merged_into != into:
         raise InvalidTransitionError(
-            f"{theme.label} was merged already. Undo that first: "
-            f"/sig themes show {theme.slug}."
+            f"{theme.label} has already been merged. Undo that first: /sig themes "
+            f"show {theme.slug}."
         )
     return _card(work, record_id)
 
 
 @saves(Permission.MANAGE_THEMES)
 def undo_merge(work: Asked, *, record_id: int) -> ThemeCard:
-    """Give a merged theme its place and its links back; again changes nothing."""
+    """Restore a merged theme with its position and links; idempotent."""
     alone(work.session)
     theme = rows.lock(work.session, work.sig.id, record_id)
     if theme.merged_into is not None:
@@ -105,16 +105,17 @@ def undo_merge(work: Asked, *, record_id: int) -> ThemeCard:
 
 @saves(Permission.MANAGE_THEMES)
 def remove(work: Asked, *, record_id: int) -> Theme:
-    """Remove a theme that nothing hangs on."""
+    """Remove an unused theme."""
     alone(work.session)
     theme = rows.lock(work.session, work.sig.id, record_id)
     if _card(work, record_id).use.is_used or theme.merged_into is not None:
         raise InvalidTransitionError(
-            f"{theme.label} is in use, so it stays. Merge it into another theme."
+            f"{theme.label} is in use, so it can't be removed. You can merge it into "
+            "another theme instead."
         )
     if rows.themes(work.session, work.sig.id) == (theme,):
         raise InvalidTransitionError(
-            "This is the last theme, and practices need one. Rename it instead."
+            "You can't remove the last theme, but you can rename it."
         )
     rows.remove(work.session, theme)
     work.log("removed", "theme", theme.id)
@@ -122,17 +123,17 @@ def remove(work: Asked, *, record_id: int) -> Theme:
 
 
 def _cards(work: Asked) -> list[ThemeCard]:
-    """Return all themes, those that were merged last."""
-    known = {each.slug: each for each in rows.all_themes(work.session, work.sig.id)}
+    """Return all themes, with merged ones last."""
+    existing = {each.slug: each for each in rows.all_themes(work.session, work.sig.id)}
     uses = rows.uses(work.session, work.sig.id)
     return [
         ThemeCard(
             record=theme,
             use=uses.get(theme.id, ThemeUse()),
-            successor=known.get(theme.merged_into or ""),
+            successor=existing.get(theme.merged_into or ""),
             may_manage=work.may(Permission.MANAGE_THEMES),
         )
-        for theme in sorted(known.values(), key=lambda each: bool(each.merged_into))
+        for theme in sorted(existing.values(), key=lambda each: bool(each.merged_into))
     ]
 
 
@@ -141,39 +142,39 @@ def _card(work: Asked, theme_id: int) -> ThemeCard:
 
 
 def _target(work: Asked, theme: Theme, into: str) -> Theme:
-    known = {each.slug: each for each in rows.themes(work.session, work.sig.id)}
-    found = known.get(into)
-    if found is None:
-        message = "This theme is not there any more. Please choose another one."
+    existing = {each.slug: each for each in rows.themes(work.session, work.sig.id)}
+    target = existing.get(into)
+    if target is None:
+        message = "This theme no longer exists. Please select another one."
         raise InvalidInputError({"into": message})
-    if found.id == theme.id:
-        message = "A theme cannot be merged with itself. Please choose another one."
+    if target.id == theme.id:
+        message = "A theme can't be merged into itself. Please select another one."
         raise InvalidInputError({"into": message})
-    return found
+    return target
 
 
 def _require_parting(work: Asked, theme: Theme) -> None:
-    known = {each.slug: each for each in rows.all_themes(work.session, work.sig.id)}
-    into = known[theme.merged_into or ""]
+    existing = {each.slug: each for each in rows.all_themes(work.session, work.sig.id)}
+    into = existing[theme.merged_into or ""]
     if into.merged_into is not None:
         raise InvalidTransitionError(
-            f"{into.label} was merged itself since. Undo that first: "
-            f"/sig themes show {into.slug}."
+            f"{into.label} has since been merged too. Undo that first: /sig themes "
+            f"show {into.slug}."
         )
     if changed := rows.written_since_merge(work.session, theme):
         refs = ", ".join(f"P-{number}" for number in sorted(changed))
         raise InvalidTransitionError(
-            f"This cannot be undone any more: {refs} got a new text since, under "
-            f"{into.label}. You can add a theme instead."
+            f"This merge can't be undone, because of later edits to {refs} under "
+            f"{into.label}. You can add a new theme instead."
         )
 
 
-def _check_name(form: Typed, theme: Theme, known: Iterable[Theme]) -> None:
-    others = [(each.label, each) for each in known if each.id != theme.id]
-    if found := names.same_as(theme.label, others):
-        merged = ", which was merged" if found.merged_into else ""
-        said = f"This reads the same as {found.label}{merged}."
-        form.complain("label", f"{said} See /sig themes show {found.slug}.")
+def _check_name(form: Typed, theme: Theme, existing: Iterable[Theme]) -> None:
+    others = [(each.label, each) for each in existing if each.id != theme.id]
+    if duplicate := names.same_as(theme.label, others):
+        merged = " (merged)" if duplicate.merged_into else ""
+        message = f"There's already a theme called {duplicate.label}{merged}."
+        form.complain("label", f"{message} See /sig themes show {duplicate.slug}.")
 
 
 REGISTER = Register(

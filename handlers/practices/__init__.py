@@ -1,4 +1,4 @@
-"""`/practice`: shared, written in the form, found, read, and decided on."""
+"""`/practice`: sharing, editing, listing, reading and deciding on practices."""
 
 from handlers.asking import Asking
 from handlers.practices import (
@@ -12,6 +12,6 @@ from handlers.practices import (
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this feature's listeners."""
     for each in (sharing, questions, writing, collecting, reading, deciding):
         each.register(on)

@@ -1,4 +1,4 @@
-"""Practices from elsewhere: a form from outside Slack, a message, a shortcut."""
+"""Imports practices from offline forms, messages and shortcuts."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -29,12 +29,14 @@ from templates import uploads
 from templates.practices import forms_outside, imports
 from templates.practices.imports import File
 
-_NOT_YOURS = "Somebody else shared this file. Please add it yourself: /practice import."
+_NOT_YOURS = (
+    "Someone else shared this file. Please upload it yourself with /practice import."
+)
 _NEW = {"command": "/practice", "text": "new"}
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this module's listeners."""
     on.word(COMMAND, "import", then=_open)
     on.form(imports.IMPORT, take=_take_file)
     on.action(imports.SEND_FORM, then=_send_form)
@@ -43,7 +45,7 @@ def register(on: Asking) -> None:
     on.content(ContentKind.FORM, then=_shared)
     on.shortcut(SAVE_SHORTCUT, then=_save_message)
     on.shortcut(PROPOSE_SHORTCUT, then=_propose)
-    # Who asks is known only once the group is.
+    # The caller can only be identified once the group has been chosen.
     on.form(imports.WHICH, take=_take_group, anybody=True)
 
 
@@ -56,10 +58,12 @@ def _take_file(ask: Ask) -> Then:
     ask.require(Permission.SUBMIT_PRACTICE)
     added = uploads.read(ask.view, imports.FILE)
     if added is None and not _pasted(ask):
-        raise InvalidInputError({imports.FILE: "Please add a file, or paste a table."})
+        raise InvalidInputError(
+            {imports.FILE: "Please upload a file or paste a table."}
+        )
     if _pasted(ask) and (added or not workbooks.is_table(_pasted(ask))):
-        said = "Please paste a table with its headings, or add a file instead."
-        raise InvalidInputError({imports.PASTED: said})
+        message = "Please either paste a table with its headings or upload a file."
+        raise InvalidInputError({imports.PASTED: message})
     if added:
         require_size(added.size)
     return partial(_look, ask, added.id if added else "")
@@ -70,7 +74,7 @@ def _pasted(ask: Ask) -> bytes:
 
 
 def _look(ask: Ask, file_id: str) -> None:
-    """Fetch the file once the form is closed, and look at it as what it is."""
+    """Fetch the file after the modal has closed, and route it by its kind."""
     if file_id:
         ask.args.body["file_id"] = file_id
         file = slack_files.fetch(ask.args.client, file_id, require=require_size)
@@ -80,7 +84,7 @@ def _look(ask: Ask, file_id: str) -> None:
 
 
 def _shared(ask: Ask, file: SharedFile, _: str) -> None:
-    """Preview a filled-in form."""
+    """Preview a completed offline form."""
     about = File(ask.args.body["file_id"], ask.who.sig.id)
     ask.tell(imports.preview(file.name, _read(ask, file), about))
 
@@ -88,12 +92,12 @@ def _shared(ask: Ask, file: SharedFile, _: str) -> None:
 def _read(ask: Ask, file: SharedFile, page: str | None = None) -> Reading:
     if file.user != ask.who.person.user_id:
         raise NotAllowedError(_NOT_YOURS)
-    asked = forms_outside.questions(ask.read(practices.choices).themes)
-    return sandbox.run(outside.read, file.name, file.data, asked, page=page)
+    questions = forms_outside.questions(ask.read(practices.choices).themes)
+    return sandbox.run(outside.read, file.name, file.data, questions, page=page)
 
 
 def _read_as(ask: Ask) -> None:
-    """Show the form again as it reads in the code page that was chosen."""
+    """Preview the form again in the chosen code page."""
     _, file, reading, about = _pressed(ask)
     ask.tell(imports.preview(file.name, reading, about), instead=True)
 
@@ -108,18 +112,18 @@ def _pressed(ask: Ask) -> tuple[Ask, SharedFile, Reading, File]:
 
 def _take(ask: Ask) -> None:
     ask, file, reading, about = _pressed(ask)
-    if not reading.is_fine:  # a theme may have gone since
+    if not reading.is_fine:  # a theme may have been removed since the preview
         ask.tell(imports.preview(file.name, reading, about), instead=True)
         return
-    kept = ask.save(practices.take_in, reading=reading)
-    were_there = not any(each.is_new for each in kept)
-    drafts = [each.practice for each in kept]
+    stored = ask.save(practices.take_in, reading=reading)
+    were_there = not any(each.is_new for each in stored)
+    drafts = [each.practice for each in stored]
     ask.tell(imports.taken(drafts, were_there=were_there), instead=True)
 
 
 def _send_form(ask: Ask) -> None:
-    asked = forms_outside.questions(ask.read(practices.choices).themes)
-    files = forms_outside.files(asked, group=ask.who.sig.name)
+    questions = forms_outside.questions(ask.read(practices.choices).themes)
+    files = forms_outside.files(questions, group=ask.who.sig.name)
     ask.send_files(lambda: files, imports.SENDING)
 
 
@@ -134,14 +138,14 @@ def _propose(ask: Ask) -> None:
 def _save_message(ask: Ask) -> None:
     groups = chosen.groups_of(ask)
     if len(groups) == 1:
-        # Asked before a modal waits: who is new needs the trigger for the welcome.
+        # Resolve the caller first: a newcomer's welcome modal needs the unused trigger.
         ask = replace(ask, found=ask.of(groups[0].id).who)
     work = partial(_save, ask, groups)
     chosen.in_waiting_view(ask, work, title=imports.SAVE_AS, said=imports.SAVING)
 
 
 def _save(ask: Ask, groups: tuple[Sig, ...]) -> None:
-    """Make a draft of a message, or ask which of somebody's groups it is for."""
+    """Save a message as a draft, or ask which of the user's groups it is for."""
     document, permalink = chosen.read(ask, _with_permalink, mentioned)
     if len(groups) > 1:
         ask.open(imports.which_group(groups, document=document, permalink=permalink))
@@ -162,10 +166,10 @@ def _open_draft(ask: Ask, document: Document, permalink: str) -> None:
 
 
 def _take_group(ask: Ask) -> View | None:
-    asked = imports.read_asked(ask.view)
-    ask = chosen.in_group(ask, asked.sig_id)
-    if asked.document:
-        work = partial(_open_draft, ask, asked.document, asked.permalink)
+    choice = imports.read_asked(ask.view)
+    ask = chosen.in_group(ask, choice.sig_id)
+    if choice.document:
+        work = partial(_open_draft, ask, choice.document, choice.permalink)
     else:
         work = partial(ask.again, _NEW, channel=ask.who.sig.channel_id)
     return in_same_modal(ask.args, work)

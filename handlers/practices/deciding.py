@@ -1,4 +1,4 @@
-"""`/practice accept`, `reject`, `withdraw`, `supersede`: deciding about practices."""
+"""`/practice accept`, `reject`, `withdraw` and `supersede`."""
 
 from functools import partial
 
@@ -13,7 +13,7 @@ from templates.practices import asides, buttons, news
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this module's listeners."""
     on.word(COMMAND, "accept", then=_accept_named)
     on.word(COMMAND, "withdraw", then=_ask_to_withdraw)
     on.action(buttons.ACCEPT, then=_accept_pressed)
@@ -29,8 +29,8 @@ def register(on: Asking) -> None:
 
 
 def _accept_named(ask: Ask, typed: str) -> None:
-    name, _, said = typed.partition(" ")
-    practice_id, label = find(ask, name).id, parse_label(said)
+    name, _, label_text = typed.partition(" ")
+    practice_id, label = find(ask, name).id, parse_label(label_text)
     practice = ask.save(practices.accept, practice_id=practice_id, label=label)
     ask.tell(news.accepted_for_actor(practice, asked=label))
 
@@ -38,8 +38,10 @@ def _accept_named(ask: Ask, typed: str) -> None:
 def _accept_pressed(ask: Ask) -> None:
     ask, target = pressed(ask)
     if not has_moved_on(ask, target, PracticeEvent.RULE):
-        which, text = target.practice_id, target.revision
-        practice = ask.save(practices.accept, practice_id=which, revision=text)
+        practice_id, revision = target.practice_id, target.revision
+        practice = ask.save(
+            practices.accept, practice_id=practice_id, revision=revision
+        )
         ask.tell(news.accepted_for_actor(practice))
 
 
@@ -55,7 +57,7 @@ def _ask_pressed(event: PracticeEvent, ask: Ask) -> None:
 
 
 def _ask(ask: Ask, practice: Practice, event: PracticeEvent, typed: str = "") -> None:
-    """Ask why a practice is not accepted, or which one takes its place."""
+    """Open the modal that asks for a rejection's reason, or for the successor."""
     practices.require_possible(ask.deps.clock, ask.who, practice, event)
     if event is PracticeEvent.REJECT:
         ask.open(asides.reject_form(practice, reason=typed))
@@ -66,8 +68,10 @@ def _ask(ask: Ask, practice: Practice, event: PracticeEvent, typed: str = "") ->
 
 def _take_rejection(ask: Ask) -> Post:
     reason = ask.text("reason")
-    gone = ask.save(practices.reject, practice_id=ask.about.record_id, reason=reason)
-    return news.rejected_for_actor(gone)
+    practice = ask.save(
+        practices.reject, practice_id=ask.about.record_id, reason=reason
+    )
+    return news.rejected_for_actor(practice)
 
 
 def _ask_to_withdraw(ask: Ask, name: str) -> None:
@@ -80,8 +84,8 @@ def _ask_to_withdraw(ask: Ask, name: str) -> None:
 
 def _withdraw(ask: Ask) -> None:
     ask, target = pressed(ask)
-    gone = ask.save(practices.withdraw, practice_id=target.practice_id)
-    ask.tell(news.withdrawn(gone), instead=True)
+    practice = ask.save(practices.withdraw, practice_id=target.practice_id)
+    ask.tell(news.withdrawn(practice), instead=True)
 
 
 def _take_successor(ask: Ask) -> Post:

@@ -1,4 +1,4 @@
-"""Follow-up questions about a practice: answered, put off or skipped."""
+"""Follow-up questions about a practice: answer, postpone or skip."""
 
 from bot.domain.permissions import Permission
 from bot.services import practices
@@ -10,7 +10,7 @@ from templates.practices.form import Form
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this module's listeners."""
     on.action(questions.ANSWER, then=_open)
     on.action(questions.LATER, then=_put_off)
     on.action(questions.UNKNOWN, then=_skip)

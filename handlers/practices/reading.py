@@ -1,4 +1,4 @@
-"""Practices read: one, one's own, lists, a search, a file, two versions compared."""
+"""Shows, lists, exports and compares practices."""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -17,7 +17,7 @@ from templates.practices import buttons, cards, changes, files, listing
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this module's listeners."""
     on.word(COMMAND, "mine", then=_mine)
     on.word(COMMAND, "show", then=show)
     on.action(buttons.READ, then=_open)
@@ -67,19 +67,19 @@ def _turn(ask: Ask) -> None:
 
 
 def _list(ask: Ask, filters: str, offset: int = 0) -> Post:
-    found = ask.read(practices.chosen, filters=filters)
+    selection = ask.read(practices.chosen, filters=filters)
     return listing.listing(
-        found.practices,
-        found.filters,
-        total=found.total,
-        themes=found.themes,
+        selection.practices,
+        selection.filters,
+        total=selection.total,
+        themes=selection.themes,
         offset=offset,
     )
 
 
 def _suggest(ask: Ask, _: str) -> None:
-    found = ask.read(practices.suggested)
-    ask.tell(listing.suggestion(found.practice, waiting=found.waiting))
+    suggestion = ask.read(practices.suggested)
+    ask.tell(listing.suggestion(suggestion.practice, waiting=suggestion.waiting))
 
 
 def _export(ask: Ask, asked: str) -> None:
@@ -88,19 +88,19 @@ def _export(ask: Ask, asked: str) -> None:
     if kind is None:
         ask.tell(files.which(typed))
         return
-    found = ask.read(practices.export, filters=filters)
+    selection = ask.read(practices.export, filters=filters)
 
     def make() -> Iterable[File]:
         yield files.file_of(
             kind,
-            found.practices,
+            selection.practices,
             group=sig.name,
-            filters=found.filters,
-            themes=found.themes,
-            referred=practices.referred(ask.deps.db, sig.id, found.practices),
+            filters=selection.filters,
+            themes=selection.themes,
+            referred=practices.referred(ask.deps.db, sig.id, selection.practices),
         )
 
-    ask.send_files(make, files.sending(kind, len(found.practices)))
+    ask.send_files(make, files.sending(kind, len(selection.practices)))
 
 
 def _search(ask: Ask, words: str) -> None:
@@ -137,12 +137,12 @@ def _turn_compared(ask: Ask) -> None:
 
 
 def _compared(ask: Ask, which: int, version: int | None, *, offset: int = 0) -> View:
-    found = ask.read(practices.compare, practice_id=which, version=version)
+    comparison = ask.read(practices.compare, practice_id=which, version=version)
     return changes.compare_view(
-        found.practice,
-        found.before,
-        first=found.first,
-        fields=found.fields,
-        themes=found.themes,
+        comparison.practice,
+        comparison.before,
+        first=comparison.first,
+        fields=comparison.fields,
+        themes=comparison.themes,
         offset=offset,
     )

@@ -1,4 +1,4 @@
-"""The short practice form: empty or filled in from a text, also for newcomers."""
+"""The short practice form, blank or prefilled from a text, including for newcomers."""
 
 from dataclasses import replace
 from functools import partial
@@ -39,8 +39,8 @@ from templates.practices.form import Form
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
-    # A newcomer joins the group by sending the form, not before.
+    """Register this module's listeners."""
+    # A newcomer joins the group by submitting the form, not before.
     on.word(COMMAND, "", "new", then=_start, anybody=True)
     on.otherwise(COMMAND, then=_free_text, anybody=True)
     on.listeners.command(COMMAND).takes_pasted_text = True
@@ -76,7 +76,7 @@ def _start(ask: Ask, text: str) -> None:
 
 
 def _received(ask: Ask, _: SharedFile, text: str) -> None:
-    """Make a draft of a file or a message, and open its form if that is possible."""
+    """Save a file or message as a draft, and open its form if a modal is waiting."""
     message = ask.args.body.get(entrance.MESSAGE)
     names = Names(ask.args.client)
     content = (
@@ -130,7 +130,7 @@ def _open(ask: Ask, about: Form, content: PracticeContent) -> None:
 
 
 def _open_for_newcomer(ask: Ask, error: NewcomerError, text: str) -> None:
-    """Nothing is stored about a newcomer yet, so their whole text goes in the form."""
+    """Open the form with the whole text, as nothing can be stored for a newcomer."""
     if who := members.find(ask.deps.db, error.origin):
         require_permission(ask.deps.clock, who, Permission.SUBMIT_PRACTICE)
     arrival = members.arrival(ask.deps.db, error.origin)
@@ -196,7 +196,7 @@ def _allow_printing(ask: Ask) -> None:
 
 
 def _more(ask: Ask) -> None:
-    """Switch to the long form, keeping whatever was typed."""
+    """Switch to the long form, keeping the values entered so far."""
     about, answers = writing.taken(ask)
     if answers.idea and answers.idea.may_print:
         about = replace(about, declared=full_consent(ask.who.person.display_name))
@@ -211,18 +211,21 @@ def _more(ask: Ask) -> None:
 
 
 def _share(ask: Ask) -> Practice | View:
-    """Share what was typed, after a warning if it contains contact details."""
+    """Share the form's content, warning first if it contains contact details."""
     about, answers = writing.taken(ask)
     idea, needed = answers.idea or Idea(), ask.deps.reviews
-    doubts = ask.read(
+    warnings = ask.read(
         practices.doubts_of_idea,
         idea=idea,
         nonce=about.nonce,
         confirmed=about.confirmed,
     )
-    if doubts:
-        about, licence = replace(about, confirmed=doubts.confirmed), ask.who.sig.licence
-        return short_form.view(about, idea, licence=licence, warned=doubts.warned)
+    if warnings:
+        about, licence = (
+            replace(about, confirmed=warnings.confirmed),
+            ask.who.sig.licence,
+        )
+        return short_form.view(about, idea, licence=licence, warned=warnings.warned)
     if about.practice_id:
         return ask.save(
             practices.complete,
@@ -274,7 +277,7 @@ def _take_first(ask: Ask) -> Post | View:
 
 
 def _join(ask: Ask) -> Caller:
-    """Take a newcomer into the group; they are greeted along with the confirmation."""
+    """Add a newcomer to the group; the greeting is sent with the confirmation."""
     about, _ = writing.taken(ask)
     joined = members.join(
         *ask.deps.given,

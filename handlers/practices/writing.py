@@ -1,4 +1,4 @@
-"""The practice form: opened, from step to step with everything typed kept, and sent."""
+"""The long practice form: opening it, saving between steps, and submitting it."""
 
 from dataclasses import replace
 from typing import NamedTuple
@@ -23,12 +23,12 @@ from templates.practices import asides, buttons, form, news
 from templates.practices.fields import Choices
 from templates.practices.form import Answers, Form
 
-# Slack closes a form that is not answered within three seconds.
+# Slack requires a response to a modal submission within three seconds.
 _SECONDS_FOR_A_FILE = 1
 
 
 def register(on: Asking) -> None:
-    """Bind the listeners of this feature."""
+    """Register this module's listeners."""
     on.word(
         COMMAND, "edit", then=lambda ask, name: open_long_form(ask, find(ask, name))
     )
@@ -48,7 +48,7 @@ def register(on: Asking) -> None:
 
 
 class Kept(NamedTuple):
-    """What somebody writes, as it is kept now, and what the next view needs."""
+    """The saved state of a form, with what is needed to render its next view."""
 
     about: Form
     content: PracticeContent
@@ -57,7 +57,7 @@ class Kept(NamedTuple):
 
 
 def taken(ask: Ask) -> tuple[Form, Answers]:
-    """Return what was typed into which form."""
+    """Return the modal's state and its submitted values."""
     answers = form.read_answers(ask.view, Names(ask.args.client))
     about = form.read_form(ask.view)
     return replace(about, declared=answers.declared or about.declared), answers
@@ -66,7 +66,7 @@ def taken(ask: Ask) -> tuple[Form, Answers]:
 def keep(
     ask: Ask, about: Form, answers: Answers, check: Check = checks.check_lengths
 ) -> Kept:
-    """Keep what one step says: a draft, or a new version that only its writer sees."""
+    """Save one step's values to the draft, or to the caller's working copy."""
     if about.practice_id:
         written = ask.save(
             practices.keep_edit,
@@ -92,7 +92,7 @@ def _of_draft(ask: Ask, about: Form, draft: Practice) -> Kept:
 
 
 def _edited(ask: Ask, about: Form, written: Edited) -> Kept:
-    """Return what the form of a new version shows and has to say."""
+    """Return the form's state for an edit, with review remarks and conflicts."""
     practice = written.practice
     offered = replace(
         known(ask, practice, about),
@@ -105,12 +105,12 @@ def _edited(ask: Ask, about: Form, written: Edited) -> Kept:
 
 
 def known(ask: Ask, practice: Practice | None, about: Form) -> Choices:
-    """Return what is known so far without asking the database; None: a new text."""
-    given, author = practice.consent if practice else None, ask.who.person
+    """Return the form's context that needs no query; ``practice`` is None if new."""
+    consent, author = practice.consent if practice else None, ask.who.person
     declared = about.declared or Declaration(
-        has_rights=given is not None,
-        may_publish=given is not None and given.publish,
-        names_no_patient=given is not None and given.names_no_patient,
+        has_rights=consent is not None,
+        may_publish=consent is not None and consent.publish,
+        names_no_patient=consent is not None and consent.names_no_patient,
         printed_name=author.display_name,
     )
     is_author = practice is None or practice.author_id == author.id
@@ -122,7 +122,7 @@ def known(ask: Ask, practice: Practice | None, about: Form) -> Choices:
 
 
 def offering(ask: Ask, choices: Choices) -> Choices:
-    """Add what the group offers to choose from, which only the first step shows."""
+    """Add the group's options, which only the first step needs."""
     offered = ask.read(practices.choices)
     return replace(
         choices,
@@ -134,7 +134,7 @@ def offering(ask: Ask, choices: Choices) -> Choices:
 
 
 def first(ask: Ask, kept: Kept, *, note: str = "") -> View:
-    """Return the first step with what is kept."""
+    """Return the first step, prefilled with the saved content."""
     choices = replace(offering(ask, kept.choices), note=note)
     return form.step_1(kept.about, kept.content, choices)
 
@@ -149,7 +149,7 @@ def _edit_pressed(ask: Ask) -> None:
 
 
 def open_long_form(ask: Ask, practice: Practice) -> None:
-    """Open a draft, or what somebody writes of a practice that is with the group."""
+    """Open a draft, or the caller's working copy of a shared practice."""
     about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id)
     if not practice.number:
         about = replace(about, nonce=practice.nonce or about.nonce)
@@ -162,15 +162,15 @@ def open_long_form(ask: Ask, practice: Practice) -> None:
 
 
 def _resume(ask: Ask) -> None:
-    """Show another draft in this form; what stands in it now is kept, if anything.
+    """Load another draft into this form, first saving anything entered so far.
 
-    Its ids differ, so that what was typed into the one is not shown in the other.
+    The input ids change, so that Slack does not carry typed text over to it.
     """
     about, answers = taken(ask)
-    begun = ask.read(practices.choices).beginning
-    typed = checks.tidy(answers.onto(begun))
+    defaults = ask.read(practices.choices).beginning
+    typed = checks.tidy(answers.onto(defaults))
     draft = ask.read(practices.read, practice_id=int(ask.value))
-    if typed != checks.tidy(begun) and draft.nonce != about.nonce:
+    if typed != checks.tidy(defaults) and draft.nonce != about.nonce:
         keep(ask, about, answers)
     about = replace(about, nonce=draft.nonce or "", turn=about.turn + 1)
     ask.change(first(ask, _of_draft(ask, about, draft)))
@@ -194,22 +194,22 @@ def _details(ask: Ask) -> None:
 
 
 def _to_first(ask: Ask) -> None:
-    """Return from what stands beside the form; nothing was typed there."""
+    """Return to step 1 from a secondary modal, which has no values to save."""
     ask.change(first(ask, keep(ask, form.read_form(ask.view), Answers())))
 
 
 def _take_file(ask: Ask) -> View:
-    """Take the description from a file, before the form is answered.
+    """Load the description from a file before responding to the submission.
 
-    So what is wrong with the file stands beside it.
+    This way, errors are shown next to the file input.
     """
     added = uploads.read(ask.view, asides.FILE)
     if added is None:
-        raise InvalidInputError({"file": "Please choose a file."})
+        raise InvalidInputError({"file": "Please select a file."})
     require_text_file(added.name, added.size)
     file = fetch(ask.args.client, added.id, seconds=_SECONDS_FOR_A_FILE)
     if file.user not in {"", ask.args.body["user"]["id"]}:
-        raise NotAllowedError("This file belongs to somebody else.")
+        raise NotAllowedError("This file belongs to someone else.")
     document = sandbox.run(read_text_file, file.name, file.data)
     answers = Answers(documents={"description": document})
     kept = keep(ask, form.read_form(ask.view), answers)
@@ -228,36 +228,38 @@ def _discard(ask: Ask) -> None:
 
 
 def _step_1(content: PracticeContent) -> dict[str, str]:
-    """Check only what the first step asks."""
+    """Validate only the fields of the first step."""
     problems = checks.check_submission(content)
-    return {name: said for name, said in problems.items() if name in STEP_1_FIELDS}
+    return {
+        name: message for name, message in problems.items() if name in STEP_1_FIELDS
+    }
 
 
 def _take_step_2(ask: Ask) -> Post | View:
     about, answers = taken(ask)
     if about.practice_id:
-        doubts = ask.read(
+        warnings = ask.read(
             practices.doubts_of_edit,
             practice_id=about.practice_id,
             change=answers.onto,
             confirmed=about.confirmed,
         )
     else:
-        doubts = ask.read(
+        warnings = ask.read(
             practices.doubts,
             nonce=about.nonce,
             change=answers.onto,
             declaration=about.declared or Declaration(),
             confirmed=about.confirmed,
         )
-    if not doubts:
+    if not warnings:
         return (_edit if about.practice_id else _submit)(ask, about, answers)
-    # Kept before it is asked, so that closing the question loses nothing.
-    kept = keep(ask, replace(about, confirmed=doubts.confirmed), answers)
-    if doubts.warned:
-        choices = replace(kept.choices, warned=doubts.warned)
+    # Save before warning, so that closing the modal loses nothing.
+    kept = keep(ask, replace(about, confirmed=warnings.confirmed), answers)
+    if warnings.warned:
+        choices = replace(kept.choices, warned=warnings.warned)
         return form.step_2(kept.about, kept.content, choices)
-    return asides.alike(kept.about, doubts.alike, doubts.editable)
+    return asides.alike(kept.about, warnings.alike, warnings.editable)
 
 
 def _take_choice(ask: Ask) -> Post | View:
@@ -289,11 +291,11 @@ def _submit(ask: Ask, about: Form, answers: Answers) -> Post:
 
 
 def submitted(ask: Ask, practice: Practice) -> Post:
-    """Tell an author that a practice is on its way."""
-    asked = reviews.asked(ask.deps.db, practice)
+    """Return the confirmation of a submission for its author."""
+    reviewers = reviews.asked(ask.deps.db, practice)
     return news.submitted_for_author(
         practice,
-        is_reviewed=bool(asked),
+        is_reviewed=bool(reviewers),
         may_accept=ask.who.may(ask.deps.clock, Permission.REJECT_PRACTICE),
     )
 

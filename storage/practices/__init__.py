@@ -1,4 +1,4 @@
-"""Practices: drafts, submissions, changes of state, texts, and those not sent yet."""
+"""Storage of practices: drafts, status changes, revisions and working copies."""
 
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, replace
@@ -44,17 +44,17 @@ WORKFLOW = (
     *("superseded_by", "unknown"),
 )
 _STALE = (
-    "Somebody changed {name} in the meantime. "
-    "Please open it again to see the newest version."
+    "Someone else has changed {name} in the meantime. Please open it again to see the "
+    "latest version."
 )
 _CONSENTS = Query(lambda row: row, ConsentRow, "-id")
 
 
 def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
-    """Store a new draft; the same nonce again returns the one stored first.
+    """Insert a draft; a repeated nonce returns the existing one.
 
     Raises:
-        InvalidInputError: a theme or network is not known in the group.
+        InvalidInputError: A theme or network is unknown in the group.
     """
     own = ("sig_id", "number", "key", "cluster_id", "author_id", "revision")
     values = {name: getattr(practice, name) for name in own} | _workflow(practice)
@@ -63,20 +63,20 @@ def add_draft(session: Session, practice: Practice, nonce: str) -> Practice:
     statement = _once_a_nonce(insert(session, PracticeRow))
     new = session.connection().execute(statement, values | {"nonce": nonce}).scalar()
     if new is None:
-        known = load(session, sig_id=practice.sig_id, form=nonce)
-        return only(known, "There is no such draft.")
+        existing = load(session, sig_id=practice.sig_id, form=nonce)
+        return only(existing, "There is no such draft.")
     return _add_text(session, replace(practice, id=new), is_new=True)
 
 
 def save_draft(session: Session, practice: Practice) -> Practice:
-    """Store what the author wrote: in place for a draft, else as a new revision.
+    """Save content: in place for a draft, otherwise as a new revision.
 
-    The texts of a submitted practice are never changed, so that what was reviewed
-    can still be read.
+    Revisions of a submitted practice are immutable, so that what was reviewed can still
+    be read.
 
     Raises:
-        StaleVersionError: somebody saved it since ``practice`` was read.
-        InvalidInputError: a theme or network is not known in the group.
+        StaleVersionError: It has changed since ``practice`` was read.
+        InvalidInputError: A theme or network is unknown in the group.
     """
     if practice.status is not PracticeStatus.DRAFT:
         return revise(session, practice, practice)
@@ -84,25 +84,24 @@ def save_draft(session: Session, practice: Practice) -> Practice:
 
 
 def submit(session: Session, practice: Practice, nonce: str) -> Practice:
-    """Store a practice that was just submitted, whether it was saved as draft or not.
+    """Store a newly submitted practice, whether or not it was saved as a draft.
 
-    The same nonce again changes nothing and returns the first submission; a number
-    that was taken for the repetition goes back to the counter.
+    A repeated nonce returns the first submission, and the number allocated for the
+    repeat is released.
 
     Raises:
-        StaleVersionError: somebody saved it since ``practice`` was read, or it was
-            submitted before.
-        InvalidInputError: a theme or network is not known in the group.
+        StaleVersionError: It has been changed or submitted since it was read.
+        InvalidInputError: A theme or network is unknown in the group.
     """
     sig_id, number = practice.sig_id, practice.number
     if not practice.id:
-        known = add_draft(session, practice, nonce)
-        if known.number == number:
-            return known
-        practice = replace(practice, id=known.id, version=known.version)
-    given = {"number": number, "submission_nonce": nonce}
+        stored = add_draft(session, practice, nonce)
+        if stored.number == number:
+            return stored
+        practice = replace(practice, id=stored.id, version=stored.version)
+    changes = {"number": number, "submission_nonce": nonce}
     try:
-        return _change_draft(session, practice, _workflow(practice) | given)
+        return _change_draft(session, practice, _workflow(practice) | changes)
     except StaleVersionError:
         first = by_nonce(session, sig_id, nonce)
         if first is None or first.status is PracticeStatus.DRAFT:
@@ -113,21 +112,21 @@ def submit(session: Session, practice: Practice, nonce: str) -> Practice:
 
 
 def change_status(session: Session, before: Practice, after: Practice) -> Practice:
-    """Store a step of a practice's life; an accepted text becomes the printed one.
+    """Store a status change; accepting also sets the accepted revision.
 
     Raises:
-        StaleVersionError: somebody changed it since ``before`` was read.
+        StaleVersionError: It has changed since ``before`` was read.
     """
     _advance(session, before, _workflow(after))
     return by_id(session, before.id)
 
 
 def revise(session: Session, before: Practice, after: Practice) -> Practice:
-    """Store a new text of a submitted practice; the earlier texts stay.
+    """Add a revision to a submitted practice, keeping the earlier ones.
 
     Raises:
-        StaleVersionError: somebody changed it since ``before`` was read.
-        InvalidInputError: a theme or network is not known in the group.
+        StaleVersionError: It has changed since ``before`` was read.
+        InvalidInputError: A theme or network is unknown in the group.
     """
     after = replace(after, id=before.id, revision=before.revision + 1)
     changes = _workflow(after) | {"revision": after.revision}
@@ -146,35 +145,35 @@ def get(session: Session, sig_id: int, number: int) -> Practice:
     Raises:
         NotFoundError: the group has none.
     """
-    found = load(session, sig_id=sig_id, number=number)
-    return only(found, f"There is no practice {label(Kind.PRACTICE, number)}.")
+    matches = load(session, sig_id=sig_id, number=number)
+    return only(matches, f"There is no practice {label(Kind.PRACTICE, number)}.")
 
 
 def by_id(session: Session, practice_id: int, *, printable: bool = False) -> Practice:
-    """Return a practice with its newest text, or an accepted one before a newer.
+    """Return a practice with its latest or, if ``printable``, accepted revision.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: There is none with this id.
     """
-    found = load(session, printable=printable, id=practice_id)
-    return only(found, "This practice does not exist any more.")
+    matches = load(session, printable=printable, id=practice_id)
+    return only(matches, "This practice no longer exists.")
 
 
 def lock(session: Session, practice_id: int) -> Practice:
-    """Return a practice that nobody else changes before this transaction ends.
+    """Lock a practice until the end of the transaction, and return it.
 
-    Two deliveries of one click then come one after the other, and the second sees
-    what the first has done. SQLite lets only one write anyway.
+    This serialises duplicate deliveries of one click. SQLite allows only one writer
+    anyway.
 
     Raises:
-        NotFoundError: there is none with this id.
+        NotFoundError: There is none with this id.
     """
     lock_rows(session, PracticeRow, id=practice_id)
     return by_id(session, practice_id)
 
 
 def lock_draft(session: Session, sig_id: int, nonce: str) -> None:
-    """Do the same for what a form has saved, if it has."""
+    """Lock the draft with this nonce, if there is one."""
     lock_rows(session, PracticeRow, sig_id=sig_id, nonce=nonce)
 
 
@@ -191,10 +190,9 @@ def assign_cluster(session: Session, new: int | None, **where: Any) -> None:
 
 
 def numbered(session: Session, sig_id: int) -> tuple[Practice, ...]:
-    """Return all practices that have a number, by number, with the printable text.
+    """Return all numbered practices in order, each with its publishable revision.
 
-    One that was accepted and then edited comes as accepted with the accepted text,
-    until its new text is accepted too.
+    One with a pending edit is returned as accepted, with the accepted content.
     """
     return load(session, printable=True, sig_id=sig_id, number=Not(None))
 
@@ -207,7 +205,7 @@ def set_consent(
     *,
     is_first: bool = False,
 ) -> None:
-    """Store the author's word; an earlier different one is kept as proof."""
+    """Store the author's consent; an earlier, different one is kept as evidence."""
     newest = None if is_first else _CONSENTS.first(session, practice_id=practice_id)
     ended = {"withdrawn_on": consent.withdrawn_on}
     if (
@@ -218,8 +216,8 @@ def set_consent(
     ):
         update_rows(session, ConsentRow, ended, id=newest.id)
     else:
-        whose = {"practice_id": practice_id, "person_id": person_id}
-        insert_record(session, ConsentRow, consent, **whose)
+        owner = {"practice_id": practice_id, "person_id": person_id}
+        insert_record(session, ConsentRow, consent, **owner)
 
 
 def _add_text(session: Session, practice: Practice, *, is_new: bool) -> Practice:
@@ -251,7 +249,7 @@ def _change_draft(
 
 
 def _with_links(session: Session, practice: Practice, text_id: int) -> Practice:
-    """Link a text to its themes and networks, and return it as it is stored then."""
+    """Link a revision to its themes and networks, and return it reloaded."""
     owner, content = {"revision_id": text_id}, practice.content
     themes = theme_ids(session, practice.sig_id, content.themes)
     networks = network_ids(session, practice.sig_id, content.networks)
@@ -284,10 +282,10 @@ def _advance(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Edit:
-    """A new text that a person is writing of a practice.
+    """A person's working copy of a practice.
 
-    ``version`` and ``revision`` are those of the practice when they began, or when
-    they were last told that somebody else changed it.
+    ``version`` and ``revision`` are those of the practice when they started, or when
+    they were last warned of someone else's change.
     """
 
     practice_id: int
@@ -298,7 +296,7 @@ class Edit:
 
 
 def edit_of(session: Session, practice_id: int, person_id: int) -> Edit | None:
-    """Return the new text that somebody is writing."""
+    """Return a person's working copy, if any."""
     row = session.get(PracticeEditRow, (practice_id, person_id), populate_existing=True)
     if row is None:
         return None
@@ -306,37 +304,37 @@ def edit_of(session: Session, practice_id: int, person_id: int) -> Edit | None:
 
 
 def keep_edit(session: Session, edit: Edit) -> None:
-    """Keep what somebody has written so far, in the place of what they had before."""
+    """Insert or replace a person's working copy."""
     key = {"practice_id": edit.practice_id, "person_id": edit.person_id}
-    said = {"version": edit.version, "revision": edit.revision}
-    put(session, PracticeEditRow, key, said | {"content": asdict(edit.content)})
+    versions = {"version": edit.version, "revision": edit.revision}
+    put(session, PracticeEditRow, key, versions | {"content": asdict(edit.content)})
 
 
 def drop_edit(session: Session, practice_id: int, person_id: int) -> None:
-    """Forget it: it was saved as a version, or is not wanted any more."""
+    """Delete a person's working copy."""
     delete_rows(session, PracticeEditRow, practice_id=practice_id, person_id=person_id)
 
 
 def delete_draft(session: Session, practice: Practice) -> bool:
-    """Throw a draft away; whatever was submitted stays.
+    """Delete a draft; submitted practices are never deleted.
 
     Returns:
-        False when it is gone already, as after the same click twice.
+        False if it has already been deleted, as after a double click.
 
     Raises:
-        StaleVersionError: it was saved or submitted since it was read.
+        StaleVersionError: It has been saved or submitted since it was read.
     """
     same = {"id": practice.id, "version": practice.version}
     if delete_rows(session, PracticeRow, status=PracticeStatus.DRAFT, **same):
         return True
     if not column(session, PracticeRow.id, id=practice.id):
         return False
-    message = "This draft was saved from elsewhere meanwhile. Please try again."
+    message = "This draft has just been saved somewhere else. Please try again."
     raise StaleVersionError(message)
 
 
 def _content(stored: dict[str, Any]) -> PracticeContent:
-    """Return the text; a field that was not known when it was written is empty."""
+    """Deserialise a working copy; fields added since it was saved are empty."""
     values = {}
     for name, each in FIELDS.items():
         if (value := stored.get(name)) is not None:

@@ -59,7 +59,7 @@ def of_author(session: Session, sig_id: int, person_id: int) -> tuple[Practice, 
 
 
 def unanswered(session: Session, sig_id: int, person_id: int) -> int:
-    """Count the questions sent to somebody since they last worked on a practice."""
+    """Count the questions sent to a person since they last worked on a practice."""
     last_active = (
         sa.select(sa.func.max(col(AuditEventRow.at)))
         .filter_by(sig_id=sig_id, actor_id=person_id, object_kind="practice")

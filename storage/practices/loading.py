@@ -1,4 +1,4 @@
-"""Practices read with their texts, links and consents, in one query."""
+"""Loads practices with their content, links and consent in a single query."""
 
 from collections.abc import Collection, Mapping, Sequence
 from enum import Enum, auto
@@ -24,7 +24,7 @@ from storage.mapping import read
 from storage.queries import only
 from storage.tables import ConsentRow, PersonRow, PracticeRevisionRow, PracticeRow
 
-# Columns that a practice has by the same name.
+# Columns that map to attributes of ``Practice`` with the same name.
 _RECORD = (
     *("id", "sig_id", "number", "key", "nonce", "version", "accepted_revision"),
     *("cluster_id", "author_id", "submitted_at", "accepted_at", "label", "is_ruling"),
@@ -46,7 +46,7 @@ _REST_AT = _CONSENT_AT + len(_CONSENT)
 
 
 class _Shown(Enum):
-    """Which texts of each: the newest, the printable one before a newer, both, all."""
+    """Which revisions to load: the latest, the publishable one, both, or all."""
 
     NEWEST = auto()
     PRINTABLE = auto()
@@ -57,33 +57,35 @@ class _Shown(Enum):
 def load(
     session: Session, *, printable: bool = False, **where: Any
 ) -> tuple[Practice, ...]:
-    """Return practices, by number and then by id.
+    """Return practices, ordered by number and then by id.
 
-    With ``printable`` an accepted text goes before a newer one. ``where`` names
-    columns, or the ``form`` that made or submitted one, by its nonce.
+    With ``printable``, an accepted revision is preferred to a newer one. ``where``
+    filters by column, or by the nonce of the ``form`` that created or submitted it.
     """
     return _load(session, _Shown.PRINTABLE if printable else _Shown.NEWEST, where)
 
 
 def texts(session: Session, ids: Collection[int]) -> Mapping[tuple[int, int], Practice]:
-    """Return the texts that anybody is shown of practices, by id and revision."""
-    found = _load(session, _Shown.BOTH, {"id": ids}) if ids else ()
-    return {(each.id, each.revision): each for each in found}
+    """Return the latest and accepted revisions of practices, by id and revision."""
+    practices = _load(session, _Shown.BOTH, {"id": ids}) if ids else ()
+    return {(each.id, each.revision): each for each in practices}
 
 
 def text(session: Session, practice: Practice, revision: int) -> PracticeContent:
-    """Return one of the texts of a practice.
+    """Return the content of one revision.
 
     Raises:
-        NotFoundError: there is no such version.
+        NotFoundError: There is no such revision.
     """
-    found = _load(session, _Shown.ALL, {"id": practice.id, "text": revision})
-    newest = f"its newest is {practice.revision}"
-    return only(found, f"{practice.ref} has no version {revision}; {newest}.").content
+    practices = _load(session, _Shown.ALL, {"id": practice.id, "text": revision})
+    newest = f"the latest is {practice.revision}"
+    return only(
+        practices, f"{practice.ref} has no version {revision}; {newest}."
+    ).content
 
 
 def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:
-    """Return which text is meant: the newest, or the printable one."""
+    """Return the SQL expression for the latest or the publishable revision."""
     newest = col(PracticeRow.revision)
     if not printable:
         return sa.cast(newest, sa.Integer)
@@ -101,15 +103,15 @@ def _load(
     form = where.pop("form", None)
     shape, values = bound(where)
     statement = _statement(shape, shown, by_form=form is not None)
-    session.flush()  # as before every query for rows
+    session.flush()  # as the ORM's autoflush would
     rows = session.connection().execute(statement, values | {"form": form}).all()
     return tuple(map(_practice, rows))
 
 
 @cache
 def _statement(shape: Shape, shown: _Shown, *, by_form: bool) -> Any:
-    # Putting a statement together takes longer than running it, and the write lock is
-    # held meanwhile: each is made once.
+    # Building the statement takes longer than running it, and the write lock may be
+    # held meanwhile, so statements are cached.
     text, consent = PracticeRevisionRow, aliased(ConsentRow)
     own, revision = sa.inspect(PracticeRow).local_table.c, col(text.revision)
     wanted = [*conditions({**own, "text": revision}, shape)]
@@ -128,7 +130,7 @@ def _statement(shape: Shape, shown: _Shown, *, by_form: bool) -> Any:
         .scalar_subquery()
     )
     cluster, organisation = tables.ClusterRow, tables.OrganisationRow
-    # Columns and not whole rows of the ORM, which take three times as long.
+    # Select plain columns: ORM entities take three times as long.
     columns = chain(
         (own[name] for name in _RECORD),
         (_linked(*_LINKS[e]) if e in _LINKS else getattr(text, e) for e in FIELDS),
@@ -151,7 +153,7 @@ def _statement(shape: Shape, shown: _Shown, *, by_form: bool) -> Any:
 
 
 def _linked(link: Any, slug: Any) -> Any:
-    """Return the links of a text as lines of place and slug, which have no order."""
+    """Return a subquery of a revision's links, as unordered "position slug" lines."""
     links = link.class_
     line = sa.cast(links.position, sa.Text) + " " + slug
     return (
@@ -169,19 +171,21 @@ def _slugs(lines: str) -> tuple[str, ...]:
 
 def _practice(row: Sequence[Any]) -> Practice:
     record = dict(zip(_RECORD, row[:_TEXT_AT], strict=True))
-    said = dict(zip(FIELDS, row[_TEXT_AT:_CONSENT_AT], strict=True))
+    content = dict(zip(FIELDS, row[_TEXT_AT:_CONSENT_AT], strict=True))
     for name in _LINKS:
-        said[name] = _slugs(said[name]) if said[name] else ()
+        content[name] = _slugs(content[name]) if content[name] else ()
     for name, kind in _JSON.items():
-        said[name] = read(said[name], kind) if said[name] else FIELDS[name].default
+        content[name] = (
+            read(content[name], kind) if content[name] else FIELDS[name].default
+        )
     consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
     revision, newest, status, key, cluster, author, user_id = row[_REST_AT:]
     return Practice(
         **record | {"unknown": tuple(record["unknown"])},
-        # A text before the newest is shown as it was: accepted.
+        # An earlier revision is only loaded because it is the accepted one.
         status=status if revision == newest else PracticeStatus.ACCEPTED,
         revision=revision,
-        content=PracticeContent(**said),
+        content=PracticeContent(**content),
         cluster_key=key,
         cluster_name=cluster,
         author_name=author or None,

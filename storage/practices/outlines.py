@@ -1,4 +1,4 @@
-"""Practices without their texts, for counting and planning: a few columns each."""
+"""Lightweight practice summaries, without their texts, for counting and planning."""
 
 from typing import NamedTuple
 
@@ -22,10 +22,10 @@ from storage.tables import (
 
 
 class Outline(NamedTuple):
-    """A practice as the paper counts it, where it stands, and its author's first word.
+    """A practice as the paper counts it, with its real status and first consent.
 
-    ``practice`` has of its text only country, themes, organisation, attribution and
-    visibility. ``status`` differs from its own while a newer text waits.
+    The content of ``practice`` has only country, themes, organisation, attribution and
+    visibility. ``status`` differs from ``practice.status`` while an edit is pending.
     """
 
     practice: Practice
@@ -42,7 +42,7 @@ _OWN = ("id", "sig_id", "number", "cluster_id", "submitted_at", "accepted_at")
 
 
 def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
-    """Return all practices that have a number, by number, with the printable text."""
+    """Return all numbered practices in order, each with its publishable revision."""
     themes = _THEMES.by(session, "revision_id", sig_id=sig_id)
     consents = _CONSENTS.by(session, "practice_id", sig_id=sig_id)
     own, text = (
@@ -56,26 +56,28 @@ def outlines(session: Session, sig_id: int) -> tuple[Outline, ...]:
         .where(text.practice_id == own.id, is_shown)
         .order_by(own.number)
     )
-    found = []
+    summaries = []
     for text_id, shown, newest, status, *rest in session.connection().execute(query):
         record = dict(zip(_OWN, rest, strict=False))
-        said = dict(zip(_COUNTED, rest[len(_OWN) :], strict=True))
-        given = consents[record["id"]] or (None,)
+        content = dict(zip(_COUNTED, rest[len(_OWN) :], strict=True))
+        history = consents[record["id"]] or (None,)
         practice = Practice(
             **record,
             status=status if shown == newest else PracticeStatus.ACCEPTED,
             revision=shown,
-            content=PracticeContent(**said, themes=themes[text_id]),
-            consent=given[-1],
+            content=PracticeContent(**content, themes=themes[text_id]),
+            consent=history[-1],
         )
-        found.append(Outline(practice, status, first_consent=given[0]))
-    return tuple(found)
+        summaries.append(Outline(practice, status, first_consent=history[0]))
+    return tuple(summaries)
 
 
 def presented(session: Session, sig_id: int) -> frozenset[int]:
-    """Return the ids of the practices that meetings which were held heard of."""
+    """Return the ids of the practices presented at past meetings."""
     held = column(session, MeetingRow.id, sig_id=sig_id, status=MeetingStatus.HELD)
-    # What was put off or withdrawn waits for its turn still.
+    # Postponed and withdrawn agenda items do not count as presented.
     states = AgendaState.ACCEPTED, AgendaState.DONE
-    found = column(session, AgendaItemRow.practice_id, meeting_id=held, state=states)
-    return frozenset(filter(None, found))
+    practice_ids = column(
+        session, AgendaItemRow.practice_id, meeting_id=held, state=states
+    )
+    return frozenset(filter(None, practice_ids))

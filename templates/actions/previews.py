@@ -1,4 +1,4 @@
-"""What a typed line or a message was understood as, before anything is recorded."""
+"""The confirmation shown before a command or a message is saved as an action item."""
 
 import json
 from collections.abc import Iterator, Mapping, Sequence
@@ -32,9 +32,9 @@ from templates.messages import Post, paragraph, read_value, row, showing
 from templates.messages import button as made
 from templates.text import cut, mrkdwn, size
 
-# One for each button that saves: Slack wants them to differ within a block.
+# One id per save button: Slack requires unique action ids within a block.
 SAVES = ("action_save", "action_save_second", "action_save_third")
-# One for each person or cluster that an ambiguous name may mean.
+# One id per person or cluster that an ambiguous name could refer to.
 SAVES_FOR = tuple(f"action_save_for_{each}" for each in range(5))
 CHANGE = "action_save_changed"
 DISCARD = "action_save_not"
@@ -51,23 +51,21 @@ _LETTERS = {
 }
 _CONCERNS = {
     Concern.NOT_HERE: (
-        "<@{}> is not in the group. Ask them to type /sig members in its channel once, "
-        "or press “Change…” and choose somebody else."
+        "<@{}> isn't in the group yet. Ask them to type /sig members in the group's "
+        "channel, or select “Edit” and choose someone else."
     ),
-    Concern.GONE: (
-        "<@{}> is not there any more. Press “Change…” and choose somebody else."
-    ),
-    Concern.EXTERNAL: "<@{}> is an external: whoever answers for them is told, too.",
+    Concern.GONE: ("<@{}> has left the group. Select “Edit” and choose someone else."),
+    Concern.EXTERNAL: "<@{}> is a guest, so I'll notify their sponsor too.",
 }
 WHICH = "action_which_group"
 NO_LINK = (
-    "I am not in that channel, so I could not look up the address of the message. Its "
-    "text is here; put the address into the details if others need it."
+    "I'm not in that channel, so I couldn't get a link to the message. Its text is "
+    "below. Add the link to the details if others need it."
 )
-ONLY_NAMES = "This message only names somebody. Write what is to be done."
-ONLY_A_DAY = "This message does not say what is to be done. Please write it."
-# All of a view's private_metadata is 3000 characters: what of a message fits in it,
-# beside the thread that it is in.
+ONLY_NAMES = "This message only mentions a person. Please describe the action."
+ONLY_A_DAY = "This message doesn't say what needs doing. Please describe the action."
+# private_metadata is limited to 3,000 characters. This much is available for the
+# message, which leaves room for its thread.
 _META = 2950
 _LINE = 600
 _NAMED = 20
@@ -75,58 +73,62 @@ SAVE_AS, SAVING = "Save as action item", "Reading the message…"
 
 
 def preview(proposal: Proposal, *, source: str, group: int) -> Post:
-    """Show what was understood, and ask whether that is right."""
+    """Show the parsed action item and ask the user to confirm it."""
     lines = [
-        "*Is that right?* Nothing is recorded yet.",
-        f"*What:* {mrkdwn(proposal.draft.title)}",
-        f"*Who:* {_who(proposal)}",
-        f"*Until:* {_until(proposal)}",
+        "*Is this right?* Nothing has been saved yet.",
+        f"*Action:* {mrkdwn(proposal.draft.title)}",
+        f"*Owner:* {_who(proposal)}",
+        f"*Due:* {_until(proposal)}",
     ]
     if proposal.meeting is not None:
         title = mrkdwn(cut(proposal.meeting.title, _SHORT))
-        lines.append(f"*Belongs to:* {proposal.meeting.ref}, {title}")
+        lines.append(f"*Meeting:* {proposal.meeting.ref}, {title}")
     warnings = [f":warning: {each}" for each in _warnings(proposal)]
     return Post.of(
         "\n".join([*lines, *warnings]),
-        forms.note(f"Your today is {day(proposal.today)}.") if proposal.when else None,
+        forms.note(f"Today is {day(proposal.today)} in your time zone.")
+        if proposal.when
+        else None,
         _buttons(proposal, source=source, group=group),
     )
 
 
 def read(value: str) -> Kept:
-    """Read what a button of the preview carries.
+    """Parse the value of a preview button.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
-    said = read_value(value)
+    payload = read_value(value)
     draft = Draft(
-        title=str(said["t"]),
-        owner=str(said.get("o") or ""),
-        co_owners=tuple(str(each) for each in said.get("c") or ()),
-        cluster=str(said["k"]) if said.get("k") else None,
-        due_on=read_day(said.get("u")),
-        meeting=int(said["m"]) if said.get("m") else None,
+        title=str(payload["t"]),
+        owner=str(payload.get("o") or ""),
+        co_owners=tuple(str(each) for each in payload.get("c") or ()),
+        cluster=str(payload["k"]) if payload.get("k") else None,
+        due_on=read_day(payload.get("u")),
+        meeting=int(payload["m"]) if payload.get("m") else None,
     )
     return Kept(
         draft=draft,
-        source=str(said["n"]),
-        group=int(said["g"]),
-        words=str(said.get("w") or ""),
+        source=str(payload["n"]),
+        group=int(payload["g"]),
+        words=str(payload.get("w") or ""),
     )
 
 
 def discarded(draft: Draft) -> Post:
-    """Say that nothing was recorded, and give the words back."""
+    """Confirm that nothing was saved, quoting the text so that it is not lost."""
     return paragraph(
-        f"Nothing was recorded. You had written: {mrkdwn(cut(draft.title, _TITLE))}"
+        f"Nothing was saved. You wrote: {mrkdwn(cut(draft.title, _TITLE))}"
     )
 
 
 def question(kept: Kept) -> str:
-    """Say what the form should ask once more about the date."""
-    said = f"Choose the day: I could not tell it from “{mrkdwn(kept.words)}”."
-    return said if kept.words else ""
+    """Return the prompt for a due date that could not be parsed, if there was one."""
+    prompt = (
+        f"Please select a due date. I couldn't work it out from “{mrkdwn(kept.words)}”."
+    )
+    return prompt if kept.words else ""
 
 
 def _who(proposal: Proposal) -> str:
@@ -136,30 +138,33 @@ def _who(proposal: Proposal) -> str:
     cluster = "every cluster" if draft.cluster == ALL_CLUSTERS else proposal.cluster
     owner = f"<@{draft.owner}>" if draft.owner else mrkdwn(cluster)
     helpers = ", ".join(f"<@{each}>" for each in draft.co_owners if each)
-    helped = f", helped by {helpers}" if helpers else ""
-    return f"{owner}{helped}" if owner else "nobody yet"
+    helped = f", with {helpers}" if helpers else ""
+    return f"{owner}{helped}" if owner else "unassigned"
 
 
 def _until(proposal: Proposal) -> str:
     when = proposal.when
     if isinstance(when, Understood):
         return f"{day(when.day)} (“{mrkdwn(when.words)}”)"
-    return mrkdwn(in_words(when)) if when else "no date"
+    return mrkdwn(in_words(when)) if when else "no due date"
 
 
 def _warnings(proposal: Proposal) -> Iterator[str]:
     draft = proposal.draft
     if proposal.unknown:
         yield (
-            f"I know nobody called @{mrkdwn(proposal.unknown)}. Choose the person from "
-            "the list that Slack offers while you type, or press “Change…”."
+            f"I can't find anyone called @{mrkdwn(proposal.unknown)}. Pick the person "
+            "from Slack's suggestions as you type, or select “Edit”."
         )
     if not (draft.owner or draft.cluster or proposal.ambiguous):
-        yield "It needs an owner: press “Change…”, or save it and say so later."
+        yield (
+            "This action has no owner. Select “Edit” to assign it, or save it and "
+            "assign it later."
+        )
     for account, concern in proposal.concerns.items():
         yield _CONCERNS[concern].format(account)
     if proposal.when is not None and proposal.when.has_hour:
-        yield "An action is due on a day; the hour stays in the title."
+        yield "Due dates don't have a time, so I've left the time in the title."
 
 
 def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
@@ -182,29 +187,29 @@ def _buttons(proposal: Proposal, *, source: str, group: int) -> list[Block]:
     ]
     if proposal.ambiguous:
         saves = [
-            button(f"Save for {label}", name, draft)
+            button(f"Assign to {label}", name, draft)
             for name, (label, draft) in zip(
                 SAVES_FOR, _owners(changed, proposal.ambiguous), strict=False
             )
         ]
-    change = button("Change…", CHANGE, changed, words=said)
+    change = button("Edit", CHANGE, changed, words=said)
     return row(*saves, change, button("Discard", DISCARD, whole))
 
 
 def _owners(draft: Draft, match: OwnerMatch) -> Iterator[tuple[str, Draft]]:
-    """Yield the draft for each owner that a name may mean, with their name."""
+    """Yield a label and a draft for each owner that the name could refer to."""
     for each in match.candidates:
         cluster = each.cluster.key if each.cluster else None
         place = f" ({each.cluster.name})" if each.person and each.cluster else ""
         account = account_of(each)
-        given = replace(draft, owner=account, cluster=None if account else cluster)
-        yield f"{each.name}{place}", given
+        assigned = replace(draft, owner=account, cluster=None if account else cluster)
+        yield f"{each.name}{place}", assigned
 
 
 def _choices(proposal: Proposal) -> Iterator[tuple[str, Draft]]:
-    """Yield what can be saved: each day that may be meant, and no day at all.
+    """Yield the save options: one per possible due date, and one without a date.
 
-    Whoever cannot have it is left out, and the button says so.
+    People who cannot be assigned are dropped, and the button's label says so.
     """
     draft, without = _possible(proposal)
     whole = replace(draft, title=proposal.whole, due_on=None)
@@ -221,11 +226,11 @@ def _choices(proposal: Proposal) -> Iterator[tuple[str, Draft]]:
             yield f"Save{without}", draft
             if proposal.is_sure:
                 return
-    yield f"Save{without}, no date", whole
+    yield f"Save{without}, no due date", whole
 
 
 def _possible(proposal: Proposal) -> tuple[Draft, str]:
-    """Return the draft with those alone who can have it."""
+    """Return the draft without unassignable people, and a suffix for the button."""
     out = {
         account
         for account, concern in proposal.concerns.items()
@@ -242,7 +247,7 @@ def _possible(proposal: Proposal) -> tuple[Draft, str]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Waiting:
-    """A message that waits until somebody says which group it is for."""
+    """A message held in the modal until the user chooses a group for it."""
 
     sig_id: int
     source: str
@@ -250,42 +255,44 @@ class Waiting:
 
 
 def known(found: Story) -> View:
-    """Show the action item that the message is already."""
+    """Show the action item that was already created from this message."""
     ref = found.shown.action.ref
-    head = f"This message is *{ref}* already. Nothing new was saved."
+    head = f"This message has already been saved as *{ref}*."
     shown = [each for each in cards.story(found).blocks if each.type == "section"]
-    foot = f"`/action show {ref}` has its buttons."
+    foot = f"To update it, type `/action show {ref}`."
     return showing(SAVE_AS, head, *shown, foot)
 
 
 def problem_of(found: Collected) -> str:
-    """Return what to ask on top of the form; nothing where all is well."""
-    when, said = found.until.found.reading, []
+    """Return the warning for the top of the form, or an empty string."""
+    when, problems = found.until.found.reading, []
     if not found.draft.title:
-        said.append(ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
+        problems.append(ONLY_A_DAY if found.draft.due_on else ONLY_NAMES)
     if when is not None and not isinstance(when, Understood):
-        said.append(f"{mrkdwn(in_words(when))} If it has a due date, choose it below.")
-    return " ".join(said if found.draft.permalink else [*said, NO_LINK])
+        problems.append(
+            f"{mrkdwn(in_words(when))} If there's a due date, select it below."
+        )
+    return " ".join(problems if found.draft.permalink else [*problems, NO_LINK])
 
 
 def remark_of(found: Collected) -> str:
-    """Return which words were read as the due date; nothing where none were."""
+    """Explain which words were parsed as the due date, if any were."""
     when, was = found.until.found.reading, found.until.was
     if not isinstance(when, Understood):
         return ""
-    said = f"“{mrkdwn(when.words)}” was read as the due date"
+    remark = f"I took “{mrkdwn(when.words)}” as the due date"
     if was is None:
-        said += f": {day(when.day)}."
+        remark += f": {day(when.day)}."
     else:
-        said += (
-            f". When it was written it meant {day(was)}; that is over, so here it is "
-            f"{day(when.day)}. Please check it."
+        remark += (
+            f". When the message was written, that meant {day(was)}. That date has "
+            f"passed, so I've used {day(when.day)}. Please check it."
         )
-    return f"{said} The hour stays in the title." if when.has_hour else said
+    return f"{remark} I've left the time in the title." if when.has_hour else remark
 
 
 def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
-    """Ask which group it is for; the message travels along."""
+    """Ask which group to use, carrying the message in the modal's metadata."""
     meta = {
         "n": source,
         "u": said.author,
@@ -299,14 +306,14 @@ def which_group(groups: Sequence[Sig], said: Said, *, source: str) -> View:
 
 
 def _fitting(text: str, room: int) -> str:
-    """Return as much of a text as there is room for, signs escaped."""
+    """Truncate the text until its JSON encoding fits in ``room``."""
     while size(json.dumps(text, ensure_ascii=False)) > room:
         text = cut(text, len(text) * 9 // 10)
     return text
 
 
 def read_group(view: Mapping[str, Any]) -> Waiting:
-    """Read which group was chosen, and the message that it is for."""
+    """Return the chosen group and the message from the submitted modal."""
     meta = forms.unpacked(view)
     return Waiting(
         sig_id=int(forms.read_typed(view).get("group") or 0),

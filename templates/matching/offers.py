@@ -1,4 +1,4 @@
-"""Needs and offers: their form, everybody's, one's own, and pairs that fit."""
+"""The form and lists for offers and requests, and the list of matches."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -24,19 +24,19 @@ from templates.text import mrkdwn
 OFFER_FORM = "offer_form"
 PRACTICE_SEARCH = "offer_practice"
 _KINDS: Mapping[str, str] = {
-    OfferKind.NEED: "We are looking for something",
-    OfferKind.OFFER: "We offer something",
+    OfferKind.NEED: "Request: we're looking for something",
+    OfferKind.OFFER: "Offer: we can provide something",
 }
 _PRINT = {"print": "It may be listed in the white paper's annex."}
-_PRINTED = {"print": "It names your organisation, never you. Untick it at any time."}
+_PRINTED = {
+    "print": "Only your organisation is named. You can untick this at any time."
+}
 _TEXT_HINT = (
-    f"One or two sentences, up to {MAX_TEXT} characters, for example: A hospital that "
-    "tries our remote heart check for six months."
+    f"One or two sentences, up to {MAX_TEXT} characters. For example: A hospital to "
+    "trial our remote heart check for six months."
 )
-_UNTIL_HINT = "Its last day; after it, it is closed by itself. At most two years ahead."
-_PRACTICE_HINT = (
-    "A practice of your cluster, or one that is accepted and open to everybody."
-)
+_UNTIL_HINT = "It closes automatically after this date. Up to two years from now."
+_PRACTICE_HINT = "One of your cluster's practices, or any accepted public practice."
 NEW = "offer_new"
 EDIT = "offer_edit"
 CLOSE = "offer_close"
@@ -49,25 +49,25 @@ PAGE = 6
 MATCH_PAGE = 4
 _NAMES: Mapping[Shown, str] = {
     Shown.OURS: "Ours",
-    Shown.ALL: "Everybody's",
-    Shown.NEEDS: "Needs",
+    Shown.ALL: "All",
+    Shown.NEEDS: "Requests",
     Shown.OFFERS: "Offers",
 }
 _HEADS: Mapping[Shown, str] = {
-    Shown.OURS: "Needs and offers of you and your cluster",
-    Shown.ALL: "Open needs and offers of everybody",
-    Shown.NEEDS: "What clusters look for",
-    Shown.OFFERS: "What clusters offer",
+    Shown.OURS: "Your cluster's offers and requests",
+    Shown.ALL: "All open offers and requests",
+    Shown.NEEDS: "Open requests",
+    Shown.OFFERS: "Open offers",
 }
 
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """What a form is about.
+    """The state of the offer modal.
 
-    ``nonce`` makes a repeated submission the same offer; ``offer_id`` is set when one
-    is changed, ``version`` is the one that was opened. ``confirmed`` is the
-    fingerprint of a text whose contact details were asked about.
+    ``nonce`` makes a repeated submission idempotent. ``offer_id`` is set when editing,
+    and ``version`` is the version that was opened. ``confirmed`` is the fingerprint of
+    a text for which the contact details warning has been shown.
     """
 
     nonce: Annotated[str, Under("n")] = ""
@@ -79,7 +79,7 @@ class Form(Remembered):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filled:
-    """What stands in the form; ``practice`` is the name of the one that is chosen."""
+    """The form's values; ``practice`` is the label of the selected practice."""
 
     statement: Statement = field(default_factory=Statement)
     practice: str = ""
@@ -93,50 +93,55 @@ def view(
     warned: Sequence[str] = (),
     newer: Offer | None = None,
 ) -> View:
-    """Return the form with what is known so far, and what to think about on top."""
-    said, labels = filled.statement, {each.slug: each.label for each in themes}
-    theme = said.theme if said.theme in labels else None
-    number, name = said.practice_id, filled.practice or f"Practice {said.practice_id}"
+    """Return the prefilled form, with any warnings at the top."""
+    statement, labels = filled.statement, {each.slug: each.label for each in themes}
+    theme = statement.theme if statement.theme in labels else None
+    number, name = (
+        statement.practice_id,
+        filled.practice or f"Practice {statement.practice_id}",
+    )
     blocks: list[Content] = [*_notes(warned, newer)]
     if not form.offer_id:
         blocks.append(
-            forms.radios("kind", "What is it?", _KINDS, said.kind, required=True)
+            forms.radios("kind", "Type", _KINDS, statement.kind, required=True)
         )
     if themes:
         blocks.append(forms.menu("theme", "Theme", labels, theme, required=True))
     blocks += [
         forms.text(
             "text",
-            "What exactly?",
-            said.text,
+            "Description",
+            statement.text,
             limit=MAX_TEXT,
             lines=True,
             hint=_TEXT_HINT,
             required=True,
         ),
-        forms.day("until", "Until", said.until, hint=_UNTIL_HINT, required=True),
+        forms.day(
+            "until", "Open until", statement.until, hint=_UNTIL_HINT, required=True
+        ),
         forms.search(
             "practice",
-            "Does it belong to a practice?",
+            "Related practice",
             PRACTICE_SEARCH,
             option(str(number), name) if number else None,
-            placeholder="Type a number or a word of its title",
+            placeholder="Search by number or title",
             hint=_PRACTICE_HINT,
         ),
         forms.ticks(
             "print",
             "White paper",
             _PRINT,
-            _PRINT if said.may_print else (),
+            _PRINT if statement.may_print else (),
             meaning=_PRINTED,
         ),
     ]
-    title = "Change it" if form.offer_id else "Need or offer"
+    title = "Edit offer or request" if form.offer_id else "New offer or request"
     return Growing(forms.modal(OFFER_FORM, form, blocks, title=title), Offer)
 
 
 def filled_with(offer: Offer) -> Filled:
-    """Return the form's contents for changing what was stated before."""
+    """Return the form's values for editing an existing offer or request."""
     number = offer.practice_number
     return Filled(
         statement=Statement(
@@ -152,7 +157,7 @@ def filled_with(offer: Offer) -> Filled:
 
 
 def read_filled(submitted: Mapping[str, Any]) -> Filled:
-    """Read what somebody entered."""
+    """Return the values of the submitted form."""
     typed: dict[str, Any] = forms.read_typed(submitted)
     kind, until, practice = (typed.get(each) for each in ("kind", "until", "practice"))
     return Filled(
@@ -169,7 +174,7 @@ def read_filled(submitted: Mapping[str, Any]) -> Filled:
 
 
 def practice_options(practices: Sequence[Practice]) -> list[dict[str, Any]]:
-    """Return practices as the options of the search."""
+    """Return practices as options for the search menu."""
     return [
         option(str(each.id), f"{each.ref} {each.content.title}").to_dict()
         for each in practices[:MOST]
@@ -180,36 +185,36 @@ def _notes(warned: Sequence[str], newer: Offer | None) -> list[str]:
     notes = []
     if newer is not None:
         notes.append(
-            ":warning: *Somebody saved another text in the meantime:*\n"
-            f"{matching.quoted(newer)}\nYours is below, as you typed it. *Save* puts "
-            "it in the place of theirs."
+            ":warning: *Someone else saved a different text while you were "
+            f"editing:*\n{matching.quoted(newer)}\nYour text is below. Select *Save* "
+            "to replace theirs."
         )
     if warned:
         listed = ", ".join(mrkdwn(each) for each in warned)
         notes.append(
-            f":warning: *This looks like contact details: {listed}.* Everybody in the "
-            "group reads the text, and everybody at all if you tick the white paper. "
-            "Nobody needs them to reach you: I introduce people who both want it. "
-            "Take them out, or press *Save* again to keep them."
+            f":warning: *This looks like contact details: {listed}.* Everyone in the "
+            "group can read the text, and it becomes public if you include it in the "
+            "white paper. You don't need to give them, as I'll make the "
+            "introductions. Remove them, or select *Save* again to keep them."
         )
     return notes
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Place:
-    """Which part of a list somebody looks at, and from where on."""
+    """The filter and offset of the list being viewed."""
 
     shown: Shown = Shown.OURS
     offset: int = 0
 
 
 def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
-    """List needs and offers, a page at a time; ``said`` is what just happened."""
+    """List one page of offers and requests; ``said`` confirms the last action."""
     page = pages.Page(lines, place.offset, PAGE)
     here = Place(shown=place.shown, offset=page.first)
     head = f"*{_HEADS[place.shown]}:* {_counted(page)}"
     if not lines:
-        head += " Type `/sig offer` to state one."
+        head += " Select *New* to add one."
     rows = [_row(line, here) for line in page.entries]
     turning = row(*page.buttons("offer", lambda at: f"{here.shown}:{at}"))
     shown = _filters(place.shown), rows, turning
@@ -217,15 +222,15 @@ def listing(lines: Sequence[Listed], place: Place, *, said: str = "") -> Post:
 
 
 def saved(offer: Offer) -> Post:
-    """Confirm what was stated or changed."""
+    """Confirm that an offer or request has been saved."""
     printed = (
         "It may be listed in the white paper's annex."
         if offer.may_print
-        else "It is not printed in the white paper."
+        else "It won't appear in the white paper."
     )
     text = (
-        f"*Saved until {long_date(offer.until)}.* Members of the group can read it. "
-        f"{printed} `/sig match` shows what fits."
+        f"*Saved and open until {long_date(offer.until)}.* Members of the group can "
+        f"read it. {printed} Use `/sig match` to see matches."
     )
     place = _value(offer.id, Place())
     return Post.of(
@@ -233,53 +238,55 @@ def saved(offer: Offer) -> Post:
         matching.statement(offer),
         button("Edit", EDIT, place),
         button("Close", CLOSE, place),
-        button("All of ours", SHOW[Shown.OURS], Shown.OURS, 0),
+        button("View ours", SHOW[Shown.OURS], Shown.OURS, 0),
     )
 
 
 def closed(offer: Offer) -> str:
-    """Say that it is closed."""
+    """Confirm that an offer or request has been closed."""
     what = "need" if offer.kind is OfferKind.NEED else "offer"
-    return f"Closed. This {what} is compared no more; *Re-open* brings it back."
+    return (
+        f"Closed. This {what} will no longer be matched. Select *Reopen* to restore it."
+    )
 
 
 def reopened(offer: Offer) -> str:
-    """Say that it is open again, and until when."""
-    return f"Open again until {long_date(offer.until)}. *Edit* changes that day."
+    """Confirm that an offer or request has been reopened."""
+    return f"Reopened until {long_date(offer.until)}. Select *Edit* to change the date."
 
 
 def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
-    """List pairs that fit, the best first, a page at a time."""
+    """List one page of matches, best first."""
     if not found:
         text = (
-            f"{said} Nothing fits at the moment. State what your cluster looks for or "
-            "offers with `/sig offer`: I compare all clusters each time you ask."
+            f"{said} There are no matches at the moment. Add what your cluster offers "
+            "or is looking for."
         ).strip()
         return paragraph(text)
     page = pages.Page(found, offset, MATCH_PAGE)
-    head = f"*Needs and offers that fit:* {_counted(page)}"
+    head = f"*Matching offers and requests:* {_counted(page)}"
     rows = [_pair(match, page.first) for match in page.entries]
     text = f"{said} {head}".strip()
     return Post.of(said, head, rows, page.buttons(MATCHES), text=text)
 
 
 def asked(match: Match) -> str:
-    """Say what follows after somebody asked for an introduction."""
+    """Confirm that an introduction has been requested."""
     need, offer = matching.cluster(match.pair.need), matching.cluster(match.pair.offer)
     return (
-        f"I ask the two people of *{need}* and *{offer}* privately. If both agree, I "
-        "introduce them; you need not do anything more."
+        f"I'll ask the contacts at *{need}* and *{offer}* privately, and introduce "
+        "them if both agree. You don't need to do anything else."
     )
 
 
 def read_place(value: str) -> Place:
-    """Read which part of the list a button keeps."""
+    """Decode the list's filter and offset from a button value."""
     shown, _, offset = value.partition(":")
     return Place(shown=Shown(shown), offset=int(offset))
 
 
 def read_row(value: str) -> tuple[int, Place]:
-    """Read which need or offer a button is about, and where the list stood."""
+    """Decode the offer's id and the list position from a button value."""
     offer_id, _, place = value.partition(":")
     return int(offer_id), read_place(place)
 
@@ -291,7 +298,7 @@ def _value(offer_id: int, place: Place) -> str:
 def _counted(page: pages.Page[Any]) -> str:
     if len(page.entries) == page.total:
         return f"{page.total or 'none yet'}."
-    return f"{page.total}, here {page.first + 1} to {page.first + len(page.entries)}."
+    return f"{page.first + 1} to {page.first + len(page.entries)} of {page.total}."
 
 
 def _filters(shown: Shown) -> list[Block]:
@@ -308,7 +315,11 @@ def _row(line: Listed, place: Place) -> list[Block]:
     if not line.is_open:
         text = f"_Closed._ {text}"
     elif line.may_change:
-        text += "\n_May be printed._" if offer.may_print else "\n_Not printed._"
+        text += (
+            "\n_May appear in the white paper._"
+            if offer.may_print
+            else "\n_Won't appear in the white paper._"
+        )
     value = _value(offer.id, place)
     buttons = []
     if line.may_change:
@@ -316,7 +327,7 @@ def _row(line: Listed, place: Place) -> list[Block]:
     if line.may_close:
         buttons.append(button("Close", CLOSE, value))
     if line.may_change and not line.is_open:
-        buttons.append(button("Re-open", REOPEN, value))
+        buttons.append(button("Reopen", REOPEN, value))
     return blocks_of(text, buttons)
 
 
@@ -326,9 +337,7 @@ def _pair(match: Match, offset: int) -> list[Block]:
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
         return blocks_of(text, button("Introduce them", INTRODUCE, value))
-    # A no looks like an answer that is still to come.
+    # A refusal is shown as pending, so that it stays private.
     is_done = match.introduction is not None and match.introduction.is_agreed
-    done = (
-        "They are introduced" if is_done else "Both were asked privately; they decide"
-    )
+    done = "They've been introduced" if is_done else "Both have been asked privately"
     return [section(f"{text}\n_{done}._")]

@@ -1,4 +1,4 @@
-"""What a schedule comes to, before it is saved: dates, local times, warnings."""
+"""The preview of a schedule before it is saved: dates, local times and warnings."""
 
 from collections.abc import Iterable, Mapping
 
@@ -27,21 +27,21 @@ _LIST = 2500
 _PLACES = 600
 _SATURDAY = 5
 _STALE = (
-    ":warning: *Somebody changed this series while you typed.* Below is what your "
-    "change comes to now; nothing is saved yet."
+    ":warning: *Someone else changed this series while you were editing.* The preview "
+    "below includes their change. Nothing has been saved yet."
 )
 
 
 def schedule(about: Form, preview: Schedule) -> View:
-    """Return the second step of scheduling; *Back* leads to the form, as it was."""
+    """Return the second step of scheduling; *Back* returns to the filled-in form."""
     blocks: list[Content] = [
         f"*{mrkdwn(preview.meeting.title)}*\n{meetings.where(preview.meeting)}"
     ]
     if lacks_link(preview.meeting):
         blocks.append(f":warning: {NO_LINK} Go back to add it, or add it later.")
     if preview.series is None:
-        known = Typed(about.typed).raw("reason")
-        note = forms.text("reason", "A note for everybody", known, limit=REASON_LIMIT)
+        reason = Typed(about.typed).raw("reason")
+        note = forms.text("reason", "Note to attendees", reason, limit=REASON_LIMIT)
         blocks += [_turn(preview.turns[0], preview.people), note]
     else:
         blocks += [*_dates(preview.series, preview), _ahead(about, preview.series)]
@@ -49,7 +49,7 @@ def schedule(about: Form, preview: Schedule) -> View:
 
 
 def reshaping(about: Form, preview: Reshaping) -> View:
-    """Return what a change of a series comes to; *Back* leads to the form."""
+    """Preview a change to a series; *Back* returns to the form."""
     return _modal(
         RULE_PREVIEW,
         about,
@@ -66,21 +66,23 @@ def _modal(callback_id: str, about: Form, *blocks: Content) -> View:
 
 
 def _dates(series: Series, preview: Schedule | Reshaping) -> Iterable[Content]:
-    """Yield a rule in words, and the next dates that it comes to."""
-    reminded = "The channel gets no reminders."
+    """Yield the recurrence in words, followed by the next dates."""
+    reminded = "No reminders will be posted in the channel."
     if ladder := in_a_row([meetings.before(each) for each in series.ladder]):
-        reminded = f"The channel is reminded {ladder} before."
+        reminded = f"I'll post a reminder in the channel {ladder} before each meeting."
     rule = f"{sentence_case(meetings.rule(series))}."
     if isinstance(preview, Reshaping) and (address := link(series.join_url)):
-        rule += f"\nLink to join: <{address}>"
+        rule += f"\nJoin link: <{address}>"
     yield "\n".join((rule, *meetings.remarks(series), reminded))
     meeting = sum(turn.moment is not None for turn in preview.turns)
-    heading = "The next meeting" if meeting == 1 else f"The next {meeting} meetings"
-    yield f"*{heading}*, and what the clocks of the members say:"
+    heading = "Next meeting" if meeting == 1 else f"Next {meeting} meetings"
+    yield f"*{heading}*, with members' local times:"
     for turn in preview.turns[:_SHOWN]:
         yield _turn(turn, preview.people)
     if any(turn.fate is Fate.ASKS for turn in preview.turns):
-        yield forms.note("I ask you about such a day as soon as its meeting is made.")
+        yield forms.note(
+            "I'll ask you about each public holiday when that meeting is scheduled."
+        )
 
 
 def _effects(preview: Reshaping) -> Iterable[str]:
@@ -90,14 +92,17 @@ def _effects(preview: Reshaping) -> Iterable[str]:
             yield f"{meeting.ref}: {meetings.there(meeting)} → {new}"
     for meeting in preview.kept:
         why = {
-            MeetingStatus.CANCELLED: "it was cancelled",
-            MeetingStatus.HELD: "it was held",
-            MeetingStatus.IN_PROGRESS: "it runs now",
-        }.get(meeting.status, "it was moved alone")
-        yield f"{meeting.ref} stays as it is, {meetings.there(meeting)}: {why}."
+            MeetingStatus.CANCELLED: "it has been cancelled",
+            MeetingStatus.HELD: "it has already taken place",
+            MeetingStatus.IN_PROGRESS: "it is in progress",
+        }.get(meeting.status, "it was rescheduled separately")
+        yield f"{meeting.ref} ({meetings.there(meeting)}) won't change: {why}."
     for meeting in preview.surplus:
         day = meetings.there(meeting)
-        yield f"{meeting.ref}, {day}, is cancelled: the series ends before."
+        yield (
+            f"{meeting.ref} ({day}) will be cancelled because the series ends before "
+            "then."
+        )
 
 
 def _ahead(about: Form, series: Series) -> Block:
@@ -105,63 +110,65 @@ def _ahead(about: Form, series: Series) -> Block:
     typed = about.typed.get("ahead")
     return forms.number(
         "ahead",
-        "How many meetings should exist ahead?",
+        "How many meetings should be scheduled in advance?",
         str(typed or series.ahead),
         low=low,
         high=high,
-        hint="They have an agenda and can be answered. When one is over, the next "
-        "is made.",
+        hint=(
+            "These have an agenda and are open for replies. When one ends, I'll "
+            "schedule another."
+        ),
         required=True,
     )
 
 
 def _turn(one: Turn, people: Mapping[str, int]) -> str:
-    """Return a meeting in everybody's time, or why there is none."""
+    """Return an occurrence with its local times, or the reason it is skipped."""
     if one.moment is None:
         return f":heavy_minus_sign: {_left_out(one)}"
     head = f"*{meetings.wall(one.moment.starts_local, one.moment.zone)}*"
-    warnings = (f":warning: {said}" for said in _warnings(one, one.moment))
+    warnings = (f":warning: {warning}" for warning in _warnings(one, one.moment))
     return "\n".join(filter(None, (head, _clocks(one.moment, people), *warnings)))
 
 
 def _left_out(one: Turn) -> str:
     day, month = one.occurs_on, MONTHS[one.occurs_on.month - 1]
     if one.fate is Fate.NO_SUCH_DAY:
-        return f"{month} {day.year}: no meeting, this month has no such day."
+        return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
     if one.fate is Fate.SKIPPED_MONTH:
         return f"{meetings.day(day)}: no meeting in {month}."
     holidays = meetings.holidays(one.holidays)
-    return f"{meetings.day(day)}: no meeting, public holiday: {holidays}."
+    return f"{meetings.day(day)}: no meeting (public holiday: {holidays})."
 
 
 def _warnings(one: Turn, moment: Moment) -> Iterable[str]:
-    """Yield what holidays, the weekend and the change of the clocks do to a meeting."""
+    """Yield warnings about holidays, weekends and daylight saving changes."""
     local, holidays = moment.starts_local, meetings.holidays(one.holidays)
     if one.fate is Fate.MEETS_LATER:
-        yield f"Moved from {meetings.day(one.occurs_on)}, a public holiday: {holidays}."
+        yield f"Moved from {meetings.day(one.occurs_on)} (public holiday: {holidays})."
     elif one.fate is Fate.ASKS:
-        yield f"Public holiday: {holidays}. I will ask you what to do."
+        yield f"Public holiday: {holidays}. I'll ask you what to do."
     elif local.weekday() >= _SATURDAY:
         yield f"This is a {WEEKDAYS[local.weekday()]}."
     place = mrkdwn(place_of(moment.zone))
     if moment.shift is Shift.GAP:
         yield (
-            f"There is no {one.wall:%H:%M} in {place} on this day, the clocks go "
-            f"forward: the meeting is at {local:%H:%M}."
+            f"The clocks go forward in {place} that day and skip {one.wall:%H:%M}, so "
+            f"the meeting will start at {local:%H:%M}."
         )
     elif moment.shift is Shift.OVERLAP:
         yield (
-            f"{local:%H:%M} comes twice in {place} on this day, the clocks go back: "
-            "the first one is meant."
+            f"The clocks go back in {place} that day, so {local:%H:%M} occurs twice. "
+            "The meeting will start at the earlier one."
         )
 
 
 def _clocks(moment: Moment, people: Mapping[str, int]) -> str:
-    """Return what the clocks of the members say: Tallinn 15:00 (3 people)."""
-    said = []
+    """Return the members' local times, such as "Tallinn 15:00 (3 people)"."""
+    parts = []
     for each in local_times(moment.starts_at, people):
         many = count(each.people, "person", "people")
         other_day = each.local.date() != moment.starts_local.date()
         name = f" {WEEKDAYS[each.local.weekday()]}" if other_day else ""
-        said.append(f"{place_of(each.zone)}{name} {each.local:%H:%M} ({many})")
-    return cut(mrkdwn(" · ".join(said)), _PLACES)
+        parts.append(f"{place_of(each.zone)}{name} {each.local:%H:%M} ({many})")
+    return cut(mrkdwn(" · ".join(parts)), _PLACES)

@@ -1,1 +1,1 @@
-"""Views of practices: the form, the cards, the lists."""
+"""Slack views of practices: forms, cards and lists."""

@@ -1,4 +1,4 @@
-"""Small forms beside that of a practice: look-alikes, a file, last words, decisions."""
+"""Secondary practice modals: duplicates, file upload, confirmations and decisions."""
 
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
@@ -31,9 +31,9 @@ _REASON = 500
 
 
 class Choice(NamedTuple):
-    """What somebody wants with a text that looks like another practice.
+    """What the author chose to do with a possible duplicate.
 
-    ``version_of`` is the id of the practice of which it is a new version.
+    ``version_of`` is the id of the practice that the text is a new version of.
     """
 
     is_discarded: bool = False
@@ -41,34 +41,39 @@ class Choice(NamedTuple):
 
 
 def alike(form: Form, found: Sequence[Practice], editable: Sequence[int]) -> View:
-    """Ask whether a text is new; ``editable`` are ids of those the person may edit."""
-    which = f"*{found[0].ref}*" if len(found) == 1 else "practices of this group"
-    head = f"This looks like {which}"
+    """Ask about possible duplicates; the author may edit the ids in ``editable``."""
+    which = f"*{found[0].ref}*" if len(found) == 1 else "some existing practices"
+    head = f"This looks similar to {which}"
     newer = {f"{_VERSION}{each.id}": each for each in found if each.id in editable}
     options = {
-        _NEW: "It is new. Send it.",
-        **{key: f"It is a new version of {each.ref}." for key, each in newer.items()},
-        _DISCARD: "It is not needed. Discard mine.",
+        _NEW: "It's a new practice. Submit it.",
+        **{key: f"It's a new version of {each.ref}." for key, each in newer.items()},
+        _DISCARD: "It's a duplicate. Discard mine.",
     }
     meaning = dict.fromkeys(
-        newer, "It takes the place of its text once it is accepted."
+        newer, "Your text will replace the current one once it's accepted."
     )
     blocks = (
         (
-            f"*{head}.* Please have a look. Your text is saved as a draft: if you "
-            "close this, `/practice mine` takes you back to it."
+            f"*{head}.* Please take a look. Your draft has been saved, so you can "
+            "close this and find it later with `/practice mine`."
         ),
         map(_row, found),
         forms.radios(
-            _CHOICE, "What is yours?", options, None, meaning=meaning, required=True
+            _CHOICE,
+            "What would you like to do?",
+            options,
+            None,
+            meaning=meaning,
+            required=True,
         ),
-        row(messages.button("Back to my text", TO_FIRST), block_id="alike_actions"),
+        row(messages.button("Back to my draft", TO_FIRST), block_id="alike_actions"),
     )
-    return modal(ALIKE, form, blocks, title="Is it new?", submit="Go on")
+    return modal(ALIKE, form, blocks, title="Possible duplicate", submit="Continue")
 
 
 def read_choice(view: Mapping[str, Any]) -> Choice:
-    """Read what somebody wants."""
+    """Return the choice made in the duplicate modal."""
     chosen = str(forms.read_typed(view).get(_CHOICE) or "")
     if chosen.startswith(_VERSION):
         return Choice(version_of=int(chosen.removeprefix(_VERSION)))
@@ -76,45 +81,47 @@ def read_choice(view: Mapping[str, Any]) -> Choice:
 
 
 def from_file(form: Form) -> View:
-    """Ask for a file with the description in it."""
+    """Ask for a file that contains the description."""
     limit = LIMITS["description"]
     hint = (
-        f"Up to {limit:,} characters. Lists, bold and links of a Markdown file are "
-        "kept. It takes the place of what stands in the field now."
+        f"Up to {limit:,} characters. Markdown lists, bold text and links are kept. "
+        "This replaces the current description."
     )
     blocks = (
-        "*What is done?* from a file. Everything else you typed is kept.",
+        "Upload the *description* from a file. Your other answers won't change.",
         uploads.ask(
             FILE, "Text file (.md or .txt)", ("md", "txt"), hint=hint, required=True
         ),
         row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
     )
-    return modal(FROM_FILE, form, blocks, title="From a file", submit="Take it")
+    return modal(FROM_FILE, form, blocks, title="Upload a description", submit="Upload")
 
 
 def taken(name: str, document: Document) -> str:
-    """Say what became of the file, as mrkdwn."""
+    """Return the mrkdwn note confirming that the file's text was loaded."""
     length = len(readable(document))
     shown = mrkdwn(cut(name, _NAME))
     return (
-        f":page_facing_up: *What is done?* now has the text of {shown}: {length:,} "
-        "characters. Look it over, then go on."
+        f":page_facing_up: I've loaded the *description* from {shown} ({length:,} "
+        "characters). Please check it before you continue."
     )
 
 
 def saved(draft_title: str, number: int | None = None) -> View:
     """Return the last view after "Save and finish later"."""
     name = f"*{mrkdwn(draft_title)}*" if draft_title else "Your draft"
-    resume = "type `/practice mine` and press *Continue*"
+    resume = "type `/practice mine` and select *Continue*"
     if number:
         resume = f"type `/practice edit P-{number}`"
-    text = f"{name} is saved. Go on whenever you like: {resume}. Only you can see it."
+    text = (
+        f"{name} has been saved, and only you can see it. To finish it later, {resume}."
+    )
     return showing("Saved", text)
 
 
 def discarded() -> View:
-    """Return the last view of a draft that was thrown away."""
-    return showing("Discarded", "The draft is gone. Nobody else has seen it.")
+    """Return the last view after a draft has been discarded."""
+    return showing("Discarded", "Your draft has been deleted. No one else saw it.")
 
 
 def _row(practice: Practice) -> SectionBlock:
@@ -124,44 +131,40 @@ def _row(practice: Practice) -> SectionBlock:
 
 
 def reject_form(practice: Practice, *, reason: str = "") -> View:
-    """Ask why a practice is not accepted."""
+    """Ask for the reason for rejecting a practice."""
     note = (
-        f"{headed(practice)}\nIts author reads the "
-        "reason. The practice is kept, and never printed."
+        f"{headed(practice)}\nThe author will see your reason. The practice will stay "
+        "on record but won't be published."
     )
     if practice.has_newer_text:
-        note += " The version that was accepted before stays."
-    title = f"Do not accept {practice.ref}"
+        note += " The previously accepted version won't be affected."
+    title = f"Reject {practice.ref}"
     asks = forms.text(
         "reason",
-        "Why?",
+        "Reason",
         reason,
         limit=_REASON,
         lines=True,
-        hint="Say it kindly, and what would make the difference.",
+        hint="Be constructive, and say what would improve it.",
         required=True,
     )
     meta = {"g": practice.sig_id, "i": practice.id}
-    return forms.modal(
-        REJECT_FORM, meta, note, asks, title=title, submit="Do not accept"
-    )
+    return forms.modal(REJECT_FORM, meta, note, asks, title=title, submit="Reject")
 
 
 def supersede_form(practice: Practice, *, newer: str = "") -> View:
-    """Ask which practice takes the place of this one."""
+    """Ask which practice supersedes this one."""
     note = (
-        f"{headed(practice)}\nIt leaves the next draft "
-        "of the white paper and leads to the newer one. Its number stays taken."
+        f"{headed(practice)}\nIt will be left out of the next draft of the white "
+        "paper and will point to the newer practice. Its number won't be reused."
     )
     asks = forms.text(
         "newer",
-        "Which practice takes its place?",
+        "Which practice replaces it?",
         newer,
         limit=12,
-        hint="Its number, for example P-12. It has to be accepted already.",
+        hint="Enter the number of an accepted practice, for example P-12.",
         required=True,
     )
     meta, title = {"g": practice.sig_id, "i": practice.id}, f"Replace {practice.ref}"
-    return forms.modal(
-        SUPERSEDE_FORM, meta, note, asks, title=title, submit="Replace it"
-    )
+    return forms.modal(SUPERSEDE_FORM, meta, note, asks, title=title, submit="Replace")

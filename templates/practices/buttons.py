@@ -1,4 +1,4 @@
-"""Buttons about a practice: what they are called, and what they carry."""
+"""Practice buttons: their action ids, labels and values."""
 
 from dataclasses import dataclass
 
@@ -24,10 +24,10 @@ COMPARE = "practice_compare"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """What a button is about: which practice, which text of it, of which group.
+    """The practice, revision and group that a button refers to.
 
-    The text is the one that the person saw; in direct messages the group is the only
-    way to know it.
+    The revision is the one the user saw. The group is needed in direct messages, where
+    no channel identifies it.
     """
 
     practice_id: int
@@ -36,54 +36,52 @@ class Target:
 
 
 def read_target(value: str) -> Target:
-    """Read what a button carries; older ones carry the practice alone."""
+    """Decode a button value; older buttons hold only the practice's id."""
     numbers = [int(part) if part else None for part in value.split(":")]
     practice_id, revision, sig_id = (*numbers, None, None)[:3]
     return Target(practice_id=practice_id or 0, revision=revision, sig_id=sig_id)
 
 
 def value_of(practice: Practice) -> str:
-    """Return what a button carries."""
+    """Encode the practice, its revision and its group as a button value."""
     return f"{practice.id}:{practice.revision}:{practice.sig_id}"
 
 
 def button(
     text: str, action: str, practice: Practice, *, style: str | None = None
 ) -> ButtonElement:
-    """Return a button about a practice."""
     return messages.button(text, action, value_of(practice), style=style)
 
 
 def opening(practice: Practice) -> ButtonElement:
-    """Return the button that shows it; a draft goes on in its form."""
+    """Return the button that opens a practice; a draft opens in its form."""
     return read(practice) if practice.number else button("Continue", CONTINUE, practice)
 
 
 def read(practice: Practice) -> ButtonElement:
-    """Return the button that shows all of it."""
+    """Return the button that shows the full text."""
     return button("Read", READ, practice)
 
 
 def accept(practice: Practice) -> ButtonElement:
-    """The button carries the text that was read, so that no other is accepted."""
+    """Return a button that accepts only the revision the user has seen."""
     return button("Accept", ACCEPT, practice, style="primary")
 
 
 def compare(practice: Practice) -> ButtonElement:
-    """Return the button that shows what changed."""
-    return messages.button(
-        "Show what changed", COMPARE, practice.id, "", practice.sig_id
-    )
+    return messages.button("Show changes", COMPARE, practice.id, "", practice.sig_id)
 
 
 def withdraw(practice: Practice) -> ButtonElement:
-    """Return the button that withdraws, after a question."""
+    """Return the withdraw button, with a confirmation dialog."""
     question = messages.Sure(
-        title="Withdraw it?",
-        text=f"{practice.ref} leaves the next draft of the white paper. Its number "
-        "stays taken. Editions that are published cannot be called back.",
-        yes="Withdraw it",
-        no="Keep it",
+        title="Withdraw this practice?",
+        text=(
+            f"{practice.ref} will be left out of the next draft of the white paper. "
+            "Published editions won't change, and its number won't be reused."
+        ),
+        yes="Withdraw",
+        no="Cancel",
         is_danger=True,
     )
     return messages.button("Withdraw", WITHDRAW, value_of(practice), sure=question)

@@ -1,4 +1,4 @@
-"""Practices in messages and modals: announcement, card, the author's list."""
+"""Practices in messages and modals: announcement, card and the author's list."""
 
 from collections.abc import Collection, Sequence
 
@@ -45,9 +45,9 @@ _WRITING = {
 def announcement(
     practice: Practice, clusters: Sequence[Cluster] = (), *, has_reviewers: bool = True
 ) -> Post:
-    """Tell the channel about a practice, in whatever state it is by now.
+    """Return the channel's announcement of a practice in its current status.
 
-    ``clusters`` are those whose people review it; the people are not named.
+    ``clusters`` are the reviewers' clusters; the reviewers themselves are not named.
     """
     text = _for_the_channel(practice)
     if practice.status in GONE:
@@ -64,10 +64,10 @@ def announcement(
 
 
 def moved_on(practice: Practice) -> Post:
-    """Say that a button was out of date, and what is true now."""
+    """Explain that a button was out of date, and give the current status."""
     text = (
-        f"{_for_the_channel(practice)} It was changed in the meantime, so that button "
-        "was out of date. I brought the message up to date."
+        f"{_for_the_channel(practice)} That button was out of date, so I've refreshed "
+        "the message."
     )
     return paragraph(text, buttons.read(practice))
 
@@ -80,20 +80,20 @@ def card(
     advice: Sequence[Recommendation] = (),
     has_reviewers: bool = True,
 ) -> Post:
-    """Show one practice as a message; long parts are cut, [Read] has all of it.
+    """Return a practice as a message, with long sections truncated.
 
-    ``possible`` is what the reader may do with it now: each has its button.
-    ``offers`` are the needs and offers on it, ``advice`` the recommendations that rest
-    on it, as far as the reader may see them.
+    ``possible`` are the events the reader may trigger, each of which gets a button.
+    ``offers`` are the related offers and requests and ``advice`` the related
+    recommendations, limited to those the reader may see.
     """
     content = practice.content
-    said = [(name, mrkdwn(text)) for name, text, _ in words.parts_of(content)]
-    # Screen readers read nothing of it but its text.
+    sections = [(name, mrkdwn(text)) for name, text, _ in words.parts_of(content)]
+    # Screen readers read only the message's fallback text.
     lines = [f"{practice.ref} {mrkdwn(content.title)}", _meta(practice)]
-    lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in said)]
+    lines += [mrkdwn(content.summary), *(f"{name}: {text}" for name, text in sections)]
     return Post.of(
         *_head(practice),
-        [f"*{name}*\n{cut(text, _PART)}" for name, text in said],
+        [f"*{name}*\n{cut(text, _PART)}" for name, text in sections],
         on_practice(offers) if offers else "",
         _resting(advice) if advice else "",
         _actions(practice, possible, has_reviewers=has_reviewers),
@@ -102,39 +102,39 @@ def card(
 
 
 def _resting(advice: Sequence[Recommendation]) -> str:
-    """List the recommendations that rest on a practice, one line each."""
+    """List the recommendations based on a practice, one per line."""
     lines = [
         f"• {each.ref} {cut(mrkdwn(each.title), _TITLE)} ({each.status})"
         for each in advice
     ]
-    how = f"`/whitepaper recommend {advice[0].ref}` shows it"
-    head = f"*Recommendations that rest on it* ({how})"
+    how = f"open one with `/whitepaper recommend {advice[0].ref}`"
+    head = f"*Related recommendations* ({how})"
     return "\n".join((head, *some(lines, _RESTING, "… and {} more")))
 
 
 def _actions(
     practice: Practice, possible: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
-    found = [button("Read all of it", buttons.READ, practice)]
+    actions = [button("Read in full", buttons.READ, practice)]
     if _WRITING & {*possible}:
-        found.append(button("Edit", buttons.EDIT, practice))
+        actions.append(button("Edit", buttons.EDIT, practice))
     if practice.revision > 1:
-        found.append(buttons.compare(practice))
+        actions.append(buttons.compare(practice))
     if PracticeEvent.SUBMIT in possible and practice.number:
-        found.append(button("Complete it", buttons.COMPLETE, practice))
+        actions.append(button("Add missing details", buttons.COMPLETE, practice))
     if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*possible}:
-        found.append(button("Review", buttons.REVIEW, practice))
+        actions.append(button("Review", buttons.REVIEW, practice))
     if PracticeEvent.RULE in possible:
         if has_reviewers:
-            found.append(button("What reviewers said", buttons.REVIEWS, practice))
-        found.append(buttons.accept(practice))
+            actions.append(button("View reviews", buttons.REVIEWS, practice))
+        actions.append(buttons.accept(practice))
     if PracticeEvent.REJECT in possible:
-        found.append(button("Do not accept", buttons.REJECT, practice))
+        actions.append(button("Reject", buttons.REJECT, practice))
     if PracticeEvent.SUPERSEDE in possible:
-        found.append(button("Replace by a newer one", buttons.SUPERSEDE, practice))
+        actions.append(button("Replace", buttons.SUPERSEDE, practice))
     if PracticeEvent.WITHDRAW in possible and practice.number:
-        found.append(buttons.withdraw(practice))
-    return found
+        actions.append(buttons.withdraw(practice))
+    return actions
 
 
 def reading_view(
@@ -151,17 +151,17 @@ def reading_view(
 
 
 def mine(practices: Sequence[Practice]) -> Post:
-    """List somebody's drafts and practices, each with what can be done."""
+    """List a user's drafts and practices, each with a button to open it."""
     if not practices:
-        return paragraph("You have no practices yet. Type `/practice` to share one.")
+        return paragraph("You haven't shared any practices yet.")
     lines = [f"{each.ref} {mrkdwn(each.content.title)}" for each in practices]
     head = f"Your practices: {len(practices)}"
     if len(practices) > _ROWS:
-        head += f", here are the newest {_ROWS}"
+        head += f" (showing the latest {_ROWS})"
     rows = []
     for each in practices[:_ROWS]:
-        said = f"*{each.ref}* {words.title(each, _TITLE)} — {each.status.word}"
-        rows.append(section(said, buttons.opening(each)))
+        line = f"*{each.ref}* {words.title(each, _TITLE)} — {each.status.word}"
+        rows.append(section(line, buttons.opening(each)))
     return Post.of(f"*{head}*", rows, text=spoken(head, *lines, limit=_TEXT))
 
 
@@ -173,25 +173,25 @@ def _head(practice: Practice) -> tuple[str, Content, Content]:
 
 
 def _lacking(practice: Practice) -> str:
-    """Say what an idea lacks for the paper, and what its author cannot say."""
+    """List what an idea is missing, marking what its author does not know."""
     missing = missing_fields(practice.content)
     if not missing:
-        return "To be in the white paper it only needs its author's permission."
+        return "It only needs its author's permission to go in the white paper."
     named = (
-        f"{words.heading(name)} (its author does not know)"
+        f"{words.heading(name)} (not known to the author)"
         if name in practice.unknown
         else words.heading(name)
         for name in missing
     )
-    return f"Missing for the white paper: {', '.join(named)}."
+    return f"Still needed for the white paper: {', '.join(named)}."
 
 
 def _meta(practice: Practice) -> str:
     content = practice.content
     stage, day = content.stage and content.stage.word, content.valid_as_of
-    # What a draft has in the place of a date stands as it was typed.
+    # A draft may hold an invalid date, which is shown as it was entered.
     as_of = (
-        day and f"facts as of {partial_date(day) if first_day(day) else mrkdwn(day)}"
+        day and f"correct as of {partial_date(day) if first_day(day) else mrkdwn(day)}"
     )
     by = f"shared by {mrkdwn(practice.cluster_name)}" if practice.cluster_name else None
     country = labels.country(content.country) if content.country else ""
@@ -202,38 +202,42 @@ def _meta(practice: Practice) -> str:
 
 
 def _status(practice: Practice) -> str:
-    """Say where it stands, as what it was accepted, and what stands beside it."""
-    said = practice.status.word
+    """Return the status with its label and any qualifications."""
+    status = practice.status.word
     if practice.status in DECIDED and practice.label:
-        said += f" as {practice.label.word}"
+        status += f" as {practice.label.word}"
     if practice.status in DECIDED and practice.is_ruling:
-        said += ", by ruling"
+        status += ", approved directly"
     if practice.has_newer_text and practice.status not in DECIDED:
-        said += "; the accepted version stays printed until then"
+        status += "; the accepted version is used in the meantime"
     if practice.status is PracticeStatus.SUPERSEDED and practice.superseded_by:
-        said += f": {label(Kind.PRACTICE, practice.superseded_by)}"
-    return said
+        status += f": {label(Kind.PRACTICE, practice.superseded_by)}"
+    return status
 
 
 def _for_the_channel(practice: Practice) -> str:
-    """Say which it is and where it stands, where guests read along."""
+    """Describe a practice and its status for the channel, which guests can read."""
     where = mrkdwn(place_of(practice.content))
     which = f"{words.named(practice)} ({where})" if where else words.named(practice)
     if practice.status in GONE:
         which = f"*{practice.ref}* "
     elif practice.content.visibility is Visibility.SIG_ONLY:
-        which = f"*{practice.ref}* (for members only)"
+        which = f"*{practice.ref}* (members only)"
     return f"{which} {_state(practice)}"
 
 
 def _state(practice: Practice) -> str:
     if practice.status in DECIDED:
         is_new = practice.status is PracticeStatus.ACCEPTED
-        return f"is {words.accepted_as(practice.label) if is_new else 'published'}."
+        return (
+            f"has been {words.accepted_as(practice.label) if is_new else 'published'}."
+        )
     if practice.status is PracticeStatus.IDEA:
-        return "is a new idea."
+        return "has been shared as an idea."
     if practice.status is PracticeStatus.SUBMITTED:
-        return "has a new version." if practice.has_newer_text else "was submitted."
+        return (
+            "has a new version." if practice.has_newer_text else "has been submitted."
+        )
     if practice.superseded_by and practice.status is PracticeStatus.SUPERSEDED:
-        return f"is replaced by {label(Kind.PRACTICE, practice.superseded_by)}."
+        return f"has been replaced by {label(Kind.PRACTICE, practice.superseded_by)}."
     return f"is {practice.status.word}."

@@ -1,4 +1,4 @@
-"""Two versions of a practice: what went is struck through, what came is bold."""
+"""A diff of two versions of a practice: deletions struck through, additions in bold."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -46,15 +46,18 @@ def compare_view(
     themes: Mapping[str, str],
     offset: int = 0,
 ) -> View:
-    """Show what changed between the version ``first`` and the newest, field by field.
+    """Show what changed between version ``first`` and the latest, field by field.
 
-    Long passages that stayed are cut; both versions can be read in full.
+    Long unchanged passages are elided; both versions can be opened in full.
     """
     page = fields[offset : offset + PAGE]
     head = f"*Version {first} and version {practice.revision}*: "
     blocks: list[Content] = [
-        head + ("what changed." if fields else "they say the same."),
-        note("~Struck through~ is what went, *bold* is what came, … what stayed."),
+        head + ("changes are shown below." if fields else "no differences."),
+        note(
+            "Deleted text is ~struck through~ and new text is *bold*. … marks "
+            "unchanged text."
+        ),
     ]
     for name in page:
         old = words.value(before, name, themes)
@@ -70,30 +73,30 @@ def compare_view(
 
 
 def read_words(typed: str) -> tuple[str, int | None]:
-    """Read what follows the command: a practice, and perhaps a version's number.
+    """Parse the command's arguments: a practice and an optional version number.
 
     Raises:
-        InvalidInputError: the version is no number.
+        InvalidInputError: The version is not a number.
     """
-    name, _, said = typed.partition(" ")
-    said = said.strip().lower().removeprefix("version").strip()
-    if not said:
+    name, _, version = typed.partition(" ")
+    version = version.strip().lower().removeprefix("version").strip()
+    if not version:
         return name, None
-    if not (said.isascii() and said.isdecimal() and 0 < len(said) < _DIGITS):
-        message = "Name a version by its number, like: /practice compare P-7 1"
+    if not (version.isascii() and version.isdecimal() and 0 < len(version) < _DIGITS):
+        message = "Enter the version as a number, for example: /practice compare P-7 1"
         raise InvalidInputError({"version": message})
-    return name, int(said)
+    return name, int(version)
 
 
 def read_shown(view: Mapping[str, Any]) -> tuple[int, int]:
-    """Read which practice a view compares, and with which of its versions."""
+    """Return the practice's id and the older version from the modal's metadata."""
     meta = forms.unpacked(view)
     return meta["i"], meta["f"]
 
 
 def _field(name: str, old: str, new: str) -> Block:
     pieces = differences(old, new)
-    if len(pieces) > _MOST_PIECES:  # hardly anything stayed: one after the other
+    if len(pieces) > _MOST_PIECES:  # almost everything changed: show old, then new
         pieces = (Piece(PieceKind.REMOVED, old), Piece(PieceKind.ADDED, new))
     heading = RichTextElementParts.Text(
         text=f"{name}\n", style=RichTextElementParts.TextStyle(italic=True)
@@ -109,7 +112,7 @@ def _texts(pieces: Sequence[Piece]) -> list[RichTextElementParts.Text]:
         if piece.kind is PieceKind.SAME:
             text = _elided(text, is_first=index == 0, is_last=index + 1 == len(pieces))
         if piece.kind is PieceKind.REMOVED and not text.endswith((" ", "\n")):
-            text += " "  # else the word that came would stick to it
+            text += " "  # separate it from the added word
         texts += [
             RichTextElementParts.Text(text=part, style=_STYLES[piece.kind])
             for part in (text[at : at + _PIECE] for at in range(0, len(text), _PIECE))
@@ -118,7 +121,7 @@ def _texts(pieces: Sequence[Piece]) -> list[RichTextElementParts.Text]:
 
 
 def _elided(text: str, *, is_first: bool, is_last: bool) -> str:
-    """Keep only what stands near a change."""
+    """Keep only the context next to a change."""
     head = "" if is_first else cut(text, _CONTEXT)
     if len(text) <= 2 * _CONTEXT:
         return text

@@ -1,4 +1,4 @@
-"""The fields of a practice in its form: asked for and read as they are declared."""
+"""Builds and reads the inputs of the practice form from the field declarations."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -34,17 +34,17 @@ from templates.practices import words
 from templates.text import plain
 
 NO_CLUSTER = "0"
-# What the author confirms: the box, what is kept of it, and its sentence.
+# The author's declarations: option value, ``Declaration`` attribute and label.
 TICKS = {
-    "rights": ("has_rights", "I may share this text; my employer agrees."),
-    "publish": ("may_publish", "It may be printed under {}."),
-    "patients": ("names_no_patient", "No patient can be recognised in it."),
+    "rights": ("has_rights", "I have my employer's permission to share this text."),
+    "publish": ("may_publish", "It may be published under {}."),
+    "patients": ("names_no_patient", "No patient can be identified from it."),
 }
 _PRINTED_NAME = 80
 _HINT = 2000
 _NO_THEMES = (
-    "Themes: this group has none yet, so nothing is to be chosen here. Those who lead "
-    "it add some with `/sig themes add`."
+    "This group has no themes yet. The chair or secretariat can add some with `/sig "
+    "themes add`."
 )
 _AMOUNT = 30
 _MONEY = "funding_"
@@ -53,14 +53,15 @@ _CURRENCIES = in_europe_first(CURRENCIES, EUROPEAN, "Currencies", is_coded=True)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What the form offers to choose from; ``clusters`` only when it must ask.
+    """The options and context needed to render the practice form.
 
-    The author alone decides about printing: ``declared`` is None for editors.
-    ``remarks`` are what reviewers ask to change, by field; ``others`` the fields that
-    somebody else changed meanwhile, since version ``since``. ``is_kept`` says that
-    there is a draft of this text, ``drafts`` are the others; ``beginning`` is what a
-    new text begins with; ``warned`` is what looks
-    like contact details, by field, and ``note`` what has just happened.
+    ``clusters`` is set only when the form must ask for one. ``declared`` is None for
+    editors, because only the author can consent to publication. ``remarks`` are the
+    reviewers' requests by field. ``others`` are the fields that someone else has
+    changed since version ``since``. ``is_kept`` says that this text has a saved draft;
+    ``drafts`` are the user's other drafts. ``beginning`` holds the defaults of a new
+    practice, ``warned`` possible contact details by field, and ``note`` a confirmation
+    of the last action.
     """
 
     themes: Sequence[Theme] = ()
@@ -78,23 +79,23 @@ class Choices:
 
 
 def input_of(name: str, content: PracticeContent) -> InputBlock:
-    """Return one input with what is known so far.
+    """Return the prefilled input for one field.
 
-    An editor with lists, links and bold takes more than the 3,000 characters of a plain
-    input (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
+    A rich text input holds more than the 3,000 characters of a plain one
+    (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
     """
-    known, is_required = FIELDS[name], name in REQUIRED
+    declaration, is_required = FIELDS[name], name in REQUIRED
     if name in FORMATTABLE:
         document = document_of(content, name)
         element = RichTextInputElement(
             action_id=forms.VALUE,
             initial_value=to_slack(document) if document else None,
         )
-        asks, hint = known.label.text, words.advice(name)
-        return forms.field(name, asks, element, hint=hint, required=is_required)
+        label, hint = declaration.label.text, words.advice(name)
+        return forms.field(name, label, element, hint=hint, required=is_required)
     offered = words.offered(name)
     return ask(
-        known,
+        declaration,
         getattr(content, name),
         words=offered,
         limit=words.room(name),
@@ -105,52 +106,55 @@ def input_of(name: str, content: PracticeContent) -> InputBlock:
 
 
 def with_remarks(blocks: Sequence[Block], choices: Choices) -> list[Block]:
-    """Let the hint of a field say what reviewers ask to change there."""
+    """Show the reviewers' requests as the hints of the fields that they concern."""
     for block in blocks:
-        said = choices.remarks.get(block.block_id or "")
-        if said and isinstance(block, InputBlock):
-            wish = " ".join(f"A reviewer asks: {text}" for text in said)
-            block.hint = PlainTextObject(text=plain(wish, _HINT))
+        remarks = choices.remarks.get(block.block_id or "")
+        if remarks and isinstance(block, InputBlock):
+            hint = " ".join(f"Reviewer's comment: {text}" for text in remarks)
+            block.hint = PlainTextObject(text=plain(hint, _HINT))
     return list(blocks)
 
 
 def _cluster(choices: Choices) -> list[InputBlock]:
-    """Ask which cluster the author speaks for, where that is not known yet."""
+    """Ask which cluster the author represents, if that is not known yet."""
     if not choices.clusters:
         return []
-    known = {str(each.id): each.name for each in choices.clusters[: MOST - 1]}
+    options = {str(each.id): each.name for each in choices.clusters[: MOST - 1]}
     return [
         forms.menu(
             "cluster",
-            "Which cluster do you speak for?",
-            known | {NO_CLUSTER: "None of these"},
+            "Which cluster do you represent?",
+            options | {NO_CLUSTER: "None of these"},
             None,
             placeholder=None,
-            hint="Your practices are counted for it.",
+            hint="Your practices will be credited to it.",
         )
     ]
 
 
 def _themes(content: PracticeContent, choices: Choices) -> Sequence[Block]:
-    """Return the menu of the group's themes; Slack refuses one without entries."""
+    """Return the theme menu, or a note: Slack rejects a menu without options."""
     if not choices.themes:
         return [forms.note(_NO_THEMES)]
-    known = {theme.slug: theme.label for theme in choices.themes}
+    options = {theme.slug: theme.label for theme in choices.themes}
     return forms.many(
         "themes",
         FIELDS["themes"].label.text,
-        known,
-        [slug for slug in content.themes if slug in known],
+        options,
+        [slug for slug in content.themes if slug in options],
         placeholder=None,
         most=MAX_THEMES,
-        hint=f"Up to {MAX_THEMES}; the first decides the chapter of the paper.",
+        hint=(
+            f"Select up to {MAX_THEMES}. The first determines its chapter in the "
+            "white paper."
+        ),
     )
 
 
 def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
-    """Who may read it, whom the paper names, and the author's word on the licence."""
-    word = choices.declared
-    if word is None:
+    """Return the inputs for visibility, attribution and consent to the licence."""
+    declaration = choices.declared
+    if declaration is None:
         return []
     licence = labels.LICENCES.get(choices.licence, choices.licence)
     return [
@@ -166,17 +170,21 @@ def printing(content: PracticeContent, choices: Choices) -> list[InputBlock]:
         ),
         forms.text(
             "printed_name",
-            "Your name as it should be printed",
-            word.printed_name,
+            "Your name as it should appear",
+            declaration.printed_name,
             limit=_PRINTED_NAME,
-            hint="Only if you chose your name above. Otherwise leave it empty.",
+            hint="Only needed if you chose to be named above.",
         ),
         forms.ticks(
             "consent",
             "Please confirm",
-            {tick: said.format(licence) for tick, (_, said) in TICKS.items()},
-            [tick for tick, (given, _) in TICKS.items() if getattr(word, given)],
-            hint="You can take it back: /practice withdraw takes a practice out again.",
+            {tick: sentence.format(licence) for tick, (_, sentence) in TICKS.items()},
+            [
+                tick
+                for tick, (attribute, _) in TICKS.items()
+                if getattr(declaration, attribute)
+            ],
+            hint="You can withdraw the practice later with /practice withdraw.",
         ),
     ]
 
@@ -193,16 +201,16 @@ def _money(part: Declared, money: Funding | None) -> InputBlock:
 
 
 def _read_money(typed: Mapping[str, Any]) -> Funding | None:
-    """Return the money as it was typed.
+    """Parse the funding inputs.
 
     Raises:
-        InvalidInputError: an amount is none.
+        InvalidInputError: An amount is invalid.
     """
-    said = {
+    entered = {
         each.attribute: (typed.get(_MONEY + each.attribute) or "").strip() or None
         for each in declared(Funding)
     }
-    funding, problems = read_funding(said)
+    funding, problems = read_funding(entered)
     if problems:
         raise InvalidInputError(problems)
     return funding
@@ -211,7 +219,7 @@ def _read_money(typed: Mapping[str, Any]) -> Funding | None:
 def asked(
     names: Iterable[str], content: PracticeContent, choices: Choices
 ) -> list[Block]:
-    """Return the inputs of these fields, each with what is known so far."""
+    """Return the prefilled inputs for these fields."""
     blocks: list[Block] = []
     for name in names:
         match name:
@@ -223,7 +231,11 @@ def asked(
             case "themes":
                 blocks += _themes(content, choices)
             case "language":
-                blocks += [forms.language(name, "Its language", content.language)]
+                blocks += [
+                    forms.language(
+                        name, "Language of the original title", content.language
+                    )
+                ]
             case "nuts":
                 blocks += [_region(content)]
             case "target_groups":
@@ -237,32 +249,32 @@ def asked(
 
 
 def _region(content: PracticeContent) -> InputBlock:
-    region, hint = content.nuts_name or content.nuts, "For example South Denmark."
+    region, hint = content.nuts_name or content.nuts, "For example, South Denmark."
     limit = FIELDS["nuts_name"].kind.limit
     return forms.text("nuts", "Region or place", region, limit=limit, hint=hint)
 
 
 def read(names: Iterable[str], typed: Mapping[str, Any]) -> dict[str, Any]:
-    """Return what was typed and chosen; texts with formatting are read apart.
+    """Return the submitted values, except rich text, which is read separately.
 
     Raises:
-        InvalidInputError: an amount of money is none.
+        InvalidInputError: An amount of money is invalid.
     """
     plain = (name for name in names if name in FIELDS and name not in FORMATTABLE)
     return {name: _read(name, typed) for name in plain}
 
 
 def _read(name: str, typed: Mapping[str, Any]) -> Any:
-    said, default = typed.get(name), FIELDS[name].default
+    value, default = typed.get(name), FIELDS[name].default
     match FIELDS[name].kind:
         case records.Choice(of=of):
-            return of(said) if said else default
+            return of(value) if value else default
         case records.Choices() | records.RefersAll():
-            return tuple(said or ())
+            return tuple(value or ())
         case records.Count():
-            return int(said) if said else None
+            return int(value) if value else None
         case records.Lines():
-            return read_links(said or "")
+            return read_links(value or "")
         case records.Record():
             return _read_money(typed)
-    return said or "" if default == "" else (said or "").strip() or None
+    return value or "" if default == "" else (value or "").strip() or None

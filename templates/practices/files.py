@@ -1,4 +1,4 @@
-"""Practices as one file (a table, the exchange format, a text), and read back."""
+"""Exports practices as CSV, JSON or Markdown, and reads edited exports back."""
 
 import json
 import re
@@ -29,7 +29,7 @@ from templates.text import (
     mrkdwn,
 )
 
-# What a reader of the table or the text finds, in this order.
+# The fields of the CSV and Markdown exports, in order.
 _FACTS = (
     *("organisation", "country", "nuts_name", "themes", "type", "scope", "stage"),
     *("start", "end", "target_groups", "trl", "twinning_role", "valid_as_of"),
@@ -42,7 +42,7 @@ _TEXTS = tuple(
     if each
 )
 _TITLES = ("title", "title_original", "summary")
-# The columns of the table, and the fields that stand in them.
+# Maps each CSV column heading to its field.
 FIELDS: Mapping[str, str] = {
     words.field(name): name for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
 }
@@ -50,7 +50,7 @@ COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
 
 
 class Format(Worded):
-    """A kind of file."""
+    """An export file format."""
 
     CSV = "csv", "CSV"
     JSON = "json", "JSON"
@@ -63,7 +63,7 @@ _READ = re.compile(r"^## P-\d+ .+?^State: ", re.MULTILINE | re.DOTALL)
 
 
 def read_format(typed: str) -> Format | None:
-    """Read which kind of file somebody wants."""
+    """Parse the name of an export format."""
     return _FORMATS.get(typed.strip().lower().lstrip("."))
 
 
@@ -76,9 +76,10 @@ def file_of(
     themes: Mapping[str, str],
     referred: Json | None = None,
 ) -> File:
-    """Make the file; ``themes`` are the words for their slugs.
+    """Build the export file; ``themes`` maps slugs to labels.
 
-    ``referred`` are the registers that the practices name, for another group.
+    ``referred`` holds the register entries that the practices refer to, so that another
+    group can import them.
     """
     if kind is Format.CSV:
         content = table(practices, themes)
@@ -91,28 +92,28 @@ def file_of(
         name=f"practices.{kind}",
         title=f"{group}: {many}",
         content=content,
-        description=f"{many} of {group}.",
+        description=f"{many} from {group}.",
     )
 
 
 def table(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
-    """Return the practices for a spreadsheet; no cell is a formula."""
+    """Return the practices as CSV, with cells escaped against formula injection."""
     rows = (map(cell, cells(each, themes).values()) for each in practices)
     return spreadsheet(COLUMNS, *rows)
 
 
 def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
-    """Return what stands in each column of the table."""
+    """Return a practice's CSV cells by column heading."""
     about = (practice.ref, practice.status.word, practice.cluster_name)
-    said = (_value(practice.content, name, themes) for name in FIELDS.values())
-    values = (*about, *said, str(practice.revision))
+    contents = (_value(practice.content, name, themes) for name in FIELDS.values())
+    values = (*about, *contents, str(practice.revision))
     return dict(zip(COLUMNS, (each or "" for each in values), strict=True))
 
 
 def exchange(practices: Sequence[Practice], referred: Json | None = None) -> bytes:
     """Return the practices as ``convenor export`` writes them, without their authors.
 
-    Whoever reads it back may be another group, where the people are not known.
+    The file may be imported by another group, where those people are unknown.
     """
     keys = {each.number or 0: each.key or each.ref for each in practices}
     records = [written(each, {Kind.PRACTICE: keys}) for each in practices]
@@ -128,7 +129,7 @@ def text(
     filters: Filters,
     themes: Mapping[str, str],
 ) -> bytes:
-    """Return the practices as Markdown to read; what people typed stays text."""
+    """Return the practices as Markdown, with user text escaped."""
     asked = f" ({'; '.join(filters.words)})" if filters.words else ""
     parts = [
         f"# {markdown_inline(group)}",
@@ -140,42 +141,42 @@ def text(
 
 
 def is_text(data: bytes) -> bool:
-    """Whether a file is what ``text`` writes, however it is encoded."""
+    """Return whether a file is a Markdown export, whatever its encoding."""
     return bool(_READ.search(data.replace(b"\0", b"").decode("ascii", "ignore")))
 
 
 def only_to_read() -> Post:
-    """Say to whoever sends that text back which file can be changed."""
+    """Explain that the Markdown export cannot be imported, and what to use instead."""
     return paragraph(
-        "This file is to read. To change practices in a file, take `/practice export "
-        "csv`, change what you like in a spreadsheet, and send it to me."
+        "This export is read-only. To edit practices in a file, use `/practice export "
+        "csv`, make your changes in a spreadsheet and send it back to me."
     )
 
 
 def sending(kind: Format, count: int) -> Sending:
-    """Say how far the file is."""
+    """Return the progress messages for sending an export."""
     many, file = words.many(count), f"a {kind.word} file"
     return Sending(
-        coming=f"{many} as {file}: it comes into your direct messages with me.",
-        making=f"Putting {many} into {file}…",
-        done=f"{many} as {file}, for you alone.",
+        coming=f"I'll send you {many} as {file} in a direct message.",
+        making=f"Exporting {many} to {file}…",
+        done=f"Here's your export of {many} as {file}.",
         refused=f"{NO_PERMISSION} `files:write`.",
-        uncertain="Slack did not confirm the upload. If the file is not here, type "
-        f"`/practice export {kind}` again.",
-        not_made="The file could not be made.",
-        nowhere="I cannot write to you directly, so I cannot send you the file.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the file hasn't arrived, try "
+            f"`/practice export {kind}` again."
+        ),
+        not_made="I couldn't create the file.",
+        nowhere="I can't send you direct messages, so I can't send you the file.",
     )
 
 
 def which(typed: str) -> Post:
-    """Ask for a kind of file that there is."""
-    known = (
-        f"I do not know a file of the kind “{mrkdwn(typed[:20])}”. " if typed else ""
-    )
+    """Ask for a supported export format."""
+    prefix = f"I can't export to “{mrkdwn(typed[:20])}”. " if typed else ""
     return paragraph(
-        f"{known}Choose one: `/practice export csv` (for a spreadsheet), "
-        "`/practice export json` (to import it elsewhere) or `/practice export md` (to "
-        "read). Filters follow as in `/practice list`, for example "
+        f"{prefix}Choose a format: `/practice export csv` (for a spreadsheet), "
+        "`/practice export json` (to import elsewhere) or `/practice export md` (to "
+        "read). You can add the same filters as in `/practice list`, for example "
         "`/practice export csv theme:ai status:accepted`."
     )
 
@@ -184,10 +185,12 @@ def _read(practice: Practice, themes: Mapping[str, str]) -> list[str]:
     content = practice.content
     by = f" Shared by {markdown_inline(practice.cluster_name or '')}."
     state = markdown_inline(practice.status.word)
-    said = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
-    facts = [f"- {words.field(e)}: {_md(said[e])}" for e in _FACTS if said[e]]
+    values = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
+    facts = [f"- {words.field(e)}: {_md(values[e])}" for e in _FACTS if values[e]]
     texts = [
-        f"**{words.field(e)}**\n\n{markdown_block(said[e])}" for e in _TEXTS if said[e]
+        f"**{words.field(e)}**\n\n{markdown_block(values[e])}"
+        for e in _TEXTS
+        if values[e]
     ]
     links = [f"- {markdown_link(link)}" for link in content.links]
     return [
@@ -208,37 +211,37 @@ def _value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> st
 
 
 def _md(text: str) -> Markdown:
-    """Return a value of one line; a list of several goes on one line."""
+    """Return a value as a single line of Markdown, joining list items."""
     return markdown_inline(text.replace("\n", ", "))
 
 
 _TAKEN = [column for column, name in FIELDS.items() if name != "nuts_name"]
-_ELSEWHERE = "that changes on its card: /practice show."
+_ELSEWHERE = "change that on the practice's card (/practice show)."
 _FROM_EU = re.compile(r"of which (.+) from the EU")
 
 
 def read(
     data: bytes, practices: Sequence[Practice], themes: Sequence[Theme]
 ) -> Returned:
-    """Return the practices that the table changes, and the new ones.
+    """Return the new and changed practices in an edited CSV export.
 
     Raises:
-        InvalidInputError: it is no table of practices.
+        InvalidInputError: The file is not a table of practices.
     """
-    said = {theme.slug: theme.label for theme in themes}
-    known = {each.ref: each for each in practices}
-    written = {name: cells(each, said) for name, each in known.items()}
+    labels = {theme.slug: theme.label for theme in themes}
+    by_ref = {each.ref: each for each in practices}
+    written = {name: cells(each, labels) for name, each in by_ref.items()}
     rows = returned.read(data, COLUMNS, written)
-    asked = forms_outside.questions(themes)
+    questions = forms_outside.questions(themes)
     changes, problems = [], []
     for row in rows:
         if row.is_old:
             continue
-        practice = known.get(row.name)
+        practice = by_ref.get(row.name)
         before = practice.content if practice else PracticeContent()
         filled = _answers(row.said)
-        outside, wrong = understand(filled, asked)
-        problems += wrong
+        outside, errors = understand(filled, questions)
+        problems += errors
         names = {"funding" if name.startswith("funding_") else name for name in filled}
         values = {name: getattr(outside.content, name) for name in names}
         plain = tuple(each for each in before.formatted if each not in names)
@@ -257,7 +260,7 @@ def read(
 
 
 def is_exchange(data: bytes) -> bool:
-    """Whether it is the file of practices for programs."""
+    """Return whether a file is a JSON export of practices."""
     plain = data[:200].replace(b"\0", b"")
     return b'"schema_version"' in plain and b'"practices"' in plain
 
@@ -265,49 +268,51 @@ def is_exchange(data: bytes) -> bool:
 def compare(
     records: Sequence[Practice], practices: Sequence[Practice], themes: Sequence[Theme]
 ) -> Returned:
-    """Return what practices from that file say that is new."""
-    said = {theme.slug: theme.label for theme in themes}
-    known = {each.number: each for each in practices}
+    """Return the differences between imported records and stored practices."""
+    labels = {theme.slug: theme.label for theme in themes}
+    by_number = {each.number: each for each in practices}
     changes = []
     for each in records:
-        held = known.get(each.number)
-        now, was = cells(each, said), cells(held, said) if held else {}
+        stored = by_number.get(each.number)
+        now, was = cells(each, labels), cells(stored, labels) if stored else {}
         new = {c: (was.get(c, ""), now[c]) for c in FIELDS if was.get(c) != now[c]}
         if new:
-            title = f"{held.ref if held else ''} {each.content.title}".strip()
-            values = {"content": each.content if held else _alone(each.content, said)}
-            changes.append(Change(title=title, values=values, cells=new, record=held))
+            title = f"{stored.ref if stored else ''} {each.content.title}".strip()
+            values = {
+                "content": each.content if stored else _alone(each.content, labels)
+            }
+            changes.append(Change(title=title, values=values, cells=new, record=stored))
     return Returned(changes=changes)
 
 
 def _alone(content: PracticeContent, themes: Collection[str]) -> PracticeContent:
-    """Return a text without what only the group that wrote it knows."""
+    """Drop references that only the original group can resolve."""
     kept = tuple(slug for slug in content.themes if slug in themes)
     return replace(content, themes=kept, networks=(), provenance=())
 
 
 def _answers(said: Mapping[str, Given]) -> Mapping[str, Given]:
-    """Return the changed cells as answers to the questions of the form."""
-    found: dict[str, Given] = {}
+    """Return the changed cells as answers to the offline form's questions."""
+    answers: dict[str, Given] = {}
     for column in _TAKEN:
         if column in said and FIELDS[column] == "funding":
-            found |= _money(said[column])
+            answers |= _money(said[column])
         elif column in said:
-            found[FIELDS[column]] = said[column]
-    return found
+            answers[FIELDS[column]] = said[column]
+    return answers
 
 
 def _money(given: Given) -> Mapping[str, Given]:
-    """Take apart what one cell says of money, as the table writes it."""
-    found = {"funding_total": ""}
+    """Split the funding cell into its parts, reversing the export's format."""
+    parts = {"funding_total": ""}
     for part in given.text.split(", "):
         if from_eu := _FROM_EU.fullmatch(part):
-            found["funding_eu"] = from_eu[1]
+            parts["funding_eu"] = from_eu[1]
         elif part.startswith("grant "):
-            found["funding_grant"] = part.removeprefix("grant ")
-        elif not found["funding_total"] and money.is_budget(part):
-            found["funding_total"] = part
+            parts["funding_grant"] = part.removeprefix("grant ")
+        elif not parts["funding_total"] and money.is_budget(part):
+            parts["funding_total"] = part
         else:
-            before = found.get("funding_programme")
-            found["funding_programme"] = f"{before}, {part}" if before else part
-    return {name: Given(given.place, text) for name, text in found.items()}
+            before = parts.get("funding_programme")
+            parts["funding_programme"] = f"{before}, {part}" if before else part
+    return {name: Given(given.place, text) for name, text in parts.items()}

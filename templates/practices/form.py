@@ -1,4 +1,4 @@
-"""The practice form: two steps of one modal and its details, written and read here.
+"""Builds and reads the long practice form: two steps and an optional details view.
 
 The short form is read here too, since it can continue in the long one.
 """
@@ -45,54 +45,54 @@ SAVE_FOR_LATER = "practice_save_for_later"
 DISCARD = "practice_discard"
 _SAVE = "Save and finish later"
 _THROW_AWAY = Sure(
-    title="Throw it away?",
-    text="Nobody but you has seen this draft. It cannot be brought back.",
-    yes="Throw it away",
-    no="Keep it",
+    title="Discard this draft?",
+    text="No one else has seen this draft. This can't be undone.",
+    yes="Discard",
+    no="Cancel",
     is_danger=True,
 )
 _FIRST_NOTE = (
-    "*1 of 2, about five minutes.* You can stop at any time: *Save and finish later* "
-    "keeps everything you typed."
+    "*Step 1 of 2, about five minutes.* You can stop at any time with *Save and "
+    "finish later*."
 )
 _EDIT_NOTE = (
-    "*1 of 2.* Nobody sees the new text of P-{number} before you press *Save* at the "
-    "end. *Save and finish later* keeps it for you alone."
+    "*Step 1 of 2.* No one will see your changes to P-{number} until you select "
+    "*Save* in step 2. *Save and finish later* keeps them private."
 )
 _DETAILS_NOTE = (
-    "*Details, all optional.* What you do not know stays empty. *Done* brings you back."
+    "*All details are optional.* Skip anything you don't know, then select *Done* to "
+    "go back."
 )
-# The author's word, one letter each: it travels with the form from step to step.
+# The author's declarations, one letter each, carried between steps in the metadata.
 _TICKS = {"r": "has_rights", "p": "may_publish", "n": "names_no_patient"}
 _ASKED = {STEP_1: STEP_1_FIELDS, STEP_2: STEP_2_FIELDS, DETAILS: DETAIL_FIELDS}
 RESUME = "practice_resume"
 _LISTED = 1200
 _DETAIL = 60
 _CHANGED = (
-    ":warning: *Somebody changed P-{number} while you were writing* ({fields}). "
-    "Nothing is overwritten: your text is in this form and kept for you, theirs is "
-    "the newest version. Look at theirs, take over what you like, and go on: *Save* "
-    "at the end makes yours the newest version; theirs stays as an earlier one."
+    ":warning: *Someone else changed P-{number} while you were editing* ({fields}). "
+    "Nothing has been lost: your text is in this form, and theirs is the latest "
+    "version. Review their changes and copy anything you need. When you select "
+    "*Save*, yours will become the latest version and theirs will stay in the history."
 )
 _WARNED = (
-    ":warning: *Please look once more before it goes out.* This looks like contact "
-    "details, or like the number of a person:\n{listed}\nEverybody in the group reads "
-    "the text, and everybody at all if it is printed. Take it out (*Back* leads to "
-    "the first step), or press *{button}* again and it goes out as it is."
+    ":warning: *Please check before you continue.* This looks like contact details or "
+    "a personal ID number:\n{listed}\nEveryone in the group can read the text, and it "
+    "will be public if it's published. Remove it (select *Back* for step 1), or "
+    "select *{button}* again to keep it."
 )
 
 
 @dataclass(frozen=True, kw_only=True)
 class Form(Remembered):
-    """What a form is about.
+    """The state of a practice modal.
 
-    ``nonce`` makes a repeated submission the same practice; ``practice_id`` and
-    ``number`` are set when a submitted practice is edited, ``revision`` is the text
-    that was opened. ``sig_id`` is the group. ``confirmed`` are signs of contact
-    details that were asked about, ``declared`` is what the author ticked so far.
-    ``turn`` tells apart texts that are shown one after the other in one modal.
-    ``team`` and ``zone`` are those of the account of somebody who is not in the group.
-    ``call_id`` is the call for which it is shared.
+    ``nonce`` makes a repeated submission idempotent. ``practice_id`` and ``number`` are
+    set when editing a submitted practice, and ``revision`` is the one that was opened.
+    ``confirmed`` holds fingerprints of contact details already warned about, and
+    ``declared`` the boxes ticked so far. ``turn`` distinguishes drafts shown one after
+    another in the same modal. ``team`` and ``zone`` come from the Slack account of a
+    user who has not joined yet. ``call_id`` is the survey that the practice answers.
     """
 
     nonce: Annotated[str, Under("n")] = ""
@@ -110,12 +110,11 @@ class Form(Remembered):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Answers:
-    """What somebody typed in one step; ``declared`` where the form asked for it.
+    """The values submitted in one step of the form.
 
-    An ``idea`` is all that its form asks.
-
-    ``documents`` are the texts that were written in an editor. ``region`` is a code
-    as typed; None where the step does not ask for it.
+    ``declared`` is set if the step asked for consent, and ``idea`` holds all answers of
+    the short form. ``documents`` are the rich text values. ``region`` is the region as
+    entered, or None if the step does not ask for it.
     """
 
     content: Mapping[str, Any] = field(default_factory=dict)
@@ -148,7 +147,7 @@ def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
         *fields.asked(STEP_1_FIELDS, content, choices),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
-            button("Take the text from a file", UPLOAD),
+            button("Upload description", UPLOAD),
             *([button("Discard", DISCARD, sure=_THROW_AWAY)] if is_draft else []),
             block_id="step_1_actions",
         ),
@@ -158,16 +157,16 @@ def step_1(form: Form, content: PracticeContent, choices: Choices) -> View:
 
 
 def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
-    """Return the second step: evidence, lessons, and what may be printed."""
+    """Return the second step: evidence, lessons and consent to publication."""
     given = sum(bool(getattr(content, e)) for e in DETAIL_FIELDS if e != "language")
     blocks: list[Block] = [
         *_on_top(form, choices),
-        note(f"*2 of 2, about three minutes.* {mrkdwn(content.title)}"),
+        note(f"*Step 2 of 2, about three minutes.* {mrkdwn(content.title)}"),
         *fields.asked(STEP_2_FIELDS, content, choices),
         *fields.printing(content, choices),
         *row(
             button("Back", BACK),
-            button(f"Details ({given} given)" if given else "Add details", MORE),
+            button(f"Details ({given} added)" if given else "Add details", MORE),
             button(_SAVE, SAVE_FOR_LATER),
             block_id="step_2_actions",
         ),
@@ -178,21 +177,21 @@ def step_2(form: Form, content: PracticeContent, choices: Choices) -> View:
 
 
 def details_view(form: Form, content: PracticeContent) -> View:
-    """Return the details that few people give, reached from the second step."""
-    asked = fields.asked(DETAIL_FIELDS, content, Choices())
-    blocks = [note(_DETAILS_NOTE), *asked]
+    """Return the optional details view, opened from the second step."""
+    inputs = fields.asked(DETAIL_FIELDS, content, Choices())
+    blocks = [note(_DETAILS_NOTE), *inputs]
     return modal(DETAILS, form, blocks, title=_title(form), submit="Done")
 
 
 def opened(form: Form, content: PracticeContent, choices: Choices) -> View:
-    """Return the step where reviewers ask for a change first, else the first step."""
-    asked = set(choices.remarks)
-    step = step_2 if asked and not asked.intersection(STEP_1_FIELDS) else step_1
+    """Return the first step on which reviewers requested changes, or else step 1."""
+    commented = set(choices.remarks)
+    step = step_2 if commented and not commented.intersection(STEP_1_FIELDS) else step_1
     return step(form, content, choices)
 
 
 def read_form(view: Mapping[str, Any]) -> Form:
-    """Read what the view is about, and what was ticked in a step before."""
+    """Return the modal's state, including boxes ticked in an earlier step."""
     meta, about = forms.unpacked(view), Form.read(view)
     declared = None
     if "d" in meta:
@@ -202,22 +201,22 @@ def read_form(view: Mapping[str, Any]) -> Form:
 
 
 def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answers:
-    """Read what was typed in whichever step ``view`` is; elsewhere nothing is.
+    """Return the values submitted in a step of the form; other views have none.
 
-    ``names`` gives the name of a person or channel that is mentioned.
+    ``names`` resolves mentions of people and channels.
 
     Raises:
-        InvalidInputError: an amount of money is none.
+        InvalidInputError: An amount of money is invalid.
     """
     typed, form = forms.read_typed(view), str(view.get("callback_id"))
     if form in {IDEA, FIRST_IDEA}:
         return Answers(idea=_read_idea(typed, names))
-    asked = tuple(typed) if form == QUESTION else _ASKED.get(form)
-    if asked is None:
+    field_names = tuple(typed) if form == QUESTION else _ASKED.get(form)
+    if field_names is None:
         return Answers()
-    rich = [name for name in asked if name in FORMATTABLE]
+    rich = [name for name in field_names if name in FORMATTABLE]
     documents = {name: from_slack(typed.get(name) or {}, names) for name in rich}
-    content = fields.read((name for name in asked if name != "nuts"), typed)
+    content = fields.read((name for name in field_names if name != "nuts"), typed)
     declared = None
     if "consent" in typed:
         content |= fields.read(("attribution", "visibility"), typed)
@@ -228,7 +227,7 @@ def read_answers(view: Mapping[str, Any], names: Names = lambda _: None) -> Answ
     return Answers(
         content=content,
         documents=documents,
-        region=typed.get("nuts") or "" if "nuts" in asked else None,
+        region=typed.get("nuts") or "" if "nuts" in field_names else None,
         cluster_id=int(typed.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
     )
@@ -251,11 +250,11 @@ def _read_idea(typed: Mapping[str, Any], names: Names) -> Idea:
 def modal(
     callback_id: str, form: Form, content: Content, *, title: str, submit: str
 ) -> View:
-    """Return a view that remembers what the form is about."""
+    """Return a modal that carries the form's state in its metadata."""
     blocks = blocks_of(content)
     if form.turn:
-        # What was typed survives an update of its view as long as the ids stay the
-        # same (https://docs.slack.dev/surfaces/modals), also below another text.
+        # Slack keeps typed input across view updates while the ids stay the same
+        # (https://docs.slack.dev/surfaces/modals), even when another draft is loaded.
         for block in blocks:
             element = block.element if isinstance(block, InputBlock) else None
             if isinstance(element, InteractiveElement):
@@ -268,7 +267,7 @@ def modal(
 
 
 def _on_top(form: Form, choices: Choices) -> list[Block]:
-    """Say first what others saved, what looks like contact details, what happened."""
+    """Return the notices at the top: edit conflicts, contact details, last action."""
     blocks: list[Block] = []
     if choices.others and form.practice_id is not None:
         named = mrkdwn(", ".join(map(words.field, choices.others)))
@@ -293,15 +292,17 @@ def _title(form: Form) -> str:
 
 
 def offer_drafts(unfinished: Sequence[Practice]) -> list[Block]:
-    """Offer to go on with a draft instead of beginning a new one."""
+    """Offer to continue an existing draft instead of starting a new one."""
     if not unfinished:
         return []
     count = len(unfinished)
     many = "an unfinished draft" if count == 1 else f"{count} unfinished drafts"
     newest = reversed(unfinished[-MOST:])
-    options = [option(str(e.id), e.content.title or "Without a title") for e in newest]
+    options = [option(str(e.id), e.content.title or "Untitled") for e in newest]
     menu = StaticSelectElement(
-        action_id=RESUME, placeholder="Go on with…", options=options
+        action_id=RESUME, placeholder="Continue a draft…", options=options
     )
-    text = f"*You have {many}.* Go on with one, or begin something new below."
+    text = (
+        f"*You have {many}.* Pick up where you left off, or start a new practice below."
+    )
     return [section(text, menu, block_id="drafts")]

@@ -1,4 +1,4 @@
-"""The form file for people without Slack: its questions, as Markdown and as CSV."""
+"""The offline practice form for people without Slack, as Markdown and as CSV."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -21,15 +21,15 @@ from templates.files import File, spreadsheet
 from templates.practices import words
 
 NAME = "practice-form"
-# In Europe a spreadsheet that is opened by a double click expects semicolons.
+# Spreadsheet programs in most European locales expect semicolons.
 _SEPARATOR = ";"
 _IN_A_TABLE = (
-    "Write your answers into the third column. What you do not know may stay empty. "
-    "Another practice goes into the next column. Please write nothing about patients "
-    "who could be recognised, and no contact data of people. Then send this file to "
-    "the person who gave it to you."
+    "Enter your answers in the third column and leave blank anything you do not know. "
+    "Use a new column for each further practice. Please do not include contact "
+    "details or anything that could identify a patient. Then return this file to the "
+    "person who sent it to you."
 )
-# In this order they are asked; what the form in Slack asks besides goes before links.
+# The order of the questions; any other fields of the Slack form come before links.
 _ORDER = (
     *("title", "title_original", "language", "summary", "problem", "description"),
     *("stakeholders", "target_groups", "organisation", "country", "scope", "type"),
@@ -45,15 +45,15 @@ _OTHERS = [
 ]
 _HINTS = {
     "language": "In English, for example Estonian.",
-    "country": "Its name or its two letters.",
-    "trl": "Leave it empty for policies and the like.",
-    "funding_total": "A whole amount in figures, for example 1 200 000.",
-    "funding_currency": "Its three letters or its name, for example EUR.",
+    "country": "The country's name or two-letter code.",
+    "trl": "Leave blank if it does not apply, for example to a policy.",
+    "funding_total": "A whole number, for example 1 200 000.",
+    "funding_currency": "The currency's name or three-letter code, for example EUR.",
 }
 
 
 def questions(themes: Sequence[Theme]) -> tuple[Question, ...]:
-    """Return the questions in their order, with the group's themes to choose from."""
+    """Return the questions in order, with the group's themes as choices."""
     named = {theme.slug: theme.label for theme in themes}
     at = _ORDER.index("links")
     return tuple(
@@ -68,7 +68,7 @@ def questions(themes: Sequence[Theme]) -> tuple[Question, ...]:
 
 
 def markdown(asked: Sequence[Question], *, group: str) -> str:
-    """Return the empty form as Markdown, easy in any editor."""
+    """Return the blank form as Markdown."""
     lines = [f"# {BEGIN}", ""]
     lines += [f"{HELP} {line.format(group=group)}" for line in INTRODUCTION]
     for question in asked:
@@ -79,7 +79,7 @@ def markdown(asked: Sequence[Question], *, group: str) -> str:
 
 
 def table(asked: Sequence[Question]) -> bytes:
-    """Return the empty form for a spreadsheet: a row for each question."""
+    """Return the blank form as CSV, with one row per question."""
     rows = []
     for place, question in enumerate(asked):
         hints = [_IN_A_TABLE, *question.hints] if place == 0 else question.hints
@@ -88,19 +88,19 @@ def table(asked: Sequence[Question]) -> bytes:
 
 
 def files(asked: Sequence[Question], *, group: str) -> tuple[File, File]:
-    """Return the empty form as files to pass on."""
+    """Return the blank form in both formats."""
     return (
         File(
             name=f"{NAME}.md",
-            title="Form for a practice (text)",
+            title="Practice form (text)",
             content=markdown(asked, group=group).encode(),
-            description="The form to fill in, as text.",
+            description="The blank form as a text file.",
         ),
         File(
             name=f"{NAME}.csv",
-            title="Form for a practice (spreadsheet)",
+            title="Practice form (spreadsheet)",
             content=table(asked),
-            description="The form to fill in, as a table.",
+            description="The blank form as a spreadsheet.",
         ),
     )
 
@@ -136,6 +136,6 @@ def _money(field: Declared) -> Question:
     if field.attribute == "currency":
         return replace(question, kind=Kind.CHOICE, words=CURRENCIES, is_listed=False)
     if isinstance(kind, Line):
-        said = f"Up to {kind.limit} characters."
-        return replace(question, kind=Kind.LINE, help=said, limit=kind.limit)
+        help_text = f"Up to {kind.limit} characters."
+        return replace(question, kind=Kind.LINE, help=help_text, limit=kind.limit)
     return question

@@ -1,4 +1,4 @@
-"""Practices that come from elsewhere: a form from outside, or a message."""
+"""Views for importing a practice from an offline form or a Slack message."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -38,30 +38,39 @@ _PROBLEMS = 15
 _TITLE = 150
 _SHOWN = 2600
 _HOW = (
-    "*Add a document that describes a practice*, and I'll fill in the form from it. "
-    "For somebody without Slack there is also an empty form to pass on. Either way it "
-    "becomes a draft that only you can see until you share it."
+    "*Upload a document that describes a practice* and I'll fill in the form from it. "
+    "You can also send a blank form to someone who doesn't use Slack. Either way, "
+    "it's saved as a draft that only you can see until you share it."
 )
 WHICH = "practice_which_group"
 GROUP = "group"
-SAVE_AS, SAVING = "Save as practice", "Saving the message as your draft…"
+SAVE_AS, SAVING = "Save as practice", "Saving the message as a draft…"
 
 SENDING = Sending(
-    coming="The empty form comes into your direct messages with me.",
-    making="Sending you the empty form…",
-    done="The empty form, as text and for a spreadsheet: pass on whichever suits. When "
-    "it comes back, share it with me here or with `/practice import`.",
-    refused="I may not upload files here. Whoever runs Convenor gets the form with "
-    "`convenor practice form`.",
-    uncertain="Slack did not confirm the upload. If the form is not here, type "
-    "`/practice import` again.",
-    nowhere="I cannot write to you directly, so I cannot send you the form. Whoever "
-    "runs Convenor gets it with `convenor practice form`.",
+    coming="I'll send you the blank form in a direct message.",
+    making="Sending you the blank form…",
+    done=(
+        "Here's the blank form, as a text file and as a spreadsheet. Forward "
+        "whichever suits. When it comes back, upload it here or with `/practice "
+        "import`."
+    ),
+    refused=(
+        "I don't have permission to upload files here. Ask your Convenor "
+        "administrator, who can create the form with `convenor practice form`."
+    ),
+    uncertain=(
+        "Slack didn't confirm the upload. If the form hasn't arrived, try `/practice "
+        "import` again."
+    ),
+    nowhere=(
+        "I can't send you direct messages, so I can't send you the form. Ask your "
+        "Convenor administrator, who can create it with `convenor practice form`."
+    ),
 )
 
 
 class File(NamedTuple):
-    """Which file a button takes in, for which group, and in which code page."""
+    """The file, group and code page that an import button refers to."""
 
     file_id: str
     sig_id: int
@@ -69,8 +78,8 @@ class File(NamedTuple):
 
 
 def view(sig_id: int) -> View:
-    """Explain how it goes and ask for the file."""
-    send = button("Send me the empty form", SEND_FORM)
+    """Return the modal that asks for a file to import."""
+    send = button("Send me the blank form", SEND_FORM)
     hint = "Word, PDF, PowerPoint, Excel, CSV or text."
     return forms.modal(
         IMPORT,
@@ -78,16 +87,16 @@ def view(sig_id: int) -> View:
         _HOW,
         send,
         uploads.ask(
-            FILE, "A description, a filled-in form or a table", _ENDINGS, hint=hint
+            FILE, "Description, completed form or spreadsheet", _ENDINGS, hint=hint
         ),
         forms.text(PASTED, "Or paste a table", None, limit=3000, lines=True),
         title="Import a practice",
-        submit="Read it",
+        submit="Continue",
     )
 
 
 def preview(name: str, reading: Reading, file: File) -> Post:
-    """Show what is in a form, and let it be taken in if nothing is wrong."""
+    """Preview a completed form, with an import button if it has no errors."""
     text = "\n".join(
         [
             f"*{mrkdwn(name)}*: {counted(reading)}.",
@@ -107,26 +116,26 @@ def preview(name: str, reading: Reading, file: File) -> Post:
 
 
 def _value(file: File) -> str:
-    said = {"f": file.file_id, "g": file.sig_id, "e": file.page}
-    return forms.packed({letter: value for letter, value in said.items() if value})
+    payload = {"f": file.file_id, "g": file.sig_id, "e": file.page}
+    return forms.packed({letter: value for letter, value in payload.items() if value})
 
 
 def read_file(value: str) -> File:
-    """Read what the button is about."""
-    asked = read_value(value)
-    return File(str(asked.get("f", "")), int(asked.get("g", 0)), asked.get("e"))
+    """Decode the value of an import button."""
+    payload = read_value(value)
+    return File(str(payload.get("f", "")), int(payload.get("g", 0)), payload.get("e"))
 
 
 def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
-    """Say that the drafts are there, each with the way to go on."""
-    many = "1 draft is" if len(practices) == 1 else f"{len(practices)} drafts are"
+    """Confirm that drafts were imported, each with a button to continue it."""
+    many = "1 draft has" if len(practices) == 1 else f"{len(practices)} drafts have"
     them = "them" if len(practices) > 1 else "it"
-    head = f"*{many} saved.* Only you can see {them}. "
+    head = f"*{many} been saved.* Only you can see {them}. "
     if were_there:
-        head = f"*{many} there already*, from the same file. "
+        head = f"*{many} already been imported* from this file. "
     head += (
-        "Next: look through it, and confirm that it may be shared and printed. "
-        "`/practice mine` takes you there too."
+        "Select *Continue* to check the text and confirm that it may be shared and "
+        "published."
     )
     lines = [f"• {words.title(each, _TITLE)}" for each in practices]
     go_on = partial(buttons.button, "Continue", buttons.CONTINUE)
@@ -135,37 +144,39 @@ def taken(practices: Sequence[Practice], *, were_there: bool) -> Post:
 
 
 def for_sponsor(practice: Practice) -> Post:
-    """Tell a sponsor of a practice that the operator took in for them."""
+    """Notify a sponsor of a practice that the administrator imported for them."""
     by = f" for {mrkdwn(practice.cluster_name)}" if practice.cluster_name else ""
     text = (
-        f"A practice came in from outside{by}: {words.title(practice, _TITLE)}. It is "
-        "a draft that only you can see. Please look through it; you confirm that it "
-        "may be shared and printed before it is submitted."
+        f"A practice has been imported{by}: {words.title(practice, _TITLE)}. It's a "
+        "draft that only you can see. Please check it and confirm that it may be "
+        "shared and published."
     )
     go_on = buttons.button("Continue", buttons.CONTINUE, practice, style="primary")
     return paragraph(text, go_on)
 
 
 def plain_text(name: str, reading: Reading) -> str:
-    """Return the preview for a terminal."""
+    """Return the preview for the command line."""
     lines = [f"{name}: {counted(reading)}"]
     lines += [f"  {problem}" for problem in reading.problems]
     lines += [f"  please check: {note}" for note in reading.notes]
     for each in reading.practices:
-        title = each.content.title or "(without a title)"
+        title = each.content.title or "(untitled)"
         needs = f" (still needed: {', '.join(each.missing)})" if each.missing else ""
         lines.append(f"  {title}{needs}")
     if reading.ways:
-        lines.append("  This file does not say how its letters are stored. Choose:")
+        lines.append(
+            "  The file's character encoding is unclear. Choose the correct spelling:"
+        )
         lines += [f"  “{way.word}”: --encoding {way.page}" for way in reading.ways]
     return "\n".join(lines)
 
 
 def counted(reading: Reading) -> str:
-    """Say how many practices and problems are in a form."""
-    found, problems = words.many(len(reading.practices)), len(reading.problems)
-    wrong = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
-    return f"{found}, {wrong}"
+    """Return the number of practices and problems in a form, in words."""
+    practices, problems = words.many(len(reading.practices)), len(reading.problems)
+    errors = "1 problem" if problems == 1 else f"{problems or 'no'} problems"
+    return f"{practices}, {errors}"
 
 
 def _problems(reading: Reading) -> list[str]:
@@ -174,25 +185,30 @@ def _problems(reading: Reading) -> list[str]:
 
 
 def _line(each: Outside) -> str:
-    title = cut(mrkdwn(each.content.title), _TITLE) or "_without a title_"
+    title = cut(mrkdwn(each.content.title), _TITLE) or "_Untitled_"
     if not each.missing:
         return f"{title}: complete."
-    return f"{title}: still needed are {mrkdwn('; '.join(each.missing))}"
+    return f"{title}. Still needed: {mrkdwn('; '.join(each.missing))}"
 
 
 def _next(reading: Reading) -> list[str]:
     if reading.ways:
-        return ["This file does not say how its letters are stored. Which is right?"]
+        return [
+            (
+                "I can't tell which character encoding this file uses. Which spelling "
+                "is right?"
+            )
+        ]
     if reading.problems:
-        return ["Nothing was saved. Please let the file be mended, and share it again."]
+        return ["Nothing was saved. Please correct the file and upload it again."]
     if any(each.missing for each in reading.practices):
-        return ["What is still needed can be added in Slack before you submit it."]
+        return ["You can add the missing answers in Slack before you submit it."]
     return []
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Asked:
-    """The group that somebody chose, and the message to save in it, if any."""
+    """The chosen group and, optionally, the message to save in it."""
 
     sig_id: int
     document: Document = ()
@@ -202,7 +218,7 @@ class Asked:
 def which_group(
     groups: Sequence[Sig], *, document: Document = (), permalink: str = ""
 ) -> View:
-    """Ask which group it is for; a message travels along as an input."""
+    """Ask which group to use, carrying the message in an input."""
     blocks = [group_menu(groups[:MOST])]
     if document:
         content = with_document(PracticeContent(), "description", document)
@@ -212,7 +228,7 @@ def which_group(
 
 
 def read_asked(view: Mapping[str, Any]) -> Asked:
-    """Read which group somebody chose, and the message that travelled along."""
+    """Return the chosen group and the message from the submitted modal."""
     meta, typed = forms.unpacked(view), forms.read_typed(view)
     return Asked(
         sig_id=int(typed.get(GROUP) or 0),

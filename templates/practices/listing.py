@@ -1,6 +1,6 @@
-"""Lists of practices, a page at a time: by filters, or by words; which to present.
+"""Paged lists of practices, search results and the suggestion for the next meeting.
 
-Free text may be such words, or the title of a new practice.
+Free text can be either a search or the title of a new practice.
 """
 
 import json
@@ -32,7 +32,7 @@ BEGIN = "practice_begin_with"
 _COMMAND = "/practice"
 _EXCERPT = 700
 _SHOWN = 200
-# Slack takes 2,000 characters (https://docs.slack.dev/reference/block-kit).
+# Slack's limit for a button value (https://docs.slack.dev/reference/block-kit).
 _BUTTON = 2000
 _SIGNS = set("*_~`")
 # What is called otherwise where it was found, or is no field.
@@ -53,13 +53,13 @@ def listing(
     themes: Mapping[str, str],
     offset: int = 0,
 ) -> Post:
-    """List a page of what the filters let pass, of ``total`` without them."""
+    """List one page of the filtered practices; ``total`` is the unfiltered count."""
     asked, count = cut(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
     if not practices and not asked:
-        return paragraph("No practices yet. Type `/practice` to share the first one.")
+        return paragraph("No one has shared a practice yet.")
     if not practices:
-        rest = f" `/practice list` shows all {total} that you can read." * bool(total)
-        return paragraph(f"*0 practices*: {asked}.{rest}")
+        rest = f" Use `/practice list` to see all {total}." * bool(total)
+        return paragraph(f"*No practices* match {asked}.{rest}")
     page = pages.Page(practices, offset)
     among = f" of {total}: {asked}" if asked else ""
     head = f"*{words.many(count)}*{among}{page.shown}."
@@ -73,26 +73,26 @@ def listing(
 
 
 def read_place(value: str) -> tuple[str, int]:
-    """Read what a button asks for: the filters as text, and the place in the list."""
-    if value.isdecimal():  # of a list from before there were filters
+    """Decode the filters and the offset from a paging button's value."""
+    if value.isdecimal():  # a button from a release without filters
         return "", int(value)
     asked = json.loads(value)
     return str(asked["f"]), int(asked["o"])
 
 
 def suggestion(practice: Practice | None, *, waiting: int) -> Post:
-    """Say which practice the next meeting could hear of."""
+    """Suggest a practice to present at the next meeting."""
     if practice is None:
         return paragraph(
-            "Every accepted practice was presented in a meeting already. "
-            "`/practice review` shows what waits for its review."
+            "Every accepted practice has already been presented at a meeting. Use "
+            "`/practice review` to see what's waiting for review."
         )
     since = ""
     if practice.accepted_at:
         since = f", accepted on {practice.accepted_at:%-d %B %Y}"
-    others = "It is the only one that waits for its turn."
+    others = "It's the only one that hasn't been presented yet."
     if waiting > 1:
-        others = f"Of the {waiting} that wait for their turn it waits the longest."
+        others = f"Of the {waiting} not yet presented, it has been waiting the longest."
     by = f" Shared by {mrkdwn(practice.cluster_name)}." if practice.cluster_name else ""
     text = (
         f"*Practice of the month:* *{practice.ref}* {_title(practice)} "
@@ -115,7 +115,7 @@ def _line(practice: Practice) -> str:
 
 def _title(practice: Practice) -> str:
     title = mrkdwn(normalise_line(practice.content.title))
-    return cut(title, _TITLE) or "_without a title_"
+    return cut(title, _TITLE) or "_Untitled_"
 
 
 def found(page: Found) -> Post:
@@ -145,25 +145,25 @@ def _not_found(typed: str) -> Post:
 
 
 def offer(typed: str) -> Post:
-    """Ask what free text means: the title of a new practice, or words to look for."""
+    """Ask whether free text is the title of a new practice or a search."""
     shown = cut(mrkdwn(normalise_line(typed)), _SHOWN)
     near = nearest(_COMMAND, typed.partition(" ")[0])
     meant = f" Did you mean `{_COMMAND} {near}`?" if near else ""
     text = (
-        f"I do not know `{_COMMAND} {shown}`.{meant} Is it the title of a practice "
-        "that you want to share, or shall I look for it?"
+        f"I don't recognise `{_COMMAND} {shown}`.{meant} Would you like to share a "
+        "practice with this title, or search for it?"
     )
-    elements: list[Any] = [button("Share it as a practice", BEGIN, _kept(typed))]
+    elements: list[Any] = [button("Share as a practice", BEGIN, _kept(typed))]
     if is_query(typed):
         value = _kept(normalise_line(typed))
-        elements.append(button("Look for it", WORDS, value))
+        elements.append(button("Search", WORDS, value))
     return paragraph(text, *elements)
 
 
 def read_beginning(value: str) -> PracticeContent:
-    """Read what a new practice begins with: a title, and whatever is too long for it.
+    """Return a new practice with the button's text as its title.
 
-    Nothing typed is lost: a longer text stands whole in the description.
+    A text too long for a title also goes into the description in full.
     """
     text = str(read_value(value).get("q", ""))
     title, limit = normalise_line(text), LIMITS["title"]
@@ -180,11 +180,11 @@ def read_asked(value: str) -> tuple[str, int]:
 
 
 def _kept(text: str, offset: int = 0) -> str:
-    """Return what a button carries: text of any kind, within Slack's limit."""
+    """Encode text and an offset as a button value within Slack's length limit."""
     value = ""
     for room in (LIMITS["description"], _SHOWN):
         asked = {"q": cut(text, room), "o": offset}
-        # Nothing in it may look like a mention, wherever somebody shows it.
+        # Escape "<" so that the value can never be rendered as a mention.
         value = json.dumps(asked, ensure_ascii=False).replace("<", "\\u003c")
         if cut(value, _BUTTON) == value:
             break

@@ -1,4 +1,4 @@
-"""News about a practice: for its author, for who acted, for those who decide."""
+"""Notifications and confirmations about a practice, for authors and decision-makers."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -35,185 +35,193 @@ def submitted_for_author(
 
 
 def edited_for_author(practice: Practice) -> Post:
-    """Confirm a new version to whoever wrote it."""
+    """Confirm a new version to the person who saved it."""
     text = f"Your changes to {named(practice)} have been saved."
     if practice.has_newer_text:
-        text += " The earlier version will be printed until they are accepted."
+        text += " The white paper will use the earlier version until they're accepted."
     elif practice.status is PracticeStatus.ACCEPTED:
-        text += " They will be in the next draft."
+        text += " They'll be in the next draft."
     return paragraph(text, buttons.read(practice))
 
 
 def saved_for_author(practice: Practice) -> Post:
-    """Say that a text is kept, where the form can no longer say it."""
+    """Confirm a saved draft by message, when the modal can no longer be updated."""
     how = f"`/practice edit {practice.ref}`" if practice.number else "`/practice mine`"
-    return paragraph(f"“{mrkdwn(practice.content.title)}” is saved. Go on with {how}.")
+    return paragraph(
+        f"“{mrkdwn(practice.content.title)}” has been saved. To finish it, use {how}."
+    )
 
 
 def taken_up(practice: Practice) -> Post:
-    """Tell the author that the review has begun."""
+    """Tell the author that the review has started."""
     return paragraph(
-        f"{named(practice)} is under review now. I tell you what the reviewers say."
+        f"{named(practice)} is now under review. I'll let you know the result."
     )
 
 
 def changes(practice: Practice, remarks: Mapping[str, Sequence[str]]) -> Post:
-    """Tell the author what should change, with the button to change it."""
-    asked = [
-        f"• *{mrkdwn(words.field(name))}*: {mrkdwn(said)}"
+    """Send the author the requested changes, with a button to edit."""
+    lines = [
+        f"• *{mrkdwn(words.field(name))}*: {mrkdwn(remark)}"
         for name, texts in remarks.items()
-        for said in texts
+        for remark in texts
     ]
-    listed = cut("\n".join(asked), _REMARKS)
+    listed = cut("\n".join(lines), _REMARKS)
     text = (
-        f"{named(practice)}: the reviewers ask for a change.\n"
-        f"{listed}\nThe form opens at these questions, with what you wrote."
+        "The reviewers have requested changes to "
+        f"{named(practice)}:\n{listed}\nSelect *Edit* to go straight to these "
+        "questions."
     )
     return paragraph(
         text,
-        button("Change it", buttons.EDIT, practice, style="primary"),
+        button("Edit", buttons.EDIT, practice, style="primary"),
         buttons.read(practice),
     )
 
 
 def nudge(practice: Practice) -> Post:
-    """Remind the author that the practice waits for changes."""
+    """Remind the author of the requested changes."""
     text = (
-        f"{named(practice)} still waits for the changes that its "
-        "reviewers asked for. Ten minutes may do; if it is not worth it any more, "
-        "withdraw it."
+        f"Reminder: the reviewers requested changes to {named(practice)}. It should "
+        "only take about ten minutes. If you'd rather not continue, you can withdraw "
+        "it."
     )
     return paragraph(
         text,
-        button("Change it", buttons.EDIT, practice, style="primary"),
+        button("Edit", buttons.EDIT, practice, style="primary"),
         buttons.withdraw(practice),
     )
 
 
 def edited(practice: Practice) -> Post:
     """Tell the author that an editor saved a new version."""
-    text = f"An editor has changed {named(practice)}."
+    text = f"An editor has updated {named(practice)}."
     if practice.status is PracticeStatus.ACCEPTED:
         text += " The next draft of the white paper will use the new text."
-    text += " Your own version has been kept."
+    text += " Your version is still in the history."
     return paragraph(
         text, buttons.compare(practice), button("Edit", buttons.EDIT, practice)
     )
 
 
 def proposal(found: tuple[Practice, Comment]) -> Post:
-    """Tell the author what somebody changed or remarked in the white paper."""
+    """Send the author a change or comment made in the white paper."""
     practice, comment = found
-    text = f"A proposal for {named(practice)}, from the white paper."
+    text = f"Someone reviewing the white paper has a suggestion for {named(practice)}:"
     text += f"\n{cut(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
-        text += f"\n*Proposed:* {cut(mrkdwn(comment.proposal), 1200)}"
+        text += f"\n*Suggested text:* {cut(mrkdwn(comment.proposal), 1200)}"
     return paragraph(text, button("Edit", buttons.EDIT, practice))
 
 
 def accepted(practice: Practice) -> Post:
-    """Tell the author that it was accepted, as what, and what follows."""
+    """Tell the author that the practice was accepted, and what happens next."""
     printed = (
         "It will be in the next draft of the white paper."
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
     kind = f" as *{practice.label.word}*" if practice.label else ""
-    return paragraph(f"{named(practice)} was accepted{kind}. Thank you! {printed}")
+    return paragraph(f"{named(practice)} has been accepted{kind}. Thank you! {printed}")
 
 
 def rejected(practice: Practice) -> Post:
-    """Tell the author that it was not accepted, and why."""
-    text = f"{named(practice)} was not accepted."
-    follows = "It is not printed; you can still read it with `/practice mine`."
+    """Tell the author that the practice was rejected, and why."""
+    text = f"{named(practice)} hasn't been accepted."
+    follows = "It won't be published, but you can still read it."
     if practice.status is not PracticeStatus.REJECTED:
-        text = f"{named(practice)}: the new text was not accepted."
-        follows = "The version that was accepted before stays as it is."
-    return paragraph(f"{text}\nWhy: {mrkdwn(practice.reason)}\n{follows}")
+        text = f"The changes to {named(practice)} haven't been accepted."
+        follows = "The previously accepted version still applies."
+    return paragraph(f"{text}\nReason: {mrkdwn(practice.reason)}\n{follows}")
 
 
 def withdrawn_for_author(practice: Practice) -> Post:
-    """Tell the author that somebody who leads the group withdrew it."""
+    """Tell the author that the chair or secretariat withdrew the practice."""
     return paragraph(
-        f"{named(practice)} was withdrawn by those who lead the "
-        "group. Ask your chair why; your text is kept."
+        f"The chair or secretariat has withdrawn {named(practice)}. Your text hasn't "
+        "been deleted. Please ask the chair if you'd like to know more."
     )
 
 
 def published(practice: Practice) -> Post:
     """Tell the author that it is part of a published edition."""
-    return paragraph(f"{named(practice)} is in the published white paper.")
+    return paragraph(f"{named(practice)} has been published in the white paper.")
 
 
 def superseded(practice: Practice) -> Post:
-    """Tell the author which practice has taken the place of theirs."""
+    """Tell the author which practice has superseded theirs."""
     newer = label(Kind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
-        f"{named(practice)} is replaced by *{newer}*, which is "
-        f"printed instead. Read it with `/practice show {newer}`."
+        f"{named(practice)} has been replaced in the white paper by *{newer}*. You "
+        f"can read it with `/practice show {newer}`."
     )
 
 
 def accepted_for_actor(practice: Practice, *, asked: Label | None = None) -> Post:
-    """Confirm an acceptance to whoever accepted; ``asked`` is the label they chose."""
+    """Confirm an acceptance to the decision-maker, who chose the label ``asked``."""
     kind = f" as {practice.label.word}" if practice.label else ""
     if asked is not None and asked is not practice.label:
         return paragraph(
-            f"{named(practice)} was accepted{kind} before, and that "
-            "stays. Nothing was changed."
+            f"{named(practice)} has already been accepted{kind}, so nothing has "
+            "changed."
         )
-    text = f"{named(practice)} has been accepted{kind}. I've told its author."
+    text = f"{named(practice)} has been accepted{kind}. I've notified the author."
     if not practice.is_printable:
         return paragraph(text)
-    draft = home_buttons.button("Draft the paper", home_buttons.DRAFT, practice.sig_id)
+    draft = home_buttons.button("Create draft", home_buttons.DRAFT, practice.sig_id)
     return paragraph(f"{text} It will be in the next draft.", draft)
 
 
 def rejected_for_actor(practice: Practice) -> Post:
-    """Confirm a refusal to whoever refused."""
-    text = f"*{practice.ref}* is not accepted. Its author is told why."
+    """Confirm a rejection to the decision-maker."""
+    text = f"*{practice.ref}* has been rejected. I've sent the author your reason."
     if practice.status is not PracticeStatus.REJECTED:
         text = (
-            f"The new text of *{practice.ref}* is not accepted; the one before stays. "
-            "Its author is told why."
+            f"The changes to *{practice.ref}* have been rejected, so the previous "
+            "version still applies. I've sent the author your reason."
         )
     return paragraph(text)
 
 
 def superseded_for_actor(practice: Practice) -> Post:
-    """Confirm a replacement to whoever made it."""
+    """Confirm a replacement to the decision-maker."""
     newer = label(Kind.PRACTICE, practice.superseded_by or 0)
-    return paragraph(f"*{practice.ref}* is replaced by *{newer}*. Its author is told.")
+    return paragraph(
+        f"*{practice.ref}* has been replaced by *{newer}*. I've notified the author."
+    )
 
 
 def ask_to_withdraw(practice: Practice) -> Post:
-    """Ask before a practice is withdrawn."""
+    """Ask for confirmation before a practice is withdrawn."""
     text = (
-        f"Withdraw {named(practice)}? It leaves the next draft of "
-        "the white paper, and its number stays taken. Editions that are published "
-        "cannot be called back."
+        f"Withdraw {named(practice)}? It will be left out of the next draft of the "
+        "white paper. Published editions won't change, and its number won't be "
+        "reused."
     )
     return paragraph(
-        text, button("Withdraw it", buttons.WITHDRAW, practice, style="danger")
+        text, button("Withdraw", buttons.WITHDRAW, practice, style="danger")
     )
 
 
 def withdrawn(practice: Practice) -> Post:
     """Confirm a withdrawal."""
-    return paragraph(f"*{practice.ref}* is withdrawn. The next draft is without it.")
+    return paragraph(
+        f"*{practice.ref}* has been withdrawn and won't be in the next draft."
+    )
 
 
 def _printed_as(practice: Practice) -> str:
     content, organisation = practice.content, mrkdwn(practice.content.organisation)
     if content.visibility is Visibility.SIG_ONLY:
-        return "It won't be printed: only members of this group can read it."
+        return "It won't be published. Only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:
-        in_charge = f" {organisation} will be named as the organisation in charge."
+        in_charge = f" {organisation} will be named as the lead organisation."
         return (
-            f"It will be printed without a contributor.{in_charge * bool(organisation)}"
+            "It will be published without naming a "
+            f"contributor.{in_charge * bool(organisation)}"
         )
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
         names = " and ".join(filter(None, ("your name", organisation)))
-        return f"It will be printed with {names}."
+        return f"It will be published with {names}."
     credit = f"It will be credited to {organisation}. " if organisation else ""
-    return f"{credit}Your own name won't be printed."
+    return f"{credit}Your own name won't be published."

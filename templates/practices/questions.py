@@ -1,4 +1,4 @@
-"""Follow-up questions about a practice, and the request to allow printing."""
+"""Follow-up questions about a practice, and the request for permission to publish."""
 
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
@@ -24,13 +24,13 @@ def weekly(found: Question) -> Post:
 
 
 def permission(found: Question) -> Post:
-    """Ask the author of an idea whether it may be printed."""
+    """Ask the author of an idea for permission to publish it."""
     return _permission(found, f"{named(found.practice)} is still an idea.")
 
 
 def completed(found: Question) -> Post:
-    """Tell an author that an editor changed their idea, and ask to allow printing."""
-    head = f"An editor has changed your idea {named(found.practice)}."
+    """Tell an author that an editor changed their idea, and ask to publish it."""
+    head = f"An editor has updated your idea {named(found.practice)}."
     return _permission(found, head, buttons.compare(found.practice))
 
 
@@ -47,28 +47,28 @@ def answered(found: Question | None) -> Post:
         found.practice.status is not PracticeStatus.IDEA
         and found.practice.has_newer_text
     ):
-        head += " Your answer will be printed once it has been accepted."
+        head += " Your answer will be included once it's been accepted."
     return _question(found, f"{head} If you have another minute:")
 
 
 def later() -> Post:
-    """Acknowledge that a question was put off."""
-    return paragraph("No problem. I won't ask again before next week.")
+    """Acknowledge that a question was postponed."""
+    return paragraph("No problem. I won't ask again until next week.")
 
 
 def one_question(
     about: Form, name: str, content: PracticeContent, choices: Choices
 ) -> View:
-    """Return the form of one question, with what is there so far."""
-    asked = fields.asked([name], content, choices)
-    return modal(QUESTION, about, asked, title="One question", submit="Save")
+    """Return the prefilled modal for a single question."""
+    inputs = fields.asked([name], content, choices)
+    return modal(QUESTION, about, inputs, title="One question", submit="Save")
 
 
 def read_value(carried: str) -> tuple[int, int, str]:
-    """Read the ids of practice and group that a button carries, and the field.
+    """Decode the practice's id, the group's id and the field from a button value.
 
     Raises:
-        ValueError: it is not what a button of ours says.
+        ValueError: The value is malformed.
     """
     practice_id, sig_id, name = carried.split(":")
     return int(practice_id), int(sig_id), name

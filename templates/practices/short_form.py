@@ -31,7 +31,7 @@ from templates.practices.form import (
 from templates.text import cut, mrkdwn, prefilled
 
 MORE = "practice_more_questions"
-# What Slack takes in a plain input
+# Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _LONGEST_RESULT = 3000
 _LONGEST_PLACE = 150
@@ -41,15 +41,17 @@ _DETAILS = (
     *("organisation", "start", "end", "funding", "links"),
     *("problem", "resources", "difficulties", "transfer"),
 )
-_DECLARATION = "I may share this text, and no patient can be identified from it."
+_DECLARATION = (
+    "I have the right to share this, and no patient can be identified from it."
+)
 _NOTE = (
-    "Printing needs all four answers. Without the tick it is shared as an idea, which "
-    "only the group can read."
+    "To be published, it needs all four answers. If you don't tick this box, it's "
+    "shared as an idea that only the group can read."
 )
 _CONTACT_DETAILS = (
-    ":warning: *Please check.* This looks like contact details or a personal number: "
-    "{}. Everyone in the group will see it. Remove it, or press *Share* again to keep "
-    "it."
+    ":warning: *Please check.* This looks like contact details or a personal ID "
+    "number: {}. Everyone in the group will see it. Remove it, or select *Share* "
+    "again to keep it."
 )
 
 
@@ -62,11 +64,11 @@ def view(
     drafts: Sequence[Practice] = (),
     warned: Mapping[str, Sequence[str]] | None = None,
 ) -> View:
-    """Return the form; ``details`` has what else was found in a text or a file."""
-    found = dict.fromkeys(chain.from_iterable((warned or {}).values()))
-    listed = cut(", ".join(map(mrkdwn, found)), _SHOWN)
+    """Return the form; ``details`` holds other fields extracted from a text or file."""
+    contacts = dict.fromkeys(chain.from_iterable((warned or {}).values()))
+    listed = cut(", ".join(map(mrkdwn, contacts)), _SHOWN)
     blocks = (
-        _CONTACT_DETAILS.format(listed) if found else "",
+        _CONTACT_DETAILS.format(listed) if contacts else "",
         offer_drafts(drafts),
         _inputs(idea),
         _details(details) if details else None,
@@ -84,22 +86,22 @@ def first_view(
     group: str | None,
     clusters: Sequence[Cluster] | None,
 ) -> View:
-    """Return the form with the privacy notice, for somebody who joins ``group`` by it.
+    """Return the form with the privacy notice, for a user who joins by submitting it.
 
-    Without a group they are a member who has not yet seen the current notice.
+    ``group`` is None for an existing member who has not seen the current notice.
     """
     blocks = (
         _inputs(idea),
         _permission(idea, licence),
         None if clusters is None else welcome.ask_cluster(clusters),
         privacy.short(about.sig_id or 0),
-        forms.note(f"By sharing it you join {mrkdwn(group)}.") if group else None,
+        forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
     return modal(FIRST_IDEA, about, blocks, title="Share a practice", submit="Share")
 
 
 def shared_as_idea(practice: Practice, licence: str) -> Post:
-    """Confirm an idea to its author, with the button that allows printing."""
+    """Confirm an idea to its author, with a button to allow publication."""
     text = (
         f"{words.named(practice)} has been saved as an idea. Thank you! The group can "
         f"read it. {permission_text(practice, licence)}"
@@ -114,32 +116,32 @@ def shared_as_idea(practice: Practice, licence: str) -> Post:
 
 
 def permission_text(practice: Practice, licence: str) -> str:
-    """Say what an idea needs to be printed, and what its author agrees to."""
+    """Explain what an idea needs to be published, and what its author agrees to."""
     if not is_ready_to_print(practice.content):
         return (
-            "To be in the white paper it needs a title, a place, a result and your "
-            "permission."
+            "To go in the white paper, it needs a title, a location, a result and "
+            "your permission."
         )
     return (
-        "To be in the white paper it only needs your permission. By pressing *Allow "
-        "printing* you confirm that it may be printed under "
-        f"{labels.LICENCES.get(licence, licence)}, that you may share the text, and "
-        "that no patient can be identified from it."
+        "It only needs your permission to go in the white paper. By selecting *Allow "
+        "publication*, you confirm that it may be published under "
+        f"{labels.LICENCES.get(licence, licence)}, that you have the right to share "
+        "the text, and that no patient can be identified from it."
     )
 
 
 def permission_button(practice: Practice) -> ButtonElement:
-    """Return the button that allows printing, or opens the form if more is needed."""
+    """Return the consent button, or one that opens the form if answers are missing."""
     if is_ready_to_print(practice.content):
-        text, action_id = "Allow printing", buttons.CONFIRM
+        text, action_id = "Allow publication", buttons.CONFIRM
     else:
-        text, action_id = "Complete it", buttons.COMPLETE
+        text, action_id = "Add missing details", buttons.COMPLETE
     return buttons.button(text, action_id, practice, style="primary")
 
 
 def with_cluster_request(post: Post, sig_id: int) -> Post:
-    """Add the request to name one's cluster, for an author who has none yet."""
-    text = "Tell me your cluster, and your practices will be credited to it."
+    """Add a prompt to choose a cluster, for an author who has none yet."""
+    text = "Choose your cluster so that your practices are credited to it."
     choose = button("Choose my cluster", members.CHOOSE_CLUSTER, sig_id)
     return Post.of("", post.blocks, text, choose, text=post.text)
 
@@ -148,8 +150,8 @@ def recognised(draft: Practice, other: ButtonElement) -> Post:
     """Say that a file or a text has been saved as a draft, and offer its form."""
     title = f": *{words.title(draft, _DETAIL)}*" if draft.content.title else "."
     text = (
-        f"This looks like a practice{title}\nI've filled in the form as far as I "
-        "could. Nobody else can see it until you share it."
+        f"This looks like a practice{title}\nI've filled in as much of the form as I "
+        "could. No one else can see it until you share it."
     )
     review = buttons.button("Check and share", buttons.CONTINUE, draft, style="primary")
     return paragraph(text, review, other)
@@ -163,7 +165,7 @@ def already_shared(practice: Practice) -> Post:
 
 
 def _inputs(idea: Idea) -> list[Block]:
-    # The editor takes more than the 3,000 characters of a plain input.
+    # A rich text input holds more than the 3,000 characters of a plain one.
     document = idea.document or plain_document(idea.what)
     editor = RichTextInputElement(
         action_id=forms.VALUE,
@@ -198,7 +200,7 @@ def _inputs(idea: Idea) -> list[Block]:
 
 
 def _permission(idea: Idea, licence: str) -> Block:
-    allows = f"It may be printed under {labels.LICENCES.get(licence, licence)}"
+    allows = f"It may be published under {labels.LICENCES.get(licence, licence)}"
     return forms.ticks(
         MAY_PRINT,
         "White paper",
@@ -210,7 +212,7 @@ def _permission(idea: Idea, licence: str) -> Block:
 
 
 def _details(content: PracticeContent) -> Block | None:
-    """List what is saved along with the five answers, so that nothing goes unseen."""
+    """List the other extracted fields, so that nothing is saved unseen."""
     values = {
         name: " ".join(words.value(content, name, {}).split()) for name in _DETAILS
     }
@@ -219,5 +221,5 @@ def _details(content: PracticeContent) -> Block | None:
         for name, value in values.items()
         if value
     ]
-    head = "Also included (change it under *More questions*):"
+    head = "Also included (edit under *More questions*):"
     return forms.note("\n".join((head, *lines))) if lines else None

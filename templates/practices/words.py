@@ -1,4 +1,4 @@
-"""Words for the fields and parts of a practice, and their values as one reads them."""
+"""Labels for the fields of a practice, and their values formatted for display."""
 
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
@@ -28,7 +28,7 @@ from templates.messages import section
 from templates.rich import rich_blocks
 from templates.text import cut, mrkdwn, pieces_of
 
-# What can be chosen where it is not an enumeration in its order.
+# Options of the fields that are not simply an enum in declaration order.
 _OFFERED: Mapping[str, Mapping[Any, str]] = {
     "country": COUNTRIES,
     "language": LANGUAGES,
@@ -40,14 +40,14 @@ _LINKS, _DATE = 2600, 40
 
 
 class Part(NamedTuple):
-    """One part: its name, its text, and the same as Markdown where it is formatted."""
+    """A section of a practice: its heading, plain text and Markdown, if formatted."""
 
     name: str
     text: str
     markdown: str | None = None
 
     def blocks(self) -> list[Block]:
-        """Return the whole part as blocks, long texts in pieces."""
+        """Return the section as blocks, splitting long text."""
         if self.markdown is not None:
             return [section(f"*{self.name}*"), *rich_blocks(self.markdown)]
         first, *rest = map(mrkdwn, pieces_of(self.text))
@@ -55,89 +55,89 @@ class Part(NamedTuple):
 
 
 def field(name: str) -> str:
-    """Return what a field is called."""
-    known = FIELDS[name].label.text if name in FIELDS else ""
-    return known or name.replace("_", " ").capitalize()
+    """Return a field's label."""
+    label = FIELDS[name].label.text if name in FIELDS else ""
+    return label or name.replace("_", " ").capitalize()
 
 
 def heading(name: str) -> str:
-    """Return what stands above a field where one reads it."""
+    """Return a field's heading in read-only views."""
     return FIELDS[name].label.heading or field(name)
 
 
 def offered(name: str) -> dict[str, str]:
-    """Return what can be chosen in a field, in words."""
+    """Return a field's options as a mapping of value to label."""
     if name in _OFFERED:
-        return {str(slug): said for slug, said in _OFFERED[name].items()}
+        return {str(slug): label for slug, label in _OFFERED[name].items()}
     return FIELDS[name].words
 
 
 def room(name: str) -> int:
-    """Return how many characters a form takes in a field."""
+    """Return the maximum length of a field's input."""
     return LIMITS.get(name) or (_LINKS if name == "links" else _DATE)
 
 
 def advice(name: str) -> str:
-    """Return the hint of a text, with what fits."""
+    """Return a text field's hint, including its length limit."""
     hint, most = FIELDS[name].label.hint, room(name)
     if name not in ADVISED:
         return f"{hint} Up to {most} characters."
-    return f"{hint} Best within {ADVISED[name]:,} characters; up to {most:,} fit."
+    return f"{hint} Aim for under {ADVISED[name]:,} characters (maximum {most:,})."
 
 
 def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
-    """Return a field's value as text; ``themes`` are the words for their slugs."""
-    found = getattr(content, name)
-    if found is None or name in FORMATTABLE:
+    """Return a field's value as text; ``themes`` maps slugs to labels."""
+    stored = getattr(content, name)
+    if stored is None or name in FORMATTABLE:
         return readable_text(content, name)
-    if isinstance(found, Funding):
-        return _money(found)
+    if isinstance(stored, Funding):
+        return _money(stored)
     if name == "themes":
-        return ", ".join(themes.get(slug, slug) for slug in found)
+        return ", ".join(themes.get(slug, slug) for slug in stored)
     if name == "provenance":
-        return "\n".join(f"{claim.claim} ({claim.status})" for claim in found)
-    if isinstance(found, tuple):
+        return "\n".join(f"{claim.claim} ({claim.status})" for claim in stored)
+    if isinstance(stored, tuple):
         is_group = name == "target_groups"
         return "\n".join(
-            GROUPS.get(e, plain_words(e)) if is_group else e for e in found
+            GROUPS.get(e, plain_words(e)) if is_group else e for e in stored
         )
-    said = found.word if isinstance(found, Worded) else str(found)
-    return COUNTRIES.get(said, said) if name == "country" else said
+    text = stored.word if isinstance(stored, Worded) else str(stored)
+    return COUNTRIES.get(text, text) if name == "country" else text
 
 
 def named(practice: Practice) -> str:
-    """Name a practice in a sentence, by its number and its title, as mrkdwn."""
+    """Return a practice's number and quoted title as mrkdwn, for use in a sentence."""
     return f"*{practice.ref}* “{mrkdwn(practice.content.title)}”"
 
 
 def headed(practice: Practice) -> str:
-    """Do the same where nothing follows in its line."""
+    """Return a practice's number and title as mrkdwn, for use as a heading."""
     return f"*{practice.ref}* {mrkdwn(practice.content.title)}"
 
 
 def title(practice: Practice, limit: int) -> str:
-    """Return its title for a list, as mrkdwn; a draft may have none."""
-    return cut(mrkdwn(practice.content.title), limit) or "_without a title_"
+    """Return the title for a list as mrkdwn; a draft may have none."""
+    return cut(mrkdwn(practice.content.title), limit) or "_Untitled_"
 
 
 def many(count: int) -> str:
-    """Say how many practices there are."""
+    """Return "1 practice" or "N practices"."""
     return "1 practice" if count == 1 else f"{count} practices"
 
 
 def clusters(asked: Iterable[Cluster]) -> str:
-    """Name clusters by country, or in full where two are of the same."""
-    found = list(dict.fromkeys(asked))
-    countries = [COUNTRIES.get(each.country, each.country) for each in found]
-    shown = [
+    """Name clusters by country, or by name where two share a country."""
+    unique = list(dict.fromkeys(asked))
+    countries = [COUNTRIES.get(each.country, each.country) for each in unique]
+    names = [
         each.name if countries.count(country) > 1 else country
-        for each, country in zip(found, countries, strict=True)
+        for each, country in zip(unique, countries, strict=True)
     ]
-    return ", ".join(shown)
+    return ", ".join(names)
 
 
 def accepted_as(label: Label | None) -> str:
-    """Say that it was accepted, and as what."""
+    """Return "accepted", followed by the label if there is one."""
     if label is None:
         return "accepted"
     article = "" if label is Label.LESSONS_LEARNT else "a "
@@ -145,7 +145,7 @@ def accepted_as(label: Label | None) -> str:
 
 
 def parts_of(content: PracticeContent) -> list[Part]:
-    """Return the parts that say something, in reading order."""
+    """Return the non-empty sections in reading order."""
     names = ("title_original", *PARTS, "links")
     return [part for name in names if (part := _part(content, name)).text]
 

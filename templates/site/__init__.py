@@ -1,7 +1,7 @@
-"""The public collection as static pages: they ask nobody else for anything.
+"""The public collection of practices as a static site with no external requests.
 
-They are made of the document, which holds only what may be printed. What editors write
-by hand is public once it is published.
+Pages are built from the paper's document, which holds only publishable content. Text
+written by editors becomes public once an edition is published.
 """
 
 import uuid
@@ -27,10 +27,10 @@ _FOLDER = Path(__file__).parent
 def files(
     draft: Draft, pictures: Sequence[Picture], published: Published
 ) -> dict[str, bytes]:
-    """Return all files by name; ``published`` is the edition that all may read."""
+    """Return the site's files by name; ``published`` is the public edition, if any."""
     from templates.documents import publications  # noqa: PLC0415 - not at the start
 
-    paper, known = draft.document, {each.name: each for each in pictures}
+    paper, images = draft.document, {each.name: each for each in pictures}
     forms = publications.formats()
     papers = {
         kind.word: publications.files(each, kind, pictures, forms=forms)
@@ -40,7 +40,7 @@ def files(
     values = {
         "paper": paper,
         "language": language_tag(paper.language),
-        "logo": known.get(LOGO),
+        "logo": images.get(LOGO),
         "papers": papers,
         "countries": by_country(paper),
         "named": sorted((words.country(code), code) for code in by_country(paper)),
@@ -53,23 +53,23 @@ def files(
         "urn": lambda ref: uuid.uuid5(uuid.NAMESPACE_URL, paper.group_name + ref).urn,
     }
     names = ("index.html", "feed.xml", "site.css", "site.js")
-    made = {name: render(name, **values) for name in names}
+    pages = {name: render(name, **values) for name in names}
     for box in paper.register:
-        made[f"p-{box.number}.html"] = render(
+        pages[f"p-{box.number}.html"] = render(
             "practice.html",
             box=box,
             text=texts[box.number],
             links=publications.public_links(box),
-            picture=known.get(name_of(box.number)),
+            picture=images.get(name_of(box.number)),
             **values,
         )
-    found = {name: text.encode() for name, text in made.items()}
-    found |= {name: data for each in papers.values() for name, data in each.items()}
-    return found | {name: each.content for name, each in known.items()}
+    encoded = {name: text.encode() for name, text in pages.items()}
+    encoded |= {name: data for each in papers.values() for name, data in each.items()}
+    return encoded | {name: each.content for name, each in images.items()}
 
 
 def render(name: str, **values: Any) -> str:
-    """Return a page of this folder; every value in it is escaped."""
+    """Render a template from this folder, with autoescaping."""
     return _environment().get_template(name).render(values, words=words)
 
 

@@ -1,4 +1,4 @@
-"""Practices with their texts and consents, as files hold them."""
+"""Practices, with their revisions and consents, in the exchange format."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
@@ -33,28 +33,28 @@ from bot.domain.records import PERSON, Line, Named, Record
 from bot.domain.sigs import DEFAULT_LICENCE
 
 _FINAL = {PracticeStatus.REJECTED, PracticeStatus.WITHDRAWN, PracticeStatus.SUPERSEDED}
-# What has not passed a review may be incomplete; the rest may not.
+# Only practices that have not passed a review may be incomplete.
 _MAY_BE_INCOMPLETE = [PracticeStatus.IDEA, PracticeStatus.CHANGES_REQUESTED, *_FINAL]
-# Whom a text names, most careful last.
+# Attributions, from least to most private.
 _CARE = (
     Attribution.NAME_AND_ORGANISATION,
     Attribution.ORGANISATION,
     Attribution.ANONYMOUS,
 )
-# A file that says nothing of these takes none of them away.
+# A file that omits these fields does not clear them.
 _FILLED = (
     *("cluster_key", "author", "submitted_at", "accepted_at", "label", "is_ruling"),
     *("reason", "superseded_by", "unknown"),
 )
-# Practices that were made here, not by a file, have no identifier of their own.
+# Practices created in Slack rather than imported have no identifier of their own.
 MADE_HERE = "made here"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PracticeRecord(Practice):
-    """A practice with its newest text.
+    """A practice with its latest revision.
 
-    ``accepted`` is the text that is printed as long as the newest one waits.
+    ``accepted`` is the content that stays published while the latest is pending.
     """
 
     author: Annotated[str | None, PERSON] = None
@@ -91,13 +91,13 @@ lay_out(
 
 @checked.register
 def _content(content: PracticeContent, given: Fields) -> PracticeContent:
-    """Return a text of a practice, with the same rules as the form."""
+    """Validate a practice's content by the same rules as the form."""
     content = tidy(content)
     is_lenient = given.raw.get("status") in _MAY_BE_INCOMPLETE
-    found = (check_limits if is_lenient else check_submission)(content)
+    errors = (check_limits if is_lenient else check_submission)(content)
     if not content.title:
-        found |= {"title": "Please give a title."}
-    given.complain_of(found)
+        errors |= {"title": "Please enter a title."}
+    given.complain_of(errors)
     return content
 
 
@@ -110,7 +110,7 @@ def _consent(consent: PublicationConsent, given: Fields) -> PublicationConsent:
 @checked.register
 def _practice(practice: PracticeRecord, given: Fields) -> PracticeRecord:
     if practice.status is PracticeStatus.DRAFT:
-        given.complain_of({"status": "Drafts are private and have no number yet."})
+        given.complain_of({"status": "Drafts are private and cannot be imported."})
     licence = value(given, "licence", Line(40), DEFAULT_LICENCE)
     consent, content = practice.consent, practice.content
     if consent is not None:
@@ -124,7 +124,9 @@ def _practice(practice: PracticeRecord, given: Fields) -> PracticeRecord:
     held = given.scene.known[MADE_HERE].get(given.identifier)
     if held and _is_another(practice, held):
         number = practice.number
-        reason = f"The number {number} belongs to another practice of this group."
+        reason = (
+            f"The number {number} is already used by another practice in this group."
+        )
         given.complain("", reason)
     return replace(practice, consent=consent, content=content)
 
@@ -138,7 +140,7 @@ def _is_another(new: PracticeRecord, held: PracticeRecord) -> bool:
 @shown.register
 def _shown_practice(practice: Practice, said: Json) -> Json:
     consent = practice.consent
-    # Where it is not written it is the consent's.
+    # If omitted, the attribution defaults to that of the consent.
     expected = consent.attribution if consent else Attribution.ORGANISATION
     if practice.content.attribution is expected:
         del said["attribution"]
@@ -146,7 +148,7 @@ def _shown_practice(practice: Practice, said: Json) -> Json:
 
 
 def _keeps_status(new: PracticeRecord, old: PracticeRecord) -> bool:
-    """Whether a practice is out of the paper here, which no file undoes."""
+    """Return whether the stored status is final, which no import can undo."""
     return old.status in _FINAL and new.status is not old.status
 
 
@@ -165,9 +167,9 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
     accepted = old.accepted if is_kept else new.accepted
     if status in BEING_REVISED:
         accepted = accepted or old.accepted
-    # The later word counts; of two of one day the one that publishes less.
-    words = filter(None, (new.consent, old.consent))
-    consent = max(words, key=lambda each: (_day(each), _care(each)), default=None)
+    # The later consent wins; on the same day, the more restrictive one does.
+    consents = filter(None, (new.consent, old.consent))
+    consent = max(consents, key=lambda each: (_day(each), _care(each)), default=None)
     after = replace(new, status=status, consent=consent, accepted=accepted)
     after = filled(after, old, *_FILLED)
     is_newer = consent and (not old.consent or _day(consent) > _day(old.consent))
@@ -175,7 +177,7 @@ def _completed_practice(new: PracticeRecord, old: PracticeRecord) -> PracticeRec
 
 
 def _named_as_before(record: PracticeRecord, old: PracticeRecord) -> PracticeRecord:
-    """Return a record that names its source as carefully as the group does now."""
+    """Return the record with an attribution at least as private as the stored one."""
     held = old.content.attribution
     if record.consent == old.consent:
         held = max(held, record.content.attribution, key=_CARE.index)

@@ -37,21 +37,21 @@ MOST_MONTHS = 24
 
 
 class OfferKind(StrEnum):
-    """Whether a cluster looks for something or has it."""
+    """Whether a cluster is requesting or offering something."""
 
     NEED = "need"
     OFFER = "offer"
 
 
 class OfferState(StrEnum):
-    """Whether it still stands; past its last day it is closed by itself."""
+    """Whether it is open; it also counts as closed after its last day."""
 
     OPEN = "open"
     CLOSED = "closed"
 
 
 class Shown(StrEnum):
-    """Which part of the list somebody looks at."""
+    """The filter of the list of offers and requests."""
 
     OURS = "ours"
     ALL = "all"
@@ -61,12 +61,11 @@ class Shown(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Offer:
-    """A need or an offer of a cluster.
+    """A cluster's offer or request (``OfferKind.NEED``).
 
-    ``person_id`` is whom the group knows as its contact; ``until`` is its last day
-    and ``stated_on`` its first, in the group's home zone. ``theme`` is a slug, that
-    of the successor where the theme was merged. ``may_print`` is the consent to
-    stand in the white paper.
+    ``person_id`` is the contact. ``stated_on`` and ``until`` are its first and last day
+    in the group's time zone. ``theme`` is a slug, resolved to the successor if the
+    theme was merged. ``may_print`` is the consent to list it in the white paper.
     """
 
     id: int = 0
@@ -94,18 +93,18 @@ class Offer:
     version: int = 1
 
     def is_open(self, day: date) -> bool:
-        """Whether it stands on that day."""
+        """Return whether it is open on that day."""
         return self.state is OfferState.OPEN and self.until >= day
 
     def reopen(self, day: date) -> "Offer":
-        """Return it as open; one whose last day is over gets a new one."""
+        """Return an open copy, with a new expiry date if the old one has passed."""
         until = self.until if self.until >= day else default_until(day)
         return replace(self, state=OfferState.OPEN, until=until)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Statement:
-    """What somebody typed into the form; anything may be missing."""
+    """The values of the offer form; any of them may be missing."""
 
     kind: OfferKind | None = None
     theme: str | None = None
@@ -115,7 +114,7 @@ class Statement:
     may_print: bool = False
 
     def onto(self, offer: Offer) -> Offer:
-        """Return ``offer`` as stated here; call it when nothing is missing."""
+        """Return ``offer`` with these values, which must have been validated."""
         return replace(
             offer,
             kind=self.kind or offer.kind,
@@ -128,46 +127,48 @@ class Statement:
 
 
 def default_until(day: date) -> date:
-    """Return the last day that is proposed."""
+    """Return the default expiry date."""
     return day + relativedelta(months=DEFAULT_MONTHS)
 
 
 def latest_until(day: date) -> date:
-    """Return the last day that can be chosen at most."""
+    """Return the latest allowed expiry date."""
     return day + relativedelta(months=MOST_MONTHS)
 
 
 def check_statement(
     statement: Statement, *, day: date, themes: Collection[str]
 ) -> dict[str, str]:
-    """Return a sentence for every field that is not acceptable.
+    """Validate the form; return errors by field.
 
-    ``themes`` are the group's; where there is none, none can be chosen.
+    ``themes`` are the group's slugs; a theme is only required if there are any.
     """
     problems: dict[str, str] = {}
     if statement.kind is None:
-        problems["kind"] = "Please say whether you look for it or offer it."
+        problems["kind"] = "Please select whether this is an offer or a request."
     if themes and statement.theme not in themes:
-        problems["theme"] = "Please choose a theme of the group."
+        problems["theme"] = "Please select one of the group's themes."
     text, until = normalise(statement.text), statement.until
     if not any(character.isalnum() for character in text):
-        problems["text"] = "Please say in a sentence or two what it is."
+        problems["text"] = "Please describe it in a sentence or two."
     elif (over := len(text) - MAX_TEXT) > 0:
-        problems["text"] = f"Please shorten it by {over} to {MAX_TEXT} characters."
+        problems["text"] = (
+            f"The limit is {MAX_TEXT} characters. Please shorten it by {over}."
+        )
     if until is None:
-        problems["until"] = "Please choose its last day."
+        problems["until"] = "Please select an end date."
     elif until < day:
-        problems["until"] = "This day is over. Please choose today or a later day."
+        problems["until"] = "This date has passed. Please select today or a later date."
     elif until > latest_until(day):
         problems["until"] = (
-            f"At most {MOST_MONTHS} months ahead, so until "
-            f"{latest_until(day):%d.%m.%Y}. You can prolong it later."
+            f"The latest date is {latest_until(day):%d.%m.%Y}, {MOST_MONTHS} months "
+            "from now. You can extend it later."
         )
     return problems
 
 
 class Standing(StrEnum):
-    """How an introduction looks to one of its two people."""
+    """The status of an introduction, as one of the two people sees it."""
 
     ASKED = "asked"
     WAITING = "waiting"
@@ -181,10 +182,10 @@ class Standing(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Introduction:
-    """A need and an offer that fit, who was asked, and what they said.
+    """A matching request and offer, the two people asked, and their answers.
 
-    A pair has one introduction for ever, so nobody is asked twice about it. The
-    people are those who were asked: when a contact changes, the new one is asked.
+    A pair only ever has one introduction, so no one is asked twice. When a contact
+    changes, the new one is asked.
     """
 
     id: int = 0
@@ -201,7 +202,7 @@ class Introduction:
 
     @property
     def is_settled(self) -> bool:
-        """Whether both have answered; nothing changes any more."""
+        """Whether both have answered, which makes it final."""
         return self.need_answer is not None and self.offer_answer is not None
 
     @property
@@ -210,31 +211,31 @@ class Introduction:
         return bool(self.need_answer and self.offer_answer)
 
     def side_of(self, person_id: int) -> OfferKind | None:
-        """Return which side somebody was asked for, or None for anybody else."""
+        """Return which side a person was asked for, or None for anyone else."""
         if person_id == self.need_person_id:
             return OfferKind.NEED
         return OfferKind.OFFER if person_id == self.offer_person_id else None
 
     def person_of(self, side: OfferKind) -> int | None:
-        """Return who was asked for a side."""
+        """Return the id of the person asked for a side."""
         is_need = side is OfferKind.NEED
         return self.need_person_id if is_need else self.offer_person_id
 
     def answer_of(self, side: OfferKind) -> bool | None:
-        """Return what a side said so far."""
+        """Return a side's answer, if any."""
         return self.need_answer if side is OfferKind.NEED else self.offer_answer
 
     def answer(self, side: OfferKind, now: datetime, *, yes: bool) -> "Introduction":
-        """Return it with what a side says; the same again changes nothing.
+        """Return a copy with a side's answer; repeating an answer changes nothing.
 
         Raises:
-            InvalidTransitionError: both have answered, and this is something else.
+            InvalidTransitionError: The answer changes after both have answered.
         """
         if self.answer_of(side) is yes:
             return self
         if self.is_settled:
             raise InvalidTransitionError(
-                "Both of you have answered, so this is settled and cannot be changed."
+                "You've both replied, so this can no longer be changed."
             )
         if side is OfferKind.NEED:
             changed = replace(self, need_answer=yes)
@@ -245,7 +246,7 @@ class Introduction:
     def ask(
         self, *, need_person_id: int | None, offer_person_id: int | None
     ) -> "Introduction":
-        """Return it with the contacts of today; the word of an earlier one is void."""
+        """Return a copy with the current contacts, dropping a former one's answer."""
         if self.is_settled:
             return self
         is_same_need = need_person_id == self.need_person_id
@@ -261,10 +262,10 @@ class Introduction:
     def standing(
         self, side: OfferKind, *, is_open: bool, is_reachable: bool
     ) -> Standing:
-        """Return how it looks to one side.
+        """Return the status as one side sees it.
 
-        ``is_open`` says that need and offer both stand, ``is_reachable`` that the
-        other person still speaks for their cluster.
+        ``is_open`` says that the request and the offer are both open, and
+        ``is_reachable`` that the other person still represents their cluster.
         """
         own, other = self.answer_of(side), self.answer_of(other_side(side))
         if self.is_agreed:
@@ -281,5 +282,4 @@ class Introduction:
 
 
 def other_side(side: OfferKind) -> OfferKind:
-    """Return whom a side is introduced to."""
     return OfferKind.OFFER if side is OfferKind.NEED else OfferKind.NEED

@@ -1,4 +1,4 @@
-"""Which needs and offers fit, and what people are shown of them."""
+"""Matches requests with offers, and defines the read models for matching."""
 
 import re
 from collections.abc import Iterable, Mapping
@@ -12,18 +12,17 @@ from bot.domain.clusters import OrganisationStatus
 from bot.domain.matching import Introduction, Offer, OfferKind, Standing
 from bot.domain.successions import reached
 
-# Cluster -> the clusters that stand for it today; itself where it is not named.
+# Cluster id -> its current successors; an unlisted cluster represents itself.
 Holders = Mapping[int, frozenset[int]]
 
-# Words in common, from 0 to 100, from which two texts of different themes fit.
-# Tried with pairs of sentences as people of clusters write them: "A hospital that
-# tries our remote ECG service" and "Test beds for remote monitoring in two hospitals"
-# reach 59, the lowest of ten that belong together; sentences that have nothing to do
-# with each other reach 56 at most, because token_set_ratio also counts letters in
-# common, and 40 on average.
+# The similarity, from 0 to 100, at which texts with different themes match. In a trial
+# with typical sentences, "A hospital that tries our remote ECG service" and "Test beds
+# for remote monitoring in two hospitals" scored 59, the lowest of ten related pairs.
+# Unrelated sentences scored 40 on average and 56 at most, because token_set_ratio also
+# counts shared letters.
 ENOUGH_IN_COMMON = 58
 _WORD = re.compile(r"[a-z0-9]{2,}")
-# Words that every such text may hold, and that therefore say nothing.
+# Stop words, including those common to all offers and requests.
 _EMPTY_WORDS = frozenset(
     _WORD.findall(
         "about also an and any are as at be by can care cluster clusters companies "
@@ -37,7 +36,7 @@ _EMPTY_WORDS = frozenset(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Pair:
-    """A need and an offer of two clusters that fit; ``score`` as above."""
+    """A matching request and offer from two clusters, with their similarity."""
 
     need: Offer
     offer: Offer
@@ -48,10 +47,10 @@ class Pair:
 def holders(
     statuses: Mapping[int, OrganisationStatus], parts: Iterable[tuple[int, int]]
 ) -> Holders:
-    """Return who stands for each cluster that is gone, or nobody.
+    """Return the current successors of each cluster.
 
-    ``parts`` are pairs of predecessor and successor. One that was merged without a
-    known successor stands for itself; one that was dissolved is held by nobody.
+    ``parts`` are pairs of predecessor and successor. A cluster merged without a known
+    successor represents itself; a dissolved one has no successors.
     """
     successors: dict[int, set[int]] = {}
     for predecessor, successor in parts:
@@ -65,12 +64,12 @@ def holders(
 
 
 def held_by(cluster_id: int, known: Holders) -> frozenset[int]:
-    """Return the clusters that stand for this one today."""
+    """Return the clusters that currently represent this one."""
     return known.get(cluster_id, frozenset({cluster_id}))
 
 
 def is_within_one(one: Offer, other: Offer, known: Holders) -> bool:
-    """Whether both are of one cluster, also by merger, or of one person."""
+    """Return whether both come from one person or cluster, allowing for mergers."""
     if one.cluster_id == other.cluster_id:
         return True
     if one.person_id is not None and one.person_id == other.person_id:
@@ -79,7 +78,7 @@ def is_within_one(one: Offer, other: Offer, known: Holders) -> bool:
 
 
 def fit(one: Offer, other: Offer, *, day: date, known: Holders) -> Pair | None:
-    """Return the two as a pair, whichever comes first, or None if they do not fit."""
+    """Return the two as a pair, in either order, or None if they do not match."""
     if {one.kind, other.kind} != {OfferKind.NEED, OfferKind.OFFER}:
         return None
     need, offer = (one, other) if one.kind is OfferKind.NEED else (other, one)
@@ -97,21 +96,21 @@ def fit(one: Offer, other: Offer, *, day: date, known: Holders) -> Pair | None:
 def pairs(
     statements: Iterable[Offer], *, day: date, known: Holders
 ) -> tuple[Pair, ...]:
-    """Return what fits: same theme first, then words in common, newest first."""
+    """Return all matches: same theme first, then by similarity, then newest."""
     alive = [each for each in statements if _is_alive(each, day, known)]
     needs = [each for each in alive if each.kind is OfferKind.NEED]
     offers = [each for each in alive if each.kind is OfferKind.OFFER]
-    found = (
+    matches = (
         fit(need, offer, day=day, known=known) for need in needs for offer in offers
     )
-    return tuple(sorted((pair for pair in found if pair), key=_rank))
+    return tuple(sorted((pair for pair in matches if pair), key=_rank))
 
 
 def in_common(one: str, other: str) -> int:
-    """Return how much two texts have in common, from 0 to 100.
+    """Return the similarity of two texts, from 0 to 100.
 
-    token_set_ratio leaves order and repetition aside and forgives endings (robot,
-    robots); https://rapidfuzz.github.io/RapidFuzz/Usage/fuzz.html.
+    token_set_ratio ignores order and repetition and tolerates endings (robot, robots);
+    https://rapidfuzz.github.io/RapidFuzz/Usage/fuzz.html.
     """
     from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
 
@@ -120,8 +119,8 @@ def in_common(one: str, other: str) -> int:
 
 @lru_cache(maxsize=2000)
 def _words(text: str) -> str:
-    found = set(_WORD.findall(anyascii(text).casefold())) - _EMPTY_WORDS
-    return " ".join(sorted(found))
+    words = set(_WORD.findall(anyascii(text).casefold())) - _EMPTY_WORDS
+    return " ".join(sorted(words))
 
 
 def _is_alive(offer: Offer, day: date, known: Holders) -> bool:
@@ -136,7 +135,7 @@ def _rank(pair: Pair) -> tuple[bool, int, int, int, int]:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Listed:
-    """A line of the list, and what the reader may do with it."""
+    """An entry in the list, and what the reader may do with it."""
 
     offer: Offer
     is_open: bool
@@ -146,7 +145,7 @@ class Listed:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Match:
-    """A pair that fits; ``can_ask`` says that its people were not asked yet."""
+    """A matching pair; ``can_ask`` says that its contacts have not been asked yet."""
 
     pair: Pair
     introduction: Introduction | None
@@ -155,10 +154,7 @@ class Match:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Request:
-    """What one of the two people sees: their own side, the other's, how it stands.
-
-    Who the other person is stays unsaid.
-    """
+    """An introduction as one of the two people sees it, without the other's name."""
 
     introduction: Introduction
     side: OfferKind
@@ -169,7 +165,7 @@ class Request:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Together:
-    """Two people who agreed, by their Slack ids, with what they are here for."""
+    """The Slack ids of two people who agreed, with their request and offer."""
 
     need: Offer
     offer: Offer
@@ -179,9 +175,9 @@ class Together:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Direct:
-    """What one of two who agreed is told where no common message can be opened.
+    """The data for one side's message when no group direct message can be opened.
 
-    ``other_user`` is None when the other has left since; ``is_doubtful`` says that
+    ``other_user`` is None if the other person has since left; ``is_doubtful`` says that
     Slack could not reach one of the two.
     """
 

@@ -39,9 +39,9 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
 
 
 def without_repeats(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
-    """Merge what the notes say twice; each item comes with the number of its list.
+    """Merge duplicate items; each comes with the number of the list it is in.
 
-    Within one list only the same words are a repeat.
+    Within one list, only identical keywords count as a duplicate.
     """
     kept: list[tuple[int, Keywords, Item]] = []
     for number, item in items:
@@ -89,9 +89,10 @@ def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
 def keywords(text: str) -> Keywords:
     """Return the stems of the words that carry a text's meaning."""
     words = re.findall(r"[a-z0-9]+", fold(text))[:_MOST_WORDS]
-    telling = [word for word in words if word not in vocabulary.FILLERS] or words
+    significant = [word for word in words if word not in vocabulary.FILLERS] or words
     return frozenset(
-        _ENDING.sub("", word)[:_STEM] if word.isalpha() else word for word in telling
+        _ENDING.sub("", word)[:_STEM] if word.isalpha() else word
+        for word in significant
     )
 
 

@@ -1,4 +1,4 @@
-"""Practices: what they contain, what they must contain, how they change state."""
+"""Practices: their content, validation and workflow."""
 
 from bot.domain.practices.checks import (
     LIMITS,

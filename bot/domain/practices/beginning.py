@@ -1,4 +1,4 @@
-"""What a new practice starts from: its cluster's details, a message or a file."""
+"""Initial content for a new practice: from its cluster, a message or a file."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -31,7 +31,7 @@ _EMPTY = PracticeContent()
 
 
 def beginning(cluster: Cluster | None) -> PracticeContent:
-    """Return what is likely to be true of a practice of this cluster."""
+    """Return the default content for a practice of this cluster."""
     if cluster is None:
         return _EMPTY
     is_known = cluster.scope in {*Scope}
@@ -47,28 +47,28 @@ def beginning(cluster: Cluster | None) -> PracticeContent:
 
 
 def laid_over(content: PracticeContent, below: PracticeContent) -> PracticeContent:
-    """Return a text that says what ``content`` says, and else what stands below."""
-    said = {
+    """Merge two contents, taking empty fields from ``below``."""
+    values = {
         each.name: getattr(content, each.name)
         for each in fields(PracticeContent)
         if getattr(content, each.name) != getattr(_EMPTY, each.name)
     }
     if content.nuts is not None:
-        said |= {"nuts_name": content.nuts_name, "nuts_version": content.nuts_version}
-    said["formatted"] = tuple(
+        values |= {"nuts_name": content.nuts_name, "nuts_version": content.nuts_version}
+    values["formatted"] = tuple(
         name
         for name in FORMATTABLE
-        if name in (content if name in said else below).formatted
+        if name in (content if name in values else below).formatted
     )
-    return replace(below, **said)
+    return replace(below, **values)
 
 
 def with_defaults(
     content: PracticeContent, cluster: PracticeContent
 ) -> PracticeContent:
-    """Return the content, completed by the details of its author's cluster.
+    """Fill in empty fields from the defaults of the author's cluster.
 
-    The cluster's region is left out when the text names a place or another country.
+    The cluster's region is left out if the text names a place or another country.
     """
     if content.nuts_name or content.country not in {None, cluster.country}:
         cluster = replace(with_region(cluster, None), scope=None)
@@ -76,17 +76,17 @@ def with_defaults(
 
 
 Json = Mapping[str, Any]
-# What people write; the others only tell that something happened in the channel
+# Subtypes of messages with user content; the others are channel events
 # (https://docs.slack.dev/reference/events/message).
 _WRITTEN = {None, "thread_broadcast", "file_share", "me_message", "bot_message"}
 _MOST_NAMES = 20
 # Drafts made from a text continue in the short form, all others in the long one.
 _FROM_TEXT = "text-"
-_NO_TEXT = "There is no text in this message that I could make a practice of."
+_NO_TEXT = "This message has no text that I could save as a practice."
 
 
 def nonce_of_text(text: str, *, person_id: int) -> str:
-    """Return the nonce that makes the same text from the same person one draft."""
+    """Return a nonce that maps the same text from the same person to one draft."""
     return _FROM_TEXT + _hashed(text, str(person_id))[len(_FROM_TEXT) :]
 
 
@@ -96,22 +96,22 @@ def is_from_text(draft: Practice) -> bool:
 
 
 def nonce_of_file(content: str, *, person_id: int, place: int) -> str:
-    """Return what makes the same file, taken in by the same person, the same draft."""
+    """Return a nonce that maps the same file from the same person to one draft."""
     return _hashed("file", content, str(person_id), str(place))
 
 
 def mentioned(message: Json) -> tuple[str, ...]:
-    """Return the ids of the people whom a message names."""
-    found = [each[1] for each in MENTION.finditer(str(message.get("text") or ""))]
-    found += _users(message.get("blocks") or ())
-    return tuple(dict.fromkeys(found))[:_MOST_NAMES]
+    """Return the ids of the users mentioned in a message."""
+    user_ids = [each[1] for each in MENTION.finditer(str(message.get("text") or ""))]
+    user_ids += _users(message.get("blocks") or ())
+    return tuple(dict.fromkeys(user_ids))[:_MOST_NAMES]
 
 
 def document_of_message(message: Json, names: Names = lambda _: None) -> Document:
-    """Return what somebody wrote in a Slack message.
+    """Return the text of a Slack message as a document.
 
     Raises:
-        InvalidInputError: there is no text in it.
+        InvalidInputError: The message has no text.
     """
     document = _document(message, names)
     if not document or message.get("subtype") not in _WRITTEN:
@@ -120,7 +120,7 @@ def document_of_message(message: Json, names: Names = lambda _: None) -> Documen
 
 
 def practice_from(document: Document, permalink: str = "") -> PracticeContent:
-    """Return what a formatted text says about a practice, with a link to its message.
+    """Extract a practice from a formatted text, with a link to its message.
 
     The description keeps its formatting, unless headings divide it among the fields.
     """
@@ -148,15 +148,15 @@ def _users(value: Any) -> Iterator[str]:
 
 
 def _document(message: Json, names: Names) -> Document:
-    """Return what was written: in Slack's editor, else as text with its signs."""
+    """Return a message's rich text blocks, or else its plain text."""
     rich = [
         block
         for block in message.get("blocks") or ()
         if block.get("type") == "rich_text"
     ]
-    found = tidy(part for block in rich for part in from_slack(block, names))
-    if found:
-        return found
+    document = tidy(part for block in rich for part in from_slack(block, names))
+    if document:
+        return document
     text = MENTION.sub(
         lambda mention: f"@{names(mention[1]) or 'member'}",
         str(message.get("text") or ""),
@@ -181,7 +181,7 @@ def _without_title(document: Document, title: str) -> Document:
     return tidy((replace(first, spans=tuple(spans)), *document[1:]))
 
 
-# Four bytes for each character that fits, and as much again for signs and links.
+# Four bytes per character, doubled to allow for Markdown syntax and links.
 MAX_BYTES = 8 * LIMITS["description"]
 _MARKDOWN = {"md", "markdown"}
 _PLAIN = {"txt", "text"}
@@ -189,25 +189,25 @@ _SAVE_AS = "Please save it as Markdown (.md) or as plain text (.txt)."
 
 
 def require_text_file(name: str, size: int) -> None:
-    """Let pass a file that may hold a text, judged by its name and size in bytes.
+    """Check a text file's name and size in bytes before it is downloaded.
 
     Raises:
-        InvalidInputError: it has another ending, or is too large.
+        InvalidInputError: It has the wrong extension or is too large.
     """
     if _ending(name) not in _MARKDOWN | _PLAIN:
-        raise _refused(f"I read texts that end in .md or .txt. {_SAVE_AS}")
+        raise _refused(f"I can only read .md and .txt files here. {_SAVE_AS}")
     if size > MAX_BYTES:
         raise _refused(
-            f"This file has {size / 1000:,.0f} kB; up to {MAX_BYTES // 1000} kB fit. "
-            "Please shorten it."
+            f"This file is {size / 1000:,.0f} kB, and the limit is "
+            f"{MAX_BYTES // 1000} kB. Please shorten it."
         )
 
 
 def read_text_file(name: str, data: bytes) -> Document:
-    """Return the text of a file, formatted where it is Markdown.
+    """Return a file's text, with formatting if it is Markdown.
 
     Raises:
-        InvalidInputError: it is no text, whatever its name says, or too long or empty.
+        InvalidInputError: It is binary, empty or too long.
     """
     require_text_file(name, len(data))
     text = text_of(data, _SAVE_AS)
@@ -217,7 +217,9 @@ def read_text_file(name: str, data: bytes) -> Document:
     if not length:
         raise _refused("There is no text in this file.")
     if length > limit:
-        raise _refused(f"That is {length:,} characters; {limit:,} fit here.")
+        raise _refused(
+            f"This text has {length:,} characters, and the limit is {limit:,}."
+        )
     return document
 
 

@@ -1,4 +1,4 @@
-"""What a practice must contain: limits, needed fields, dates, links, money, consent."""
+"""Validation of practices: limits, required fields, dates, links, funding, consent."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -26,17 +26,17 @@ from bot.domain.records import Line, Words, declared
 from bot.domain.registers.clusters import check_nuts
 from bot.domain.text import normalise, normalise_line, too_long
 
-# These have no input of their own in which they are typed.
+# These have no text input of their own.
 _PLACE = ("country", "nuts_name", "nuts_version")
-# Characters as one reads them: after normalisation, before any escaping, without the
-# signs of formatting. The title's limit and the summary as a sub-title follow Interreg
-# Europe's good-practice form.
+# Limits count visible characters: after normalisation, before escaping, without
+# Markdown syntax. The title's limit and the summary as a subtitle follow Interreg
+# Europe's good practice form.
 LIMITS: Mapping[str, int] = {
     name: getattr(each.kind, "rich", 0) or each.kind.limit
     for name, each in FIELDS.items()
     if isinstance(each.kind, Line | Words) and not each.is_date and name not in _PLACE
 }
-# What reads well; longer texts are taken too, as far as the limit.
+# Recommended lengths; longer texts are accepted up to the limit.
 ADVISED: Mapping[str, int] = {"description": 1500}
 REQUIRED = tuple(name for name, each in FIELDS.items() if each.label.needed)
 DATES = tuple(name for name, each in FIELDS.items() if each.is_date)
@@ -44,7 +44,7 @@ MAX_THEMES = 5
 MAX_LINKS = 5
 MAX_LINK_LENGTH = 500
 _SHOWN = 60
-# A link as Markdown writes it.
+# A Markdown link.
 _NAMED_LINK = re.compile(r"\[[^\[\]\n]*\]\((\S{1,1000}?)\)(?=[\s,;.]|$)")
 _BETWEEN_LINKS = re.compile(r"[,;]?\s+|[,;](?=https?://|www\.)", re.IGNORECASE)
 _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
@@ -52,9 +52,9 @@ _NO_LINKS = {"-", "*", "•", "and", "none", "n/a"}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Declaration:
-    """What the author declares at submission.
+    """The author's declarations on submission.
 
-    ``names_no_patient`` says that no patient can be recognised in the text.
+    ``names_no_patient`` confirms that no patient can be identified from the text.
     """
 
     has_rights: bool = False
@@ -64,7 +64,7 @@ class Declaration:
 
 
 def tidy(content: PracticeContent) -> PracticeContent:
-    """Return the content with every text normalised as it is stored."""
+    """Return the content with every text normalised for storage."""
     changes: dict[str, object] = {}
     for name in LIMITS:
         is_formatted = name in FORMATTABLE and name in content.formatted
@@ -73,7 +73,7 @@ def tidy(content: PracticeContent) -> PracticeContent:
             changes[name] = normalise_line(value) if is_line else normalise(value)
     for name in DATES:
         if value := getattr(content, name):
-            with suppress(ValueError):  # what is no date stays as it was typed
+            with suppress(ValueError):  # an invalid date is kept as entered
                 changes[name] = partial(value)
     changes["links"] = tuple(filter(None, map(normalise_line, content.links)))
     changes["themes"] = tuple(dict.fromkeys(content.themes))
@@ -81,12 +81,12 @@ def tidy(content: PracticeContent) -> PracticeContent:
 
 
 def check_length(name: str, text: str, limit: int) -> dict[str, str]:
-    """Return the problem of a field whose text is too long, if it is."""
-    return {name: said} if (said := too_long(text, limit)) else {}
+    """Return an error for the field if its text is too long."""
+    return {name: error} if (error := too_long(text, limit)) else {}
 
 
 def check_lengths(content: PracticeContent) -> dict[str, str]:
-    """Return the texts that are too long, even for a draft: field to sentence."""
+    """Return length errors by field; these apply to drafts too."""
     problems: dict[str, str] = {}
     for name, limit in LIMITS.items():
         problems |= check_length(name, readable_text(content, name), limit)
@@ -94,35 +94,37 @@ def check_lengths(content: PracticeContent) -> dict[str, str]:
 
 
 def check_limits(content: PracticeContent) -> dict[str, str]:
-    """Return everything that is wrong with what is there: field to sentence."""
+    """Return errors by field for the values present, ignoring missing ones."""
     problems = check_lengths(content)
     if len(content.themes) > MAX_THEMES:
-        problems["themes"] = f"Choose up to {MAX_THEMES} themes."
+        problems["themes"] = f"Select up to {MAX_THEMES} themes."
     if content.country is not None and content.country not in COUNTRIES:
-        problems["country"] = "I do not know this country code (ISO 3166, e.g. GR)."
+        problems["country"] = (
+            "I don't recognise this country code. Use ISO 3166, such as GR."
+        )
     return problems | _check_dates(content) | _check_links(content)
 
 
 def missing_fields(content: PracticeContent) -> tuple[str, ...]:
-    """Return the required fields that are empty; a place will do for a country."""
+    """Return the required fields that are empty; a place can replace the country."""
     empty = (name for name in REQUIRED if not getattr(content, name))
     return tuple(name for name in empty if name != "country" or not content.nuts_name)
 
 
 def check_submission(content: PracticeContent) -> dict[str, str]:
-    """Return everything that stands in the way of submitting it."""
+    """Return all errors that prevent submission, by field."""
     missing = {
-        name: f"Please give {FIELDS[name].label.needed}."
+        name: f"Please enter {FIELDS[name].label.needed}."
         for name in missing_fields(content)
     }
     return missing | check_limits(content)
 
 
 def require_valid(problems: Mapping[str, str]) -> None:
-    """Pass when there are none.
+    """Raise if there are any errors.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With one message per field.
     """
     if problems:
         raise InvalidInputError(problems)
@@ -139,35 +141,37 @@ def _check_dates(content: PracticeContent) -> dict[str, str]:
     if not problems and content.start and content.end:
         shorter = min(len(content.start), len(content.end))
         if content.end[:shorter] < content.start[:shorter]:
-            problems["end"] = "The end lies before the start."
+            problems["end"] = "The end date is before the start date."
     return problems
 
 
 def _check_links(content: PracticeContent) -> dict[str, str]:
     if len(content.links) > MAX_LINKS:
-        return {"links": f"Up to {MAX_LINKS} links fit here, one per line."}
+        return {"links": f"You can add up to {MAX_LINKS} links, one per line."}
     for link in content.links:
         if not is_web_link(link):
             shown = link if len(link) <= _SHOWN else link[: _SHOWN - 1] + "…"
             if "." not in link or "@" in link:
-                return {"links": f"Only web addresses fit here, not “{shown}”."}
-            return {"links": f"Not a web address: {shown}. Start it with https://."}
+                return {"links": f"“{shown}” isn't a web address."}
+            return {
+                "links": f"“{shown}” isn't a full web address. Start it with https://."
+            }
     return {}
 
 
 def read_links(typed: str) -> tuple[str, ...]:
-    """Return the web addresses that somebody typed, whatever stands between them."""
+    """Parse a list of URLs with any common separator."""
     plain = _NAMED_LINK.sub(r"\1", typed)
-    found = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
+    links = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
     return tuple(
         f"https://{link}" if link.lower().startswith("www.") else link
-        for link in found
+        for link in links
         if link and link.lower() not in _NO_LINKS
     )
 
 
 def is_web_link(link: str) -> bool:
-    """Whether it is an http(s) address with a host, without spaces or brackets."""
+    """Return whether this is an http(s) URL with a host and no spaces or brackets."""
     if len(link) > MAX_LINK_LENGTH or re.search(r"[\s<>\"`{}|\\^\[\]]", link):
         return False
     try:
@@ -178,7 +182,7 @@ def is_web_link(link: str) -> bool:
 
 
 def is_slack_message(link: str) -> bool:
-    """Whether it leads to a message of a workspace, which only its members can read."""
+    """Return whether this links to a Slack message, which outsiders cannot open."""
     if not is_web_link(link):
         return False
     parts = urlsplit(link)
@@ -187,7 +191,7 @@ def is_slack_message(link: str) -> bool:
 
 
 def changed_fields(before: PracticeContent, after: PracticeContent) -> tuple[str, ...]:
-    """Name the fields in which two texts differ, be it in formatting only."""
+    """Return the fields in which two revisions differ, even if only in formatting."""
     reformatted = {*before.formatted} ^ {*after.formatted}
     return tuple(
         item.name
@@ -203,38 +207,37 @@ def changed_fields(before: PracticeContent, after: PracticeContent) -> tuple[str
 def check_declaration(
     content: PracticeContent, declaration: Declaration
 ) -> dict[str, str]:
-    """Return what is missing in the author's declaration: field to sentence."""
+    """Validate the author's declarations; return errors by field."""
     problems = {}
     if missing := " ".join(_missing(content, declaration)):
         problems["consent"] = missing
     named = content.attribution is Attribution.NAME_AND_ORGANISATION
     if named and not normalise_line(declaration.printed_name):
-        problems["printed_name"] = "Please write your name as it should be printed."
+        problems["printed_name"] = "Please enter your name as it should appear."
     return problems
 
 
 def _missing(content: PracticeContent, declaration: Declaration) -> Iterator[str]:
     if not declaration.has_rights:
-        yield "Please tick that you may share this text."
+        yield "Please confirm that you have permission to share this text."
     elif content.visibility is Visibility.PUBLIC and not declaration.may_publish:
         yield (
-            "Please tick that it may be printed, or choose above that only members "
-            "may read it."
+            "Please confirm that it may be published, or restrict it to members above."
         )
     if not declaration.names_no_patient:
         yield (
-            "Please tick that no patient can be recognised in it, or take out what "
-            "tells who it is."
+            "Please remove anything that could identify a patient, and tick the box "
+            "to confirm."
         )
 
 
 def read_funding(
     said: Mapping[str, str | None], country: str | None = None
 ) -> tuple[Funding | None, dict[str, str]]:
-    """Return the money as it was typed, and what is wrong with its amounts.
+    """Parse the funding inputs; return the funding and any errors by field.
 
-    ``said`` has the code of the currency; where it is missing, a sign at an amount
-    says it. ``country`` tells whose crowns are meant.
+    If ``said`` has no currency code, it is taken from a symbol next to an amount.
+    ``country`` disambiguates symbols such as "kr".
     """
     amounts: dict[str, int] = {}
     problems: dict[str, str] = {}
@@ -249,10 +252,10 @@ def read_funding(
             problems[f"funding_{name}"] = str(error)
             continue
         if possible and currency not in {None, *possible}:
-            problems[f"funding_{name}"] = f"The currency is {currency}, not that here."
+            problems[f"funding_{name}"] = f"This amount isn't in {currency}."
         elif len(possible) > 1 and currency is None:
             listed = ", ".join(possible)
-            problems[f"funding_{name}"] = f"Please say the currency, one of: {listed}."
+            problems[f"funding_{name}"] = f"Please specify the currency: {listed}."
         elif possible and currency is None:
             (currency,) = possible
     if not any(said.values()):
@@ -266,17 +269,19 @@ def read_funding(
 
 
 def check_funding(funding: Funding | None) -> dict[str, str]:
-    """Return what is wrong with the money, by the names of its fields in the form."""
+    """Validate the funding; return errors by input name."""
     if funding is None:
         return {}
     problems = {}
     has_amount = funding.total is not None or funding.eu is not None
     if has_amount and funding.currency is None:
-        problems["funding_currency"] = "Please choose the currency of the amounts."
+        problems["funding_currency"] = "Please select a currency."
     elif funding.currency is not None and funding.currency not in CURRENCIES:
-        problems["funding_currency"] = "I do not know this currency (ISO 4217)."
+        problems["funding_currency"] = (
+            "I don't recognise this currency. Use an ISO 4217 code."
+        )
     if funding.total is not None and (funding.eu or 0) > funding.total:
-        problems["funding_eu"] = "The part from the EU is larger than the total."
+        problems["funding_eu"] = "The EU contribution is larger than the total budget."
     for each in declared(Funding):
         if isinstance(each.kind, Line):
             text = getattr(funding, each.attribute) or ""
@@ -285,26 +290,26 @@ def check_funding(funding: Funding | None) -> dict[str, str]:
 
 
 def check_as_of(content: PracticeContent, day: date) -> dict[str, str]:
-    """Return a problem where the facts are said to be of a day that is still to come.
+    """Return an error if the "correct as of" date is in the future.
 
-    Of a year or a month only the beginning has to be there.
+    A year or a month only needs to have started.
     """
-    said = content.valid_as_of
-    if said and first_day(said) and said > day.isoformat()[: len(said)]:
+    as_of = content.valid_as_of
+    if as_of and first_day(as_of) and as_of > day.isoformat()[: len(as_of)]:
         shown = f"{day.day}.{day.month}.{day.year}"
-        sentence = f"Facts are of today ({shown}) at the latest, not of the future."
+        sentence = f"This date can't be later than today ({shown})."
         return {"valid_as_of": sentence}
     return {}
 
 
 def check_details(content: PracticeContent) -> dict[str, str]:
-    """Return what is wrong with the facts that few people give."""
+    """Validate the optional details; return errors by field."""
     problems = check_lengths(content) | check_funding(content.funding)
     if content.nuts is not None:
-        said = check_nuts(content.nuts, content.country, content.nuts_version)
-        problems |= {"nuts": said} if said else {}
+        error = check_nuts(content.nuts, content.country, content.nuts_version)
+        problems |= {"nuts": error} if error else {}
     if content.trl is not None and not 1 <= content.trl <= HIGHEST_TRL:
-        problems["trl"] = f"Levels go from 1 to {HIGHEST_TRL}."
+        problems["trl"] = f"Enter a level from 1 to {HIGHEST_TRL}."
     return problems
 
 
@@ -323,7 +328,7 @@ def with_region(content: PracticeContent, typed: str | None) -> PracticeContent:
 
 
 def without_other_region(content: PracticeContent) -> PracticeContent:
-    """Return the content without a region that lies in another country."""
+    """Clear the region if it is not in the practice's country."""
     prefix = to_nuts_prefix(content.country) if content.country else None
     if content.nuts is None or content.nuts[:2] == prefix:
         return content
@@ -331,13 +336,13 @@ def without_other_region(content: PracticeContent) -> PracticeContent:
 
 
 def contacts_in(content: PracticeContent) -> dict[str, tuple[str, ...]]:
-    """Return what looks like contact details or numbers of people, by field.
+    """Return possible contact details and personal ID numbers, by field.
 
-    Links are addresses by nature, and a grant is a number. The name of the region is
-    what somebody typed as the place of an idea.
+    Links and the grant number are exempt. The region's name is included because it
+    holds the free-text place of an idea.
     """
     texts = {name: readable_text(content, name) for name in (*LIMITS, "nuts_name")}
     if content.funding is not None:
         texts["funding_programme"] = content.funding.programme or ""
-    found = {name: contact_details(text) for name, text in texts.items() if text}
-    return {name: details for name, details in found.items() if details}
+    contacts = {name: contact_details(text) for name, text in texts.items() if text}
+    return {name: details for name, details in contacts.items() if details}

@@ -1,10 +1,10 @@
-"""What can be chosen in a practice, each with the words that people read."""
+"""The options of a practice's fields, with their labels."""
 
 from bot.domain.records import Worded
 
 
 class Stage(Worded):
-    """How far the practice itself has got."""
+    """The practice's stage of implementation."""
 
     PILOT = "pilot", "Pilot"
     RUNNING = "running", "Running"
@@ -13,51 +13,51 @@ class Stage(Worded):
 
 
 class EvidenceLevel(Worded):
-    """How well the effect is known, weakest first."""
+    """The strength of the evidence, weakest first."""
 
     NONE = "none", "No evidence yet"
-    DESCRIPTIVE = "descriptive", "Described by those involved"
+    DESCRIPTIVE = "descriptive", "Reports from those involved"
     SURVEY = "survey", "Survey"
     MONITORING_DATA = "monitoring_data", "Monitoring data"
-    BEFORE_AFTER = "before_after", "Before and after compared"
-    CONTROLLED = "controlled", "Compared with a control group"
+    BEFORE_AFTER = "before_after", "Before-and-after comparison"
+    CONTROLLED = "controlled", "Comparison with a control group"
     PEER_REVIEWED = "peer_reviewed", "Peer-reviewed study"
 
 
 class TransferReadiness(Worded):
-    """How ready others are to take it over."""
+    """How ready the practice is for others to adopt."""
 
     PILOT = "pilot", "Still a pilot"
     LESSONS_ONLY = "lessons_only", "Lessons only"
-    READY_FOR_TRANSFER = "ready_for_transfer", "Ready for others to take over"
+    READY_FOR_TRANSFER = "ready_for_transfer", "Ready for others to adopt"
     ADAPTED_ELSEWHERE = "adapted_elsewhere", "Already adapted elsewhere"
 
 
 class Visibility(Worded):
-    """Who may read it: the group, or everybody through the paper."""
+    """Who may read a practice: the group only, or the public."""
 
-    SIG_ONLY = "sig_only", "Only the members of this group"
-    PUBLIC = "public", "Everybody: it may stand in the white paper"
+    SIG_ONLY = "sig_only", "Members of this group only"
+    PUBLIC = "public", "Anyone: it may appear in the white paper"
 
 
 class Attribution(Worded):
-    """Whom the paper names as the source."""
+    """Who the paper credits as the source."""
 
     ORGANISATION = "organisation", "My organisation only"
     NAME_AND_ORGANISATION = "name_and_organisation", "My name and my organisation"
-    ANONYMOUS = "anonymous", "Nobody; only the organisation in charge is a fact in it"
+    ANONYMOUS = "anonymous", "No one (the lead organisation is still named)"
 
 
 class TwinningRole(Worded):
-    """Whether it offers its experience to others, looks for theirs, or both."""
+    """Whether the practice offers experience to others, seeks theirs, or both."""
 
-    OFFERS = "offers", "It offers its experience to others"
-    SEEKS = "seeks", "It looks for the experience of others"
+    OFFERS = "offers", "Offering experience to others"
+    SEEKS = "seeks", "Seeking experience from others"
     BOTH = "both", "Both"
 
 
 class Scope(Worded):
-    """How wide it reaches."""
+    """The practice's geographical scope."""
 
     LOCAL = "local", "Local"
     REGIONAL = "regional", "Regional"
@@ -67,8 +67,6 @@ class Scope(Worded):
 
 
 class PracticeType(Worded):
-    """What kind of thing it is."""
-
     POLICY = "policy", "Policy"
     SERVICE = "service", "Service"
     INFRASTRUCTURE = "infrastructure", "Infrastructure"

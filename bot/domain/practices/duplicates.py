@@ -1,7 +1,7 @@
-"""Practices that look like the same one: near-equal titles, summaries, organisations.
+"""Detects likely duplicates by similar titles, summaries and organisations.
 
-Accents, capitals, punctuation and the order of words do not matter; a few typing
-mistakes do not either. It only ever asks: a person decides.
+Accents, case, punctuation, word order and a few typos are ignored. A match only
+triggers a question; the author decides.
 """
 
 from collections.abc import Iterable, Sequence
@@ -10,22 +10,22 @@ from typing import NamedTuple
 from bot.domain.practices.search import joined_words_of
 from bot.domain.practices.values import PracticeContent
 
-# Title and summary carry the weight; the same organisation and country alone are no
-# sign, because one hospital has many practices.
+# Title and summary carry most weight. Organisation and country alone prove nothing,
+# because one hospital can have many practices.
 _TITLE, _SUMMARY, _ORGANISATION, _COUNTRY = 0.55, 0.30, 0.10, 0.05
-# Between the most alike pair of the sample group (53) and its practices typed again
-# with quite another title (63), or another summary, organisation and country (70).
+# Between the most similar pair in the sample group (53) and its practices retyped with
+# a different title (63), or a different summary, organisation and country (70).
 THRESHOLD = 60.0
-# What organisation and country can add.
+# The most that organisation and country can add to the score.
 _REST = 100 * (_ORGANISATION + _COUNTRY)
 _ROUNDING = 1e-6
-# Where titles are less alike than this, summaries must be more than that.
+# If titles score below _HALF, summaries must score above _OTHER_HALF to match.
 _HALF = 52.0
 _OTHER_HALF = (THRESHOLD - _REST - _TITLE * _HALF) / _SUMMARY - _ROUNDING
 
 
 class Gist(NamedTuple):
-    """What two practices are compared by."""
+    """The fields by which practices are compared."""
 
     practice_id: int
     revision: int
@@ -37,7 +37,7 @@ class Gist(NamedTuple):
 
 
 class Likeness(NamedTuple):
-    """How much a text of another practice looks the same: up to 100."""
+    """How similar a revision of another practice is, from 0 to 100."""
 
     practice_id: int
     revision: int
@@ -47,7 +47,7 @@ class Likeness(NamedTuple):
 def gist_of(
     content: PracticeContent, practice_id: int = 0, *, revision: int = 1
 ) -> Gist:
-    """Return what a practice is compared by."""
+    """Return the fields by which a practice is compared."""
     return Gist(
         practice_id,
         revision,
@@ -60,9 +60,9 @@ def gist_of(
 
 
 def folded(gist: Gist) -> Gist:
-    """Return it with the folded words of each text in alphabetical order.
+    """Return a copy with each text's words folded and sorted.
 
-    That is most of the work of a comparison, and the same each time.
+    This is the expensive part of a comparison, and the result can be cached.
     """
     return gist._replace(
         title=_sorted_words(gist.title),
@@ -75,47 +75,47 @@ def folded(gist: Gist) -> Gist:
 def most_alike(
     mine: Gist, others: Iterable[Gist], limit: int = 3
 ) -> tuple[Likeness, ...]:
-    """Return which of the others look like mine; all of them are ``folded``."""
-    known = list(others)
-    if not known:
+    """Return the closest matches to ``mine``; all arguments must be ``folded``."""
+    candidates = list(others)
+    if not candidates:
         return ()
-    _, _, own, original, summaries, *_ = zip(*known, strict=True)
+    _, _, own, original, summaries, *_ = zip(*candidates, strict=True)
     titles = _alike_titles(mine, (own, original))
     texts = _alike(mine.summary, summaries, _OTHER_HALF)
-    found = (
+    scored = (
         Likeness(
-            *known[at][:2],
-            _score(mine, known[at], title=titles.get(at), summary=texts.get(at)),
+            *candidates[at][:2],
+            _score(mine, candidates[at], title=titles.get(at), summary=texts.get(at)),
         )
         for at in titles.keys() | texts.keys()
     )
-    alike = [likeness for likeness in found if likeness.score >= THRESHOLD]
+    alike = [likeness for likeness in scored if likeness.score >= THRESHOLD]
     return tuple(sorted(alike, key=lambda one: (-one.score, one.practice_id))[:limit])
 
 
 def _alike_titles(mine: Gist, columns: Iterable[Sequence[str]]) -> dict[int, float]:
-    """Compare titles in whatever language: each with each."""
-    found: dict[int, float] = {}
+    """Compare every title with every other, in both languages."""
+    scores: dict[int, float] = {}
     for title in (mine.title, mine.title_original):
         for column in columns:
             for at, ratio in _alike(title, column, _HALF).items():
-                found[at] = max(ratio, found.get(at, 0.0))
-    return found
+                scores[at] = max(ratio, scores.get(at, 0.0))
+    return scores
 
 
 def _alike(text: str, column: Sequence[str], least: float) -> dict[int, float]:
-    """Return, by place, how alike those are that are alike enough.
+    """Return the scores of at least ``least``, by index.
 
-    Of thousands few are left; the loop over them is rapidfuzz's own.
+    The loop over thousands of texts runs inside rapidfuzz.
     """
     from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
 
     if not text:
         return {}
-    found = process.extract(
+    matches = process.extract(
         text, column, scorer=fuzz.ratio, score_cutoff=least, limit=None
     )
-    return {at: ratio for _, ratio, at in found}
+    return {at: ratio for _, ratio, at in matches}
 
 
 def _sorted_words(text: str) -> str:
@@ -125,9 +125,9 @@ def _sorted_words(text: str) -> str:
 def _score(
     one: Gist, other: Gist, *, title: float | None, summary: float | None
 ) -> float:
-    """Return how alike two are, or less than the threshold where they are not.
+    """Return the similarity score, stopping early if it cannot reach the threshold.
 
-    What is known already of title and summary is not compared again.
+    ``title`` and ``summary`` are scores that have already been computed.
     """
     score = _TITLE * (_title_ratio(one, other) if title is None else title)
     needed = (THRESHOLD - _REST - score) / _SUMMARY - _ROUNDING
@@ -154,9 +154,9 @@ def _title_ratio(one: Gist, other: Gist) -> float:
 
 
 def _ratio(one: str, other: str, least: float = 0.0) -> float:
-    """Compare two texts, up to 100; nothing is like nothing.
+    """Return the similarity of two texts from 0 to 100; empty text scores 0.
 
-    What is less than ``least`` is 0, which is found out faster.
+    Scores below ``least`` are returned as 0, which is faster.
     """
     from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
 

@@ -11,7 +11,7 @@ from bot.domain.practices.values import ASKED_LATER, PracticeContent
 
 # An author who has ignored this many questions in a row gets no more.
 MOST_UNANSWERED = 2
-# Long enough to forget the form; after half a year there is no point in asking.
+# Wait a few days after the form; after half a year there is no point in asking.
 EARLIEST = timedelta(days=3)
 LATEST = timedelta(weeks=26)
 _TUESDAY = 1
@@ -20,10 +20,10 @@ _MORNING = time(9)
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Question:
-    """What an author is asked about a practice.
+    """A follow-up question about a practice.
 
-    ``name`` is the field. Without one, the question is whether the practice may be
-    printed under the ``licence``.
+    ``name`` is the field. If it is None, the question is whether the practice may be
+    published under the ``licence``.
     """
 
     practice: Practice
@@ -32,7 +32,7 @@ class Question:
 
 
 def is_short(content: PracticeContent) -> bool:
-    """Whether it lacks the parts that the long form is mostly about."""
+    """Return whether the main fields of the long form are missing."""
     return not (content.problem and content.transfer and content.summary)
 
 
@@ -50,7 +50,7 @@ def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
 
 
 def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
-    """Return when somebody is asked next: on a Tuesday, so never twice in a week."""
+    """Return when to ask next: always a Tuesday, so at most once a week."""
     today = now.astimezone(zone).date()
     ahead = (_TUESDAY - today.weekday()) % 7
     moment = datetime.combine(today + timedelta(days=ahead), _MORNING, zone)
@@ -58,11 +58,11 @@ def next_morning(now: datetime, zone: ZoneInfo) -> datetime:
 
 
 def is_time(shared_at: datetime, moment: datetime) -> bool:
-    """Whether a practice is of the right age for a question at that moment."""
+    """Return whether a practice is the right age for a question at that moment."""
     return EARLIEST <= moment - shared_at <= LATEST
 
 
 def key_of(person_id: int, moment: datetime, zone: ZoneInfo) -> str:
-    """Return the key of the one question that a person gets in a week, in any group."""
+    """Return the outbox key that limits a person to one question a week overall."""
     year, week, _ = moment.astimezone(zone).isocalendar()
     return f"practice:question:{person_id}:{year}-W{week:02}"

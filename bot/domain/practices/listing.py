@@ -1,8 +1,8 @@
-"""Which practices somebody wants to see: filters as typed, and what they let pass.
+"""Parses and applies the filters of the practice list.
 
-``theme:ai country:EE status:accepted mine`` in any order. A value may have several
-words and goes on to the next filter; capitals and accents do not matter. The same
-filter twice means either, different filters mean all.
+``theme:ai country:EE status:accepted mine``, in any order. A value may have several
+words and runs up to the next filter; case and accents are ignored. Repeating a filter
+means "or"; different filters mean "and".
 """
 
 import re
@@ -25,19 +25,16 @@ _LONGEST = 2000
 _SHOWN = 60
 _LISTED = 15
 _PLURALS = {"themes": "theme", "clusters": "cluster", "countries": "country"}
-# The names of filters, and what they are of; the sign after the name ends it.
+# The filter names; each is followed by a colon.
 _NAMES = ("theme", "country", "cluster", "status")
-_THERE_ARE = f"There are: {MINE}, {', '.join(f'{name}:…' for name in _NAMES)}."
+_THERE_ARE = f"You can filter by: {MINE}, {', '.join(f'{name}:…' for name in _NAMES)}."
 _FILTER = re.compile(r"(?:^|(?<=\s))([^\W\d_]+)\s*:\s*")
 _QUOTES = "\"'“”„‘’«»"  # noqa: RUF001 - people paste them
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Known:
-    """What a group's practices can be asked for by.
-
-    ``themes`` are all, also those that went up in another; so are ``clusters``.
-    """
+    """The themes and clusters that filters can refer to, including merged ones."""
 
     themes: Sequence[Theme] = ()
     clusters: Sequence[Cluster] = ()
@@ -45,10 +42,10 @@ class Known:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Filters:
-    """What is asked for; an empty part lets everything pass.
+    """Parsed filters; an empty one matches everything.
 
-    ``themes`` and ``countries`` are slugs and codes with their words, ``clusters``
-    ids with names.
+    ``themes`` and ``countries`` map slugs and codes to labels; ``clusters`` maps ids to
+    key and name.
     """
 
     mine: bool = False
@@ -59,7 +56,7 @@ class Filters:
 
     @property
     def text(self) -> str:
-        """The filters as one may type them, always in the same order."""
+        """The filters in command syntax, in a canonical order."""
         parts = [MINE] if self.mine else []
         parts += [f"theme:{slug}" for slug in self.themes]
         parts += [f"country:{code}" for code in self.countries]
@@ -69,18 +66,18 @@ class Filters:
 
     @property
     def words(self) -> tuple[str, ...]:
-        """What is asked for, each part in words."""
+        """The filters as readable phrases."""
         parts = (
             ("theme", list(self.themes.values())),
             ("country", list(self.countries.values())),
             ("cluster", [name for _, name in self.clusters.values()]),
             ("status", [status.word for status in self.statuses]),
         )
-        said = [f"{name}: {' or '.join(found)}" for name, found in parts if found]
-        return ("yours", *said) if self.mine else tuple(said)
+        phrases = [f"{name}: {' or '.join(values)}" for name, values in parts if values]
+        return ("yours", *phrases) if self.mine else tuple(phrases)
 
     def lets_pass(self, practice: Practice, *, person_id: int) -> bool:
-        """Whether a practice is asked for by this person."""
+        """Return whether a practice matches, for the person who is asking."""
         content = practice.content
         return (
             (not self.mine or practice.author_id == person_id)
@@ -92,43 +89,42 @@ class Filters:
 
 
 def parse(text: str, known: Known) -> Filters:
-    """Read filters as somebody typed them.
+    """Parse filters from command text.
 
     Raises:
-        InvalidInputError: a filter or its value is not known; the sentence names
-            those that are.
+        InvalidInputError: A filter or value is unknown; the message lists valid ones.
     """
     line = normalise_line(text)
     if len(line) > _LONGEST:
-        raise _refused(f"That is too long for a filter. Write for example {_EXAMPLE}.")
-    found = list(_FILTER.finditer(line))
-    if len(found) > _MOST:
-        raise _refused(f"Up to {_MOST} filters fit into one list.")
-    starts = [match.start() for match in found] + [len(line)]
-    asked: dict[str, list[str]] = {name: [] for name in _NAMES}
+        raise _refused(f"That filter is too long. Try, for example, {_EXAMPLE}.")
+    matches = list(_FILTER.finditer(line))
+    if len(matches) > _MOST:
+        raise _refused(f"You can use up to {_MOST} filters at once.")
+    starts = [match.start() for match in matches] + [len(line)]
+    values: dict[str, list[str]] = {name: [] for name in _NAMES}
     head = line[: starts[0]].split()
     if other := next((word for word in head if word.casefold() != MINE), None):
-        said = f"I do not know the filter “{other[:_SHOWN]}”. {_THERE_ARE}"
-        raise _refused(f"{said} Write for example {_EXAMPLE}.")
+        message = f"I don't recognise the filter “{other[:_SHOWN]}”. {_THERE_ARE}"
+        raise _refused(f"{message} For example: {_EXAMPLE}.")
     is_mine = bool(head)
-    for match, end in zip(found, starts[1:], strict=True):
+    for match, end in zip(matches, starts[1:], strict=True):
         value = line[match.end() : end].strip()
-        # `country:EE mine`: the word may stand anywhere between filters.
+        # `country:EE mine`: the word may appear anywhere between filters.
         if value.casefold().endswith(f" {MINE}"):
             is_mine, value = True, value[: -len(MINE)].strip()
         name = _PLURALS.get(match[1].casefold(), match[1].casefold())
-        if name not in asked:
-            said = f"I do not know the filter “{match[1][:_SHOWN]}:”."
-            raise _refused(f"{said} {_THERE_ARE}")
-        asked[name].append(value.strip(_QUOTES).strip())
-    themes = [_theme(value, known.themes) for value in asked["theme"]]
-    clusters = [_cluster(value, known.clusters) for value in asked["cluster"]]
+        if name not in values:
+            message = f"I don't recognise the filter “{match[1][:_SHOWN]}:”."
+            raise _refused(f"{message} {_THERE_ARE}")
+        values[name].append(value.strip(_QUOTES).strip())
+    themes = [_theme(value, known.themes) for value in values["theme"]]
+    clusters = [_cluster(value, known.clusters) for value in values["cluster"]]
     return Filters(
         mine=is_mine,
         themes={theme.slug: theme.label for theme in themes},
-        countries={code: COUNTRIES[code] for code in map(_country, asked["country"])},
+        countries={code: COUNTRIES[code] for code in map(_country, values["country"])},
         clusters={each.id: (each.key, each.name) for each in clusters},
-        statuses=tuple(dict.fromkeys(map(_status, asked["status"]))),
+        statuses=tuple(dict.fromkeys(map(_status, values["status"]))),
     )
 
 
@@ -167,31 +163,37 @@ def _find(
     called: Mapping[str, Sequence[str | None]],
     there: Sequence[str],
 ) -> str:
-    """Return what a value stands for, by all that each is ``called``, the usual first.
+    """Resolve a value to a key; ``called`` has each key's names, the usual one first.
 
-    Else say what is ``there``; countries are too many, so these are examples.
+    The error lists the options in ``there``, which for countries are only examples.
     """
     if value in called:
         return value
     is_country = name == "country"
     ways = [(key, key) for key in called if not is_country]
     ways += [(way, key) for key, known in called.items() for way in known if way]
-    found = names.matches(value, ways) if names.keys(value) else ()
-    if len(found) == 1:
-        return found[0]
-    if found:
-        fit = [str(called[key][0]) for key in found]
-        raise _refused(f"“{value[:_SHOWN]}” fits more than one {name}: {_listed(fit)}.")
-    what = f"the {name} “{value[:_SHOWN]}”" if value else f"which {name} you mean"
-    begins = "Write for example" if is_country else "There are:"
-    said = f"{begins} {_listed(there)}." if there else "This group has none yet."
-    raise _refused(f"I do not know {what}. {said}")
+    matches = names.matches(value, ways) if names.keys(value) else ()
+    if len(matches) == 1:
+        return matches[0]
+    if matches:
+        fit = [str(called[key][0]) for key in matches]
+        raise _refused(
+            f"“{value[:_SHOWN]}” matches more than one {name}: {_listed(fit)}."
+        )
+    what = (
+        f"recognise the {name} “{value[:_SHOWN]}”"
+        if value
+        else f"know which {name} you mean"
+    )
+    prefix = "Try, for example," if is_country else "Choose from:"
+    advice = f"{prefix} {_listed(there)}." if there else "This group has none yet."
+    raise _refused(f"I don't {what}. {advice}")
 
 
 def _listed(found: Sequence[str]) -> str:
-    known = list(dict.fromkeys(found))
-    more = len(known) - _LISTED
-    return ", ".join(known[:_LISTED]) + (f" and {more} more" if more > 0 else "")
+    unique = list(dict.fromkeys(found))
+    more = len(unique) - _LISTED
+    return ", ".join(unique[:_LISTED]) + (f" and {more} more" if more > 0 else "")
 
 
 def _refused(sentence: str) -> InvalidInputError:
@@ -204,15 +206,15 @@ _ALWAYS = datetime.min.replace(tzinfo=UTC)
 def waiting(
     practices: Iterable[Practice], presented: Collection[int]
 ) -> tuple[Practice, ...]:
-    """Return what could be presented, whoever waits longest first.
+    """Return the accepted practices not yet presented, oldest first.
 
-    ``presented`` are the ids of practices that a meeting had on its agenda. One whose
-    day of acceptance is not known was accepted before the program kept it.
+    ``presented`` are the ids of practices that were on a meeting's agenda. Those
+    without an acceptance date predate that field and come first.
     """
-    found = [
+    candidates = [
         practice
         for practice in practices
         if practice.status in DECIDED and practice.id not in presented
     ]
-    found.sort(key=lambda each: (each.accepted_at or _ALWAYS, each.number or 0))
-    return tuple(found)
+    candidates.sort(key=lambda each: (each.accepted_at or _ALWAYS, each.number or 0))
+    return tuple(candidates)

@@ -43,39 +43,39 @@ from bot.domain.references import Kind, label
 
 
 class PracticeStatus(Worded):
-    """Where a practice stands; its word completes "it is ..."."""
+    """A practice's status; its label completes the sentence "It is ..."."""
 
     DRAFT = "draft", "a draft"
     IDEA = "idea", "an idea"
-    SUBMITTED = "submitted", "waiting for acceptance"
+    SUBMITTED = "submitted", "waiting for approval"
     UNDER_REVIEW = "under_review", "under review"
-    CHANGES_REQUESTED = "changes_requested", "back with its author for changes"
+    CHANGES_REQUESTED = "changes_requested", "waiting for changes"
     ACCEPTED = "accepted", "accepted"
     PUBLISHED = "published", "published"
-    REJECTED = "rejected", "not accepted"
+    REJECTED = "rejected", "rejected"
     WITHDRAWN = "withdrawn", "withdrawn"
-    SUPERSEDED = "superseded", "replaced by a newer one"
+    SUPERSEDED = "superseded", "superseded"
 
 
 STATUS_WORDS = {each: each.word for each in PracticeStatus}
 _S = PracticeStatus
-# Reviewers can say what they think of it.
+# Reviewers can submit reviews in these statuses.
 IN_REVIEW = frozenset({_S.SUBMITTED, _S.UNDER_REVIEW})
-# In these states a newer text waits; one that was accepted earlier is still printed.
+# A new revision is pending in these; any previously accepted one is still published.
 BEING_REVISED = IN_REVIEW | {_S.CHANGES_REQUESTED}
 DECIDED = frozenset({_S.ACCEPTED, _S.PUBLISHED})
 EDITABLE = BEING_REVISED | DECIDED | {_S.IDEA}
-# What the group did not take, or no longer has: nobody is shown its title.
+# Rejected or withdrawn: the title is no longer shown to anyone.
 GONE = frozenset({_S.WITHDRAWN, _S.REJECTED})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Transition:
-    """One line of the table.
+    """One row of the state transition table.
 
-    ``by_author`` lets its author do it, ``permission`` others; with neither only the
-    program does it. ``done`` completes "it cannot be ... now"; ``verb`` is what the
-    audit trail says.
+    ``by_author`` allows the author to trigger it and ``permission`` allows others; with
+    neither, only the system can. ``done`` completes "it can't be ..."; ``verb`` goes
+    into the audit log.
     """
 
     sources: frozenset[PracticeStatus]
@@ -87,7 +87,7 @@ class Transition:
 
 
 class PracticeEvent(Enum):
-    """What can happen to a practice."""
+    """The events that change a practice's status."""
 
     SHARE = Transition(
         sources=frozenset({_S.DRAFT}),
@@ -186,25 +186,25 @@ class PracticeEvent(Enum):
 
 
 def is_possible(event: PracticeEvent, status: PracticeStatus) -> bool:
-    """Whether the state allows it."""
+    """Return whether the event is allowed in this status."""
     return status in event.value.sources
 
 
 def after(event: PracticeEvent, status: PracticeStatus, name: str) -> PracticeStatus:
-    """Return the state that follows.
+    """Return the status after an event.
 
     Raises:
-        InvalidTransitionError: the table does not know this step; says where the
-            practice ``name`` stands.
+        InvalidTransitionError: The event is not allowed in this status. The message
+            refers to the practice as ``name``.
     """
     if not is_possible(event, status):
-        message = f"{name} is {status.word}, so it cannot be {event.value.done} now."
+        message = f"{name} is {status.word}, so it can't be {event.value.done} now."
         raise InvalidTransitionError(message)
     return event.value.target
 
 
 def change_of(status: PracticeStatus) -> PracticeEvent:
-    """Return the event that a new text of a practice in this state is."""
+    """Return the event that an edit triggers in this status."""
     if status is PracticeStatus.IDEA:
         return PracticeEvent.COMPLETE
     is_asked = status is PracticeStatus.CHANGES_REQUESTED
@@ -212,7 +212,7 @@ def change_of(status: PracticeStatus) -> PracticeEvent:
 
 
 class Label(Worded):
-    """As what a practice was accepted, the most demanding first."""
+    """The category in which a practice was accepted, most demanding first."""
 
     GOOD = "good", "good practice"
     PROMISING = "promising", "promising practice"
@@ -221,11 +221,11 @@ class Label(Worded):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PublicationConsent:
-    """The author's word that the text may be printed under a licence.
+    """The author's consent to publish the text under a licence.
 
-    ``policy_version`` is the privacy notice that was shown; ``given_on`` a date in
-    the group's zone. Withdrawing sets ``withdrawn_on``. ``names_no_patient`` is the
-    word that no patient can be recognised.
+    ``policy_version`` is the privacy notice that was shown; ``given_on`` is a date in
+    the group's time zone. Withdrawing sets ``withdrawn_on``. ``names_no_patient`` is
+    the declaration that no patient can be identified.
     """
 
     publish: Annotated[bool, Flag()]
@@ -239,15 +239,15 @@ class PublicationConsent:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Practice:
-    """A practice with the text of one of its revisions.
+    """A practice with the content of one of its revisions.
 
-    ``number`` is None until the group sees it, as an idea or submitted, which is
-    ``submitted_at``; ``version`` rises with every
-    change of the row and guards against two editors (optimistic lock); ``revision``
-    counts the texts, ``accepted_revision`` is the one that is printed. ``nonce``
-    identifies the form it was started with. ``label`` and ``is_ruling`` speak of the
-    acceptance, ``reason`` of a refusal; ``superseded_by`` is another's number.
-    ``unknown`` names the fields that its author was asked for and does not know.
+    ``number`` is None until it is shared or submitted, at ``submitted_at``. ``version``
+    increases with every update of the row (optimistic locking). ``revision`` counts the
+    texts, and ``accepted_revision`` is the one used in the paper. ``nonce`` identifies
+    the form that created it. ``label`` and ``is_ruling`` (accepted by one person,
+    without reviews) describe the acceptance, ``reason`` a rejection. ``superseded_by``
+    is another practice's number. ``unknown`` names the fields that the author was asked
+    about and could not answer.
     """
 
     id: int = 0
@@ -279,12 +279,12 @@ class Practice:
 
     @property
     def ref(self) -> str:
-        """The name people say; ``draft`` before there is a number."""
+        """The reference, such as P-7, or ``draft`` before it has a number."""
         return label(Kind.PRACTICE, self.number) if self.number else "draft"
 
     @property
     def is_anonymous(self) -> bool:
-        """Whether its author wants it credited to nobody."""
+        """Whether the author asked not to be credited."""
         agreed = self.consent.attribution if self.consent else None
         return Attribution.ANONYMOUS in {self.content.attribution, agreed}
 
@@ -301,43 +301,44 @@ class Practice:
 
     @property
     def has_newer_text(self) -> bool:
-        """Whether a text waits while an earlier one is printed."""
+        """Whether a newer revision is pending while an earlier one stays accepted."""
         return self.accepted_revision not in {None, self.revision}
 
-    # Each step below raises InvalidTransitionError where the table does not know it.
+    # Each method below raises InvalidTransitionError if the status does not allow it.
 
     def share(self, number: int, now: datetime) -> "Practice":
-        """Return it as an idea."""
+        """Return a copy shared as an idea."""
         status = self._after(PracticeEvent.SHARE)
         return replace(self, number=number, status=status, submitted_at=now)
 
     def submit(self, number: int, now: datetime) -> "Practice":
-        """Return it as submitted; an idea was given to the group before."""
+        """Return a submitted copy; an idea keeps the date on which it was shared."""
         status, given = self._after(PracticeEvent.SUBMIT), self.submitted_at or now
         return replace(self, number=number, status=status, submitted_at=given)
 
     def take_up(self) -> "Practice":
-        """Return it as under review."""
+        """Return a copy that is under review."""
         return replace(self, status=self._after(PracticeEvent.TAKE_UP))
 
     def ask_for_changes(self) -> "Practice":
-        """Return it as back with its author."""
+        """Return a copy that is waiting for its author's changes."""
         return replace(self, status=self._after(PracticeEvent.ASK))
 
     def accept(
         self, now: datetime, *, label: Label | None = None, is_ruling: bool = True
     ) -> "Practice":
-        """Return it as accepted, by its reviewers or by the ruling of one person."""
+        """Return a copy accepted by its reviewers, or directly by one person."""
         event = PracticeEvent.RULE if is_ruling else PracticeEvent.ACCEPT
         if self.status is PracticeStatus.IDEA:
             raise InvalidTransitionError(
-                f"{self.ref} is an idea: its author has not allowed printing yet."
+                f"{self.ref} is still an idea: its author hasn't given permission to "
+                "publish it yet."
             )
         status = self._after(event)
         if not self.content.evidence.strip():
             message = (
-                f"{self.ref} does not say yet how one knows that it works. Please ask "
-                "its author for one sentence of evidence."
+                f"{self.ref} has no evidence that it works yet. Please ask its author "
+                "to add a sentence."
             )
             raise InvalidTransitionError(message)
         return replace(
@@ -351,7 +352,7 @@ class Practice:
         )
 
     def reject(self, reason: str, accepted: PracticeContent | None) -> "Practice":
-        """Return it as rejected; where a text was accepted before, with that text."""
+        """Return a rejected copy, or one reverted to the ``accepted`` content."""
         status = self._after(PracticeEvent.REJECT)
         if accepted is None:
             return replace(self, status=status, reason=reason)
@@ -359,20 +360,20 @@ class Practice:
         return replace(self, status=back, reason=reason, content=accepted)
 
     def publish(self) -> "Practice":
-        """Return it as part of a published edition."""
+        """Return a copy marked as published in an edition."""
         return replace(self, status=self._after(PracticeEvent.PUBLISH))
 
     def revise(self, content: PracticeContent) -> "Practice":
-        """Return it with a new text, which waits for acceptance."""
+        """Return a copy with new content that is pending approval."""
         status = self._after(change_of(self.status))
         return replace(self, content=content, status=status, reason="")
 
     def withdraw(self) -> "Practice":
-        """Return it as withdrawn; its number stays taken."""
+        """Return a withdrawn copy; its number is never reused."""
         return replace(self, status=self._after(PracticeEvent.WITHDRAW))
 
     def supersede(self, newer: int) -> "Practice":
-        """Return it as replaced by the practice with the number ``newer``."""
+        """Return a copy superseded by the practice numbered ``newer``."""
         status = self._after(PracticeEvent.SUPERSEDE)
         return replace(self, status=status, superseded_by=newer)
 

@@ -1,8 +1,7 @@
-"""Reviews: ten questions, a verdict, and what follows from several verdicts.
+"""Reviews: ten questions, a verdict, and the outcome of several verdicts.
 
 The ten criteria are those of the EU's public health best practice portal (exclusion
-criteria, core criteria and qualifiers). They are answered in words and never added
-up: there is no score.
+criteria, core criteria and qualifiers). Answers are never added up: there is no score.
 """
 
 from collections.abc import Collection, Iterable, Mapping
@@ -22,7 +21,7 @@ DEFAULT_REVIEWS = 2
 MAX_REMARK = 300
 MAX_COMMENT = 1000
 NUDGE_DAYS = (7, 21)
-# Fields of the form that a reviewer can ask to change, in the form's order.
+# The fields that a reviewer can request changes to, in the form's order.
 REMARKABLE = tuple(
     name
     for name in (*STEP_1_FIELDS, *STEP_2_FIELDS)
@@ -31,22 +30,22 @@ REMARKABLE = tuple(
 
 
 class Criterion(Worded):
-    """What a reviewer looks at, as a question that a colleague can answer."""
+    """A review criterion, phrased as a question."""
 
-    RELEVANCE = "relevance", "Does it matter to other regions?"
-    DESIGN = "design", "Is it clear what is done, and for whom?"
-    EVIDENCE = "evidence", "Does it rest on evidence or a sound idea?"
+    RELEVANCE = "relevance", "Is it relevant to other regions?"
+    DESIGN = "design", "Is it clear what it does, and for whom?"
+    EVIDENCE = "evidence", "Is it based on evidence or sound reasoning?"
     ETHICS = "ethics", "Does it respect people and their data?"
-    EFFECTIVENESS = "effectiveness", "Does it work, for a fair effort?"
+    EFFECTIVENESS = "effectiveness", "Is it effective, at a reasonable cost?"
     EQUITY = "equity", "Does it reach those who need it most?"
-    TRANSFERABILITY = "transferability", "Can others take it over?"
-    SUSTAINABILITY = "sustainability", "Will it go on without its first funding?"
-    COLLABORATION = "collaboration", "Do sectors work together in it?"
-    PARTICIPATION = "participation", "Had those concerned a say in it?"
+    TRANSFERABILITY = "transferability", "Could others adopt it?"
+    SUSTAINABILITY = "sustainability", "Will it continue after its initial funding?"
+    COLLABORATION = "collaboration", "Does it bring different sectors together?"
+    PARTICIPATION = "participation", "Did the people affected have a say?"
 
 
 class Answer(Worded):
-    """What a reviewer says about one criterion."""
+    """A reviewer's answer to one criterion."""
 
     YES = "yes", "Yes"
     PARTLY = "partly", "Partly"
@@ -54,22 +53,22 @@ class Answer(Worded):
 
 
 class Verdict(Worded):
-    """What a reviewer would do with the practice."""
+    """A reviewer's recommendation."""
 
-    ACCEPT = "accept", "Accept it"
-    CHANGES = "changes", "Ask for changes"
-    DECLINE = "decline", "Do not accept it"
+    ACCEPT = "accept", "Accept"
+    CHANGES = "changes", "Request changes"
+    DECLINE = "decline", "Reject"
 
 
 class ReviewKind(StrEnum):
-    """Why somebody was asked: as one of the first, or because those disagree."""
+    """Whether someone is a regular reviewer or was asked to break a tie."""
 
     REVIEWER = "reviewer"
     REFEREE = "referee"
 
 
 class ReviewState(StrEnum):
-    """Whether the answer is awaited, there, or not needed any more."""
+    """Whether a review is pending, submitted or no longer needed."""
 
     OPEN = "open"
     GIVEN = "given"
@@ -77,7 +76,7 @@ class ReviewState(StrEnum):
 
 
 class Outcome(StrEnum):
-    """What follows from the verdicts so far."""
+    """The outcome of the verdicts so far."""
 
     WAIT = "wait"
     CHANGES = "changes"
@@ -88,10 +87,10 @@ class Outcome(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Opinion:
-    """What a reviewer says; everything may be missing while the form is unfinished.
+    """The content of a review; any field may be missing while it is unfinished.
 
-    ``remarks`` maps a field to what should change there. ``names_no_patient`` is the
-    reviewer's tick that nobody can be recognised.
+    ``remarks`` maps a field to the change requested there. ``names_no_patient`` is the
+    reviewer's confirmation that no patient can be identified.
     """
 
     answers: Mapping[Criterion, Answer] = field(default_factory=dict)
@@ -104,9 +103,9 @@ class Opinion:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Review:
-    """Somebody was asked about one text of a practice, and perhaps answered.
+    """A request to review one revision of a practice, and the response if any.
 
-    ``cluster_id`` is the reviewer's when they were asked.
+    ``cluster_id`` is the reviewer's cluster at the time of the request.
     """
 
     id: int = 0
@@ -124,13 +123,13 @@ class Review:
 
     @property
     def verdict(self) -> Verdict | None:
-        """The verdict, once it is given."""
+        """The verdict, or None until the review has been submitted."""
         return self.opinion.verdict if self.state is ReviewState.GIVEN else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Candidate:
-    """Somebody who may be asked, with how much they did already."""
+    """A possible reviewer, with their workload."""
 
     person_id: int
     user_id: str | None
@@ -150,10 +149,10 @@ def choose(
     count: int,
     with_leaders: bool = False,
 ) -> tuple[Candidate, ...]:
-    """Choose whom to ask: in turn, those with least to do first, one per cluster.
+    """Choose reviewers in rotation, least busy first and one per cluster.
 
-    Nobody of the practice's cluster, nor of the clusters in ``taken``. Those who lead
-    the group may decide alone anyway: they are asked last, ``with_leaders``.
+    Excludes the practice's own cluster and those in ``taken``. Leaders can decide alone
+    anyway, so they are chosen last, and only ``with_leaders``.
     """
     used = {practice.cluster_id, *taken}
     chosen: list[Candidate] = []
@@ -176,7 +175,7 @@ def _turn(each: Candidate) -> tuple[bool, int, int, float, int]:
 
 
 def is_independent(each: Candidate, practice: Practice) -> bool:
-    """Whether somebody has no part in the practice."""
+    """Return whether a candidate is neither the author nor from the same cluster."""
     is_near = each.cluster_id is not None and each.cluster_id == practice.cluster_id
     return each.person_id != practice.author_id and not is_near
 
@@ -184,35 +183,36 @@ def is_independent(each: Candidate, practice: Practice) -> bool:
 def require_independent(
     practice: Practice, *, person_id: int, cluster_id: int | None
 ) -> None:
-    """Let pass who has no part in the practice.
+    """Check that a person has no conflict of interest.
 
     Raises:
-        NotAllowedError: its author, or somebody of its cluster.
+        NotAllowedError: They are the author, or from the same cluster.
     """
     if person_id == practice.author_id:
         message = (
-            f"{practice.ref} is your own. Somebody of another cluster reviews it; "
-            "I tell you what they say."
+            f"{practice.ref} is your own practice, so someone from another cluster "
+            "has to review it."
         )
         raise NotAllowedError(message)
     if cluster_id is not None and cluster_id == practice.cluster_id:
         message = (
-            f"{practice.ref} comes from your own cluster, so people of other clusters "
-            "review it. Thank you all the same."
+            f"{practice.ref} is from your own cluster, so someone from another "
+            "cluster has to review it."
         )
         raise NotAllowedError(message)
 
 
 def outcome(reviews: Iterable[Review], *, needed: int) -> Outcome:
-    """Return what follows from the verdicts on one text.
+    """Return the outcome of the verdicts on one revision.
 
-    A wish for changes counts at once. Where reviewers disagree, the referee decides.
+    A request for changes takes effect at once. If reviewers disagree, the referee
+    decides.
     """
-    given = [each for each in reviews if each.verdict is not None]
-    verdicts = [each.verdict for each in given]
+    submitted = [each for each in reviews if each.verdict is not None]
+    verdicts = [each.verdict for each in submitted]
     if Verdict.CHANGES in verdicts:
         return Outcome.CHANGES
-    for each in given:
+    for each in submitted:
         if each.kind is ReviewKind.REFEREE:
             is_for = each.verdict is Verdict.ACCEPT
             return Outcome.ACCEPT if is_for else Outcome.ADVISE_AGAINST
@@ -225,28 +225,28 @@ def outcome(reviews: Iterable[Review], *, needed: int) -> Outcome:
 
 
 def label_of(reviews: Iterable[Review]) -> Label | None:
-    """Return as what the reviewers accept it: of two words the more careful one."""
+    """Return the reviewers' label, taking the more cautious one if they differ."""
     order = list(Label)
     accepting = [each for each in reviews if each.verdict is Verdict.ACCEPT]
     referees = [each for each in accepting if each.kind is ReviewKind.REFEREE]
     labels = [each.opinion.label for each in referees or accepting]
-    known = [each for each in labels if each is not None]
-    return max(known, key=order.index) if known else None
+    chosen = [each for each in labels if each is not None]
+    return max(chosen, key=order.index) if chosen else None
 
 
 def remarks_of(reviews: Iterable[Review]) -> dict[str, tuple[str, ...]]:
-    """Return what reviewers ask to change, by field in the form's order."""
-    found: dict[str, tuple[str, ...]] = {}
-    asked = [each for each in reviews if each.verdict is Verdict.CHANGES]
+    """Return the requested changes by field, in the form's order."""
+    remarks: dict[str, tuple[str, ...]] = {}
+    requests = [each for each in reviews if each.verdict is Verdict.CHANGES]
     for name in REMARKABLE:
-        said = [each.opinion.remarks.get(name) for each in asked]
-        if texts := tuple(text for text in said if text):
-            found[name] = texts
-    return found
+        comments = [each.opinion.remarks.get(name) for each in requests]
+        if texts := tuple(text for text in comments if text):
+            remarks[name] = texts
+    return remarks
 
 
 def tidy_opinion(opinion: Opinion) -> Opinion:
-    """Return it with its texts normalised, and only with what its verdict needs."""
+    """Normalise the texts and drop the fields that the verdict does not use."""
     is_changes = opinion.verdict is Verdict.CHANGES
     remarks = {
         name: normalise(text)
@@ -259,43 +259,44 @@ def tidy_opinion(opinion: Opinion) -> Opinion:
 
 
 def check_checklist(opinion: Opinion) -> dict[str, str]:
-    """Return what is missing on the first page of the form: field to sentence."""
+    """Validate the first page of the form; return errors by field."""
     problems = {
-        criterion.value: "Please say yes, partly or no."
+        criterion.value: "Please select yes, partly or no."
         for criterion in Criterion
         if criterion not in opinion.answers
     }
     if opinion.verdict is None:
-        problems["verdict"] = "Please say what should happen with it."
+        problems["verdict"] = "Please select a recommendation."
     elif opinion.verdict is Verdict.ACCEPT:
         if opinion.label is None:
-            problems["label"] = "Please choose as what it is accepted."
+            problems["label"] = "Please select a category."
         if not opinion.names_no_patient:
             problems["names_no_patient"] = (
-                "Please tick it, or ask for a change where a patient can be recognised."
+                "Please tick this box, or request changes if a patient can be "
+                "identified."
             )
     elif opinion.verdict is Verdict.CHANGES and not opinion.remarks:
-        problems["parts"] = "Please choose what should change."
+        problems["parts"] = "Please select the parts that should change."
     elif opinion.verdict is Verdict.DECLINE and not opinion.comment:
-        problems["comment"] = "Please say why, in a sentence or two."
+        problems["comment"] = "Please give your reason in a sentence or two."
     return problems | check_length("comment", opinion.comment, MAX_COMMENT)
 
 
 def check_opinion(opinion: Opinion) -> dict[str, str]:
-    """Return what stands in the way of sending it: field to sentence."""
+    """Validate a complete review; return errors by field."""
     problems = check_checklist(opinion)
     for name, text in opinion.remarks.items():
         if not text:
-            problems[name] = "Please say what should change here."
+            problems[name] = "Please describe the change you'd like."
         problems |= check_length(name, text, MAX_REMARK)
     return problems
 
 
 def parse_label(typed: str) -> Label | None:
-    """Read as what somebody wants to accept a practice; nothing typed is no label.
+    """Parse an acceptance label; empty text means no label.
 
     Raises:
-        InvalidInputError: there is no such label.
+        InvalidInputError: There is no such label.
     """
     words = typed.casefold().replace("_", " ").replace("-", " ").split()
     for label in Label:
@@ -304,8 +305,11 @@ def parse_label(typed: str) -> Label | None:
     if words:
         raise InvalidInputError(
             {
-                "label": f"I do not know the label “{typed.strip()[:40]}”, so nothing "
-                "was accepted. Write good, promising or lessons, or no label at all."
+                "label": (
+                    f"I don't recognise the category “{typed.strip()[:40]}”, so "
+                    "nothing has been accepted. Use good, promising or lessons, or "
+                    "leave it out."
+                )
             }
         )
     return None

@@ -1,4 +1,4 @@
-"""The short practice form: title, what, where, result and the permission to print."""
+"""The short practice form: title, description, place, result and consent."""
 
 import re
 from dataclasses import dataclass, replace
@@ -22,12 +22,12 @@ from bot.domain.practices.values import FIELDS, PracticeContent
 from bot.domain.rich_text import Document, readable
 from bot.domain.text import normalise, normalise_line, shortened
 
-# The input of the short form that holds each field.
+# Maps each field to the short form's input that holds it.
 _INPUTS = {"description": "what", "country": "where", "evidence": "result"}
-_NO_DESCRIPTION = "Please say in a few words what you do."
+_NO_DESCRIPTION = "Please describe what you do in a few words."
 _NEEDED_TO_PRINT = {
     "title": "Please add a title. It will be the heading in the white paper.",
-    "where": "Please name a country or a place.",
+    "where": "Please enter a country or a place.",
     "result": "Please add a sentence about the result, or what you expect it to be.",
 }
 _SENTENCES = re.compile(r".*[.!?](?=\s)", re.DOTALL)
@@ -51,7 +51,7 @@ class Idea:
 
     @classmethod
     def of(cls, content: PracticeContent) -> "Idea":
-        """Return the answers that prefill the form."""
+        """Return the answers that prefill the form for this content."""
         document = document_of(content, "description")
         return cls(
             title="" if needs_title(content) else content.title,
@@ -62,10 +62,10 @@ class Idea:
         )
 
     def onto(self, content: PracticeContent) -> PracticeContent:
-        """Return the content with these answers; its other fields are kept.
+        """Return the content with these answers applied, keeping its other fields.
 
-        Without a title, the first line stands in for one. A result that is too long
-        for its field is added to the description in full.
+        Without a title, the first line is used as one. A result that is too long for
+        its field is appended to the description in full.
         """
         description = self.document or plain_document(normalise(self.what))
         result = normalise(self.result)
@@ -79,7 +79,7 @@ class Idea:
         return replace(_with_place(content, normalise_line(self.where)), title=title)
 
     def check(self, content: PracticeContent) -> dict[str, str]:
-        """Return the problems by input; ``content`` is the result of ``onto``."""
+        """Return errors by input; ``content`` is the result of ``onto``."""
         missing = missing_fields(content)
         problems = {
             _INPUTS.get(name, name): sentence
@@ -98,7 +98,7 @@ class Idea:
 def with_stated_facts(
     content: PracticeContent, stated: PracticeContent
 ) -> PracticeContent:
-    """Return the content with the dates, budget and links that its text states."""
+    """Fill in missing dates, funding and links from those extracted from the text."""
     return replace(
         content,
         start=content.start or stated.start,
@@ -109,7 +109,7 @@ def with_stated_facts(
 
 
 def full_consent(printed_name: str) -> Declaration:
-    """Return what an author declares by allowing a practice to be printed."""
+    """Return the declarations that an author makes by allowing publication."""
     return Declaration(
         has_rights=True,
         may_publish=True,
@@ -127,7 +127,7 @@ def needs_title(content: PracticeContent) -> bool:
 
 
 def is_ready_to_print(content: PracticeContent) -> bool:
-    """Whether nothing but its author's permission is missing."""
+    """Return whether only the author's permission is missing."""
     return not missing_fields(content) and not needs_title(content)
 
 
@@ -153,9 +153,9 @@ def _first_sentences(text: str, limit: int) -> str:
 
 
 def _with_place(content: PracticeContent, where: str) -> PracticeContent:
-    """Return the content with the country and the place that ``where`` names.
+    """Apply the country and place parsed from ``where``.
 
-    The country stays as it is when none is named.
+    The country is unchanged if none is named.
     """
     if not where or where == place_of(content):
         return content

@@ -1,7 +1,7 @@
-"""The texts of a practice: formatted (stored as Markdown) or as typed, and compared.
+"""Plain and formatted text fields of a practice, and word-level diffs.
 
-Such a text is stored as Markdown and named in ``PracticeContent.formatted``. A text
-without formatting is stored as it was typed, so signs such as ``*`` stay signs.
+Formatted text is stored as Markdown and listed in ``PracticeContent.formatted``. Plain
+text is stored as entered, so characters such as ``*`` stay literal.
 """
 
 import re
@@ -25,12 +25,12 @@ from bot.domain.rich_text import (
 
 
 def plain_document(text: str) -> Document:
-    """Return a text as a document without formatting; empty lines part paragraphs."""
+    """Return plain text as a document; blank lines separate paragraphs."""
     return tidy([Block(spans=(Span(text),))])
 
 
 def document_of(content: PracticeContent, name: str) -> Document:
-    """Return one of the texts as a document, formatted or not."""
+    """Return a text field as a document, whether it is formatted or not."""
     text = getattr(content, name)
     return from_markdown(text) if name in content.formatted else plain_document(text)
 
@@ -38,13 +38,13 @@ def document_of(content: PracticeContent, name: str) -> Document:
 def with_document(
     content: PracticeContent, name: str, document: Document
 ) -> PracticeContent:
-    """Return the content with this text, formatted only where the document is.
+    """Set a text field from a document, as Markdown only if it has formatting.
 
-    Where it says the same as before nothing changes, not even an empty line: an
-    editor that shows a text and gives it back has not edited it.
+    An equivalent document changes nothing, not even a blank line, so a round trip
+    through the editor does not count as an edit.
     """
     before = document_of(content, name)
-    # An editor makes links of the addresses in a text that nobody touched.
+    # Slack's editor turns URLs into links even in text that was not touched.
     is_bare = name not in content.formatted and _has_no_style(document)
     is_same = _text(before) == _text(document) if is_bare else before == document
     return content if is_same else _written(content, name, document)
@@ -62,7 +62,7 @@ def tidy_formatted(content: PracticeContent) -> PracticeContent:
 
 
 def readable_text(content: PracticeContent, name: str) -> str:
-    """Return one of the texts without the signs of its formatting."""
+    """Return a text field without Markdown syntax."""
     text: str = getattr(content, name) or ""
     return readable(from_markdown(text)) if name in content.formatted else text
 
@@ -70,7 +70,7 @@ def readable_text(content: PracticeContent, name: str) -> str:
 def _written(
     content: PracticeContent, name: str, document: Document
 ) -> PracticeContent:
-    """Return the content with this text; Markdown cannot express every style."""
+    """Store a document in a field; styles that Markdown cannot express are lost."""
     text, formatted = _text(document), {*content.formatted} - {name}
     if not (_is_plain(document) and document == plain_document(text)):
         markdown = to_markdown(document)
@@ -86,7 +86,7 @@ def _is_plain(document: Document) -> bool:
 
 
 def _has_no_style(document: Document) -> bool:
-    """Whether there are only paragraphs, and only links that show their address."""
+    """Return whether a document has only plain paragraphs and bare URLs."""
     spans = (span for block in document for span in block.spans)
     return all(block.kind is BlockKind.PARAGRAPH for block in document) and all(
         each in {Span(each.text), Span(each.text, url=each.text)} for each in spans
@@ -97,16 +97,15 @@ def _text(document: Document) -> str:
     return "\n\n".join(block.text for block in document)
 
 
-# A word with the white space behind it: both texts can be put together again.
+# A word with its trailing whitespace, so that both texts can be reassembled.
 _WORD = re.compile(r"\S+\s*|\s+")
 _SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
-# How many pairs of equal words may be looked at; a text of one word, again and again,
-# would take minutes.
+# Limit on pairs of equal words: one word repeated many times would take minutes.
 _PAIRS = 100_000
 
 
 class PieceKind(StrEnum):
-    """What became of a piece of text."""
+    """Whether a part of a diff is unchanged, removed or added."""
 
     SAME = "same"
     REMOVED = "removed"
@@ -115,17 +114,17 @@ class PieceKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Piece:
-    """Words that stayed, went or came."""
+    """A run of unchanged, removed or added words."""
 
     kind: PieceKind
     text: str
 
 
 def differences(before: str, after: str) -> tuple[Piece, ...]:
-    """Return the pieces in reading order; what went stands before what came.
+    """Return the diff in reading order, with removals before additions.
 
-    The pieces that stayed and went are ``before``, those that stayed and came are
-    ``after``.
+    The unchanged and removed pieces make up ``before``; the unchanged and added ones
+    make up ``after``.
     """
     old, new = _cut(before, after)
     matcher = SequenceMatcher(None, old, new, autojunk=False)
@@ -140,10 +139,10 @@ def differences(before: str, after: str) -> tuple[Piece, ...]:
 
 
 def _cut(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
-    """Cut both texts into words; into sentences, or not at all, where that is less."""
+    """Split both texts into words, or more coarsely if that would be too slow."""
     for pattern in (_WORD, _SENTENCE):
         old, new = pattern.findall(before), pattern.findall(after)
-        often = Counter(new)
-        if sum(often[part] for part in old) <= _PAIRS:
+        counts = Counter(new)
+        if sum(counts[part] for part in old) <= _PAIRS:
             return old, new
     return [before], [after]

@@ -1,6 +1,8 @@
-"""What a practice contains: each field says here, once, what it is.
+"""The fields of a practice, each declared once.
 
-Its limit, its words in forms, cards and files, and when it is asked for follow.
+Limits, labels in forms, cards and files, and the form's steps derive from here. Labels,
+hints and options are read back from offline forms and exports: when you change one, add
+the previous text to ``former_wording``.
 """
 
 from dataclasses import dataclass
@@ -40,33 +42,33 @@ from bot.domain.records import (
 FORMATTABLE = ("problem", "description", "evidence", "transfer")
 HIGHEST_TRL = 9
 _MONEY = Count(0, 2**53)
-_CURRENCY = Code(r"[A-Z]{3}", "Write a currency code like EUR (ISO 4217).")
+_CURRENCY = Code(r"[A-Z]{3}", "Enter a currency code such as EUR (ISO 4217).")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Funding:
-    """Money of one currency (ISO 4217); amounts are never added across currencies."""
+    """Funding in one currency (ISO 4217); amounts are never added across currencies."""
 
     total: Annotated[
         int | None,
         _MONEY,
-        Label("Money in total", "A whole amount, for example 1 200 000."),
+        Label("Total budget", "A whole number, for example 1 200 000."),
     ] = None
     eu: Annotated[
-        int | None, _MONEY, Label("Part of it from the EU", "In the same currency.")
+        int | None, _MONEY, Label("EU contribution", "In the same currency.")
     ] = None
     currency: Annotated[
         str | None,
         _CURRENCY,
-        Label("Currency", "Amounts of different currencies are never added up."),
+        Label("Currency", "Amounts in different currencies are never added up."),
     ] = None
-    programme: Annotated[str | None, Line(300), Label("Programme that paid")] = None
+    programme: Annotated[str | None, Line(300), Label("Funding programme")] = None
     grant: Annotated[str | None, Line(100), Label("Grant number")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Provenance:
-    """Where a claim comes from: a source's key, or None for the author's own word."""
+    """The source of a claim: a source's key, or None if the author is the source."""
 
     field: Annotated[str | None, SLUG] = None
     claim: Annotated[str, Line(500)]
@@ -76,13 +78,13 @@ class Provenance:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PracticeContent:
-    """What the author writes. Everything may be missing while it is a draft.
+    """The content that the author writes. Any field may be empty in a draft.
 
-    Dates are ISO 8601 with reduced precision (``YYYY``, ``YYYY-MM``, ``YYYY-MM-DD``);
-    ``country`` is ISO 3166-1 alpha-2, ``themes`` and ``networks`` are slugs.
-    ``formatted`` names the texts that are Markdown (``bot.domain.rich_text``); all
-    others are what was typed, sign for sign. ``looking_for`` says what it offers or
-    looks for.
+    Dates are ISO 8601 with reduced precision (``YYYY``, ``YYYY-MM``, ``YYYY-MM-DD``).
+    ``country`` is ISO 3166-1 alpha-2; ``themes`` and ``networks`` are slugs.
+    ``formatted`` names the fields that hold Markdown (``bot.domain.rich_text``); all
+    others are plain text, exactly as entered. ``looking_for`` describes what the
+    practice offers or seeks.
     """
 
     title: Annotated[
@@ -90,8 +92,8 @@ class PracticeContent:
         Line(100),
         Label(
             "Title",
-            "One line that a stranger understands, for example: Digital prescriptions "
-            "in all pharmacies.",
+            "One line that makes sense to an outsider, for example: Digital "
+            "prescriptions in all pharmacies.",
             needed="a title",
         ),
     ] = ""
@@ -99,35 +101,37 @@ class PracticeContent:
         str | None,
         Line(150),
         Label(
-            "Title in its own language",
-            "As people call it at home.",
+            "Original title",
+            "The name it goes by in its own language.",
             heading="Original title",
         ),
     ] = None
-    language: Annotated[str | None, LANGUAGE, Label("Language of that title")] = None
+    language: Annotated[
+        str | None, LANGUAGE, Label("Language of the original title")
+    ] = None
     summary: Annotated[
         str,
         Line(160),
-        Label("Summary", "One sentence: what is it and who gains?"),
+        Label("Summary", "One sentence: what is it and who benefits?"),
     ] = ""
     problem: Annotated[
         str,
         Words(rich=500),
         Label(
-            "Which problem does it solve?",
+            "What problem does it solve?",
             "Two or three sentences.",
             heading="Problem",
         ),
     ] = ""
     description: Annotated[
         str,
-        # As long as a Slack message can be, so that a pasted text always fits.
+        # The maximum length of a Slack message, so that pasted text always fits.
         Words(rich=40_000),
         Label(
-            "What is done?",
-            "How it works, who takes part, what is new. No information about patients "
-            "who could be recognised.",
-            heading="What is done",
+            "Description",
+            "How it works, who is involved and what is new. Leave out anything that "
+            "could identify a patient.",
+            heading="Description",
             needed="a description",
         ),
     ] = ""
@@ -135,8 +139,8 @@ class PracticeContent:
         str,
         Line(150),
         Label(
-            "Organisation in charge",
-            "Who runs it? It may be another organisation than yours.",
+            "Lead organisation",
+            "Who runs it? This doesn't have to be your own organisation.",
         ),
     ] = ""
     country: Annotated[str | None, Line(), Label("Country", needed="a country")] = None
@@ -145,67 +149,67 @@ class PracticeContent:
     nuts_version: Annotated[
         str | None, Line(10), Label("Version of the region code")
     ] = None
-    scope: Annotated[Scope | None, Choice(Scope), Label("How wide it reaches")] = None
+    scope: Annotated[Scope | None, Choice(Scope), Label("Geographical scope")] = None
     type: Annotated[
-        PracticeType | None, Choice(PracticeType), Label("Kind of practice")
+        PracticeType | None, Choice(PracticeType), Label("Type of practice")
     ] = None
     themes: Annotated[
         tuple[str, ...],
         RefersAll("theme"),
         Label("Themes"),
     ] = ()
-    stage: Annotated[Stage | None, Choice(Stage), Label("How far is it?")] = None
+    stage: Annotated[Stage | None, Choice(Stage), Label("Stage")] = None
     start: Annotated[
         str | None,
         Line(when=True),
-        Label("Start", "As exact as you know: 2021, 2021-03 or 2021-03-15."),
+        Label("Start", "As precise as you can: 2021, 2021-03 or 2021-03-15."),
     ] = None
     end: Annotated[
-        str | None, Line(when=True), Label("End", "Leave it empty when it goes on.")
+        str | None, Line(when=True), Label("End", "Leave blank if it is still running.")
     ] = None
     stakeholders: Annotated[
         str,
         Words(500),
         Label(
-            "Who takes part",
-            "Kinds of organisations: hospitals, companies, patients' bodies.",
-            asks="Who takes part?",
+            "Stakeholders",
+            "Types of organisation, such as hospitals, companies or patient groups.",
+            asks="Who is involved?",
         ),
     ] = ""
     target_groups: Annotated[
         tuple[str, ...],
         Choices(TARGET_GROUPS),
-        Label("Whom it is for", heading="For whom"),
+        Label("Target groups", heading="Target groups"),
     ] = ()
     resources: Annotated[
         str,
         Words(300),
         Label(
             "Resources needed",
-            "Money with its currency, people, time.",
+            "Budget (with currency), staff and time.",
             heading="Resources",
         ),
     ] = ""
-    funding: Annotated[Funding | None, Record(Funding), Label("Money")] = None
+    funding: Annotated[Funding | None, Record(Funding), Label("Funding")] = None
     evidence: Annotated[
         str,
         Words(rich=500),
         Label(
-            "How do you know that it works?",
-            "At least one sentence, best with a figure and its year.",
+            "How do you know it works?",
+            "At least one sentence, ideally with a figure and its year.",
             heading="Evidence",
             needed="one sentence of evidence",
         ),
     ] = ""
     evidence_level: Annotated[
-        EvidenceLevel | None, Choice(EvidenceLevel), Label("What is this based on?")
+        EvidenceLevel | None, Choice(EvidenceLevel), Label("Type of evidence")
     ] = None
     difficulties: Annotated[
         str,
         Words(300),
         Label(
             "What was difficult?",
-            "Failures teach too; others will thank you.",
+            "Others can learn from what went wrong, too.",
             heading="Difficulties",
         ),
     ] = ""
@@ -213,15 +217,16 @@ class PracticeContent:
         str,
         Words(rich=1000),
         Label(
-            "What can others take over?",
-            "What would work elsewhere, what would not, and what they need first.",
-            heading="What others can take over",
+            "What could others adopt?",
+            "What would work elsewhere, what would not, and what others would need "
+            "first.",
+            heading="Transferability",
         ),
     ] = ""
     transfer_readiness: Annotated[
         TransferReadiness | None,
         Choice(TransferReadiness),
-        Label("How ready is it for others?"),
+        Label("Readiness for transfer"),
     ] = None
     trl: Annotated[
         int | None, Count(1, HIGHEST_TRL), Label("Technology readiness level")
@@ -230,19 +235,19 @@ class PracticeContent:
         TwinningRole | None,
         Choice(TwinningRole, nothing="none"),
         Label(
-            "Does it offer or look for experience?",
-            heading="Offers or looks for experience",
+            "Are you offering or seeking experience?",
+            heading="Offering or seeking experience",
         ),
     ] = None
     looking_for: Annotated[
         str,
         Line(200),
         Label(
-            "What it looks for or offers",
-            "For example: a hospital that tries it for six months. No contact data: "
-            "people ask in the group.",
-            asks="What does it look for or offer?",
-            heading="Looks for or offers",
+            "What is offered or sought",
+            "For example: a hospital to trial it for six months. Please leave out "
+            "contact details.",
+            asks="What are you offering or looking for?",
+            heading="Offered or sought",
         ),
     ] = ""
     networks: Annotated[tuple[str, ...], RefersAll("network"), Label("Networks")] = ()
@@ -259,21 +264,22 @@ class PracticeContent:
         Line(200),
         Label(
             "Disclosure of interest",
-            "Does anybody who wrote this earn money by it? Say who, and how.",
+            "Does any of the authors have a financial interest in it? If so, say who "
+            "and how.",
         ),
     ] = ""
     attribution: Annotated[
-        Attribution, Choice(Attribution), Label("Whom may the paper name?")
+        Attribution, Choice(Attribution), Label("Who should be credited?")
     ] = Attribution.ORGANISATION
-    visibility: Annotated[Visibility, Choice(Visibility), Label("Who may read it?")] = (
+    visibility: Annotated[Visibility, Choice(Visibility), Label("Who can read it?")] = (
         Visibility.PUBLIC
     )
     valid_as_of: Annotated[
         str | None,
         Line(when=True),
         Label(
-            "Facts as of",
-            "When did you last know that all of this is true? 2021, 2021-03 or "
+            "Information correct as of",
+            "When did you last check this information? For example 2021, 2021-03 or "
             "2021-03-15.",
         ),
     ] = None
@@ -281,20 +287,20 @@ class PracticeContent:
         str,
         Line(150),
         Label(
-            "Role of who submitted it",
-            "Your role, for example project manager. No name.",
+            "Submitter's role",
+            "Your role, for example project manager. Please leave out your name.",
         ),
     ] = ""
     provenance: Annotated[
         tuple[Provenance, ...],
         Records(Provenance),
-        Label("Where the claims come from"),
+        Label("Sources"),
     ] = ()
     formatted: Annotated[tuple[str, ...], Choices(FORMATTABLE)] = ()
 
 
 FIELDS = {each.attribute: each for each in declared(PracticeContent)}
-# What the form asks for, in its order: in two steps, and in the details that few give.
+# The form's fields in order: two steps, and the optional details.
 STEP_1_FIELDS = (
     *("title", "summary", "problem", "description", "organisation", "country"),
     *("cluster", "themes", "stage", "start", "end"),
@@ -308,13 +314,13 @@ _DETAILS = (
     *("target_groups", "trl", "funding", "twinning_role", "looking_for"),
     "interest_disclosure",
 )
-# What is asked with the author's word or outside Slack, and what only files bring.
+# Fields asked for with the consent or only offline, and those that only imports set.
 _APART = (
     *("attribution", "visibility", "submitter_role"),
     *("nuts_name", "nuts_version", "networks", "provenance"),
 )
-# Any other field with a label finds its place by itself, after those that are named:
-# in the details, or in the second step where it is needed or ``Asks(first=True)``.
+# Any other labelled field is appended automatically: to step 2 if it is required or has
+# ``Asks(first=True)``, otherwise to the details.
 _OTHERS = {
     name: asks.first or bool(FIELDS[name].label.needed)
     for name, asks in inputs(PracticeContent).items()
@@ -328,7 +334,7 @@ ASKED_LATER = (
     *("country", "organisation", "description", "title"),
     *(name for name in _OTHERS if FIELDS[name].label.needed),
 )
-# What one reads below the summary, and what says how far two of these go.
+# The sections shown below the summary, and the rating fields that qualify two of them.
 PARTS = (
     *("problem", "description", "stakeholders", "target_groups", "resources"),
     *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),

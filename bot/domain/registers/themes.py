@@ -1,4 +1,4 @@
-"""Themes: their words, their order, and what happens when two become one."""
+"""Themes: their defaults, order and merging."""
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
@@ -13,7 +13,7 @@ FIRST = "first"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ThemeUse:
-    """How much hangs on a theme; ``is_used`` also by old texts and merged themes."""
+    """Usage counts of a theme; ``is_used`` also covers old revisions and merges."""
 
     practices: int = 0
     recommendations: int = 0
@@ -23,14 +23,14 @@ class ThemeUse:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ThemeCard(Card[Theme]):
-    """A theme and what hangs on it; ``successor`` where it was merged."""
+    """A theme with its usage, and its ``successor`` if it has been merged."""
 
     use: ThemeUse
     successor: Theme | None = None
 
 
 def read_place(typed: Typed, themes: Sequence[Theme], slug: str) -> tuple[str, ...]:
-    """Return the short names in their new order; the form names the one before."""
+    """Return the slugs in their new order; the form names the preceding theme."""
     order = [theme.slug for theme in themes if theme.slug != slug]
     after = typed.choice("after", {FIRST, *order})
     if after is None:
@@ -40,22 +40,22 @@ def read_place(typed: Typed, themes: Sequence[Theme], slug: str) -> tuple[str, .
 
 
 def current_place(themes: Sequence[Theme], slug: str) -> str:
-    """Return the short name of the theme before this one."""
+    """Return the slug of the preceding theme."""
     order = [theme.slug for theme in themes]
     place = order.index(slug) if slug in order else len(order)
     return order[place - 1] if place else FIRST
 
 
 def successors(themes: Collection[Theme]) -> dict[str, str]:
-    """Return the short name that each short name stands for now."""
+    """Map each slug to the slug it resolves to after merges."""
     into = {theme.slug: theme.merged_into for theme in themes}
-    found = {}
+    resolved = {}
     for slug in into:
-        last, passed = slug, {slug}
-        while (following := into.get(last)) and following not in passed:
-            passed.add(last := following)
-        found[slug] = last
-    return found
+        last, seen = slug, {slug}
+        while (following := into.get(last)) and following not in seen:
+            seen.add(last := following)
+        resolved[slug] = last
+    return resolved
 
 
 _LABELS = {

@@ -1,4 +1,4 @@
-"""Needs and offers: stating them, what fits, and introducing two people."""
+"""Use cases for offers and requests, matches and introductions."""
 
 from bot.services.matching.introducing import (
     answer,

@@ -1,4 +1,4 @@
-"""Needs and offers that fit: asking their two people, and bringing them together."""
+"""Finds matches, asks both contacts for consent, and introduces them."""
 
 from collections.abc import Mapping
 from contextlib import suppress
@@ -27,10 +27,10 @@ from storage import outbox
 from storage import sigs as sig_rows
 from storage.database import Database
 
-# A question that reaches somebody weeks late, and a word to two who agreed then.
+# How long an unsent request, and an unsent introduction, are still worth sending.
 _USEFUL = timedelta(days=14)
 _USEFUL_TOGETHER = timedelta(days=30)
-# Slack's words for: one of these people cannot be written to.
+# Slack errors that mean one of the users cannot be messaged.
 _UNREACHABLE = {
     "user_disabled",
     "user_not_found",
@@ -40,17 +40,17 @@ _UNREACHABLE = {
 
 
 def is_of(offer: Offer, cluster_id: int | None, known: Holders) -> bool:
-    """Whether a need or offer is one of this cluster, also by merger."""
+    """Return whether an offer belongs to this cluster, allowing for mergers."""
     if cluster_id is None:
         return False
     return cluster_id in {offer.cluster_id, *held_by(offer.cluster_id, known)}
 
 
 def contact(work: Work, offer: Offer, known: Holders) -> Person | None:
-    """Return whom to ask about a need or offer, or None when there is nobody.
+    """Return the contact for an offer or request, or None if there is none.
 
-    Somebody who left, whose account is deactivated, who now speaks for another
-    cluster or lost the voice of one is nobody to ask.
+    Someone who has left, been deactivated, changed cluster or stopped representing one
+    no longer counts.
     """
     if offer.person_id is None:
         return None
@@ -80,7 +80,7 @@ def request(
 
 
 def ask(work: Work, introduction: Introduction, people: Mapping[Offer, Person]) -> None:
-    """Ask both people, each once, when their quiet hours allow it."""
+    """Ask both contacts once, outside their quiet hours."""
     ends = work.sig.end_of(min(each.until for each in people))
     for offer, person in people.items():
         if introduction.answer_of(offer.kind) is None:
@@ -96,7 +96,7 @@ def ask(work: Work, introduction: Introduction, people: Mapping[Offer, Person]) 
 
 
 def bring_together(work: Work, introduction: Introduction) -> None:
-    """Open one message for the two who agreed."""
+    """Enqueue the group direct message for two people who agreed."""
     people = _people(work, introduction)
     to = ",".join(sorted(person.user_id for person in people if person.user_id))
     kind, key = MessageKind.INTRODUCTION, _together_key(introduction.id)
@@ -104,12 +104,12 @@ def bring_together(work: Work, introduction: Introduction) -> None:
 
 
 def refresh(work: Work, introduction: Introduction, *, mark: str) -> None:
-    """Let the questions to both people say what is true now, without a new ping."""
+    """Update both contacts' messages in place, without notifying them again."""
     _tell_each(work, introduction, MessageKind.INTRODUCTION_ANSWERED, mark, _USEFUL)
 
 
 def refresh_requests(work: Work, offer: Offer) -> None:
-    """Refresh the questions that wait for an answer about a need or offer."""
+    """Refresh the unanswered introduction requests for an offer or request."""
     for ids, each in rows.introductions(work.session, work.sig.id).items():
         if offer.id in ids and not each.is_settled:
             refresh(work, each, mark=f"offer:{offer.id}:v{offer.version}")
@@ -117,22 +117,22 @@ def refresh_requests(work: Work, offer: Offer) -> None:
 
 @tells
 def request_of(work: Work, message: Message) -> Request | None:
-    """Return what a question to one person speaks of; None when it is void.
+    """Load the data for an introduction request, or None if it is obsolete.
 
-    A question that is not sent yet is void once there is nothing to ask; one that
-    stands already still has to say how it ended.
+    An unsent request is obsolete once there is nothing to ask; one already posted must
+    still be updated with the outcome.
     """
     known = rows.cluster_holders(work.session, work.sig.id)
     asked = request(work, *_for_message(work, message), known)
     if contact(work, asked.own, known) is None:
-        return None  # the reader has left: what stands there stays
+        return None  # the recipient has left: leave their message as it is
     is_question = message.kind is MessageKind.INTRODUCTION_ASKED
     return None if is_question and asked.standing is not Standing.ASKED else asked
 
 
 @tells
 def question_of(work: Work, message: Message) -> Message | None:
-    """Return the question that a refresh changes."""
+    """Return the original request that a refresh updates."""
     introduction, side = _for_message(work, message)
     person_id = introduction.person_of(side) or 0
     return outbox.by_key(work.session, _asked_key(introduction.id, person_id))
@@ -140,7 +140,7 @@ def question_of(work: Work, message: Message) -> Message | None:
 
 @tells
 def together(work: Work, message: Message) -> Together | None:
-    """Return the two who agreed, or None when one of them has left since."""
+    """Return the two who agreed, or None if one of them has since left."""
     introduction = rows.introduction(work.session, work.sig.id, message.object_id)
     need, offer = _both(work, introduction, OfferKind.NEED)
     needs, offers = _users(work, need, offer)
@@ -152,12 +152,11 @@ def together(work: Work, message: Message) -> Together | None:
 def introduce_directly(
     db: Database, message: Message, *, worker: str, reason: str, now: datetime
 ) -> None:
-    """Give the common message up and tell both directly how to reach each other.
+    """Cancel the group message and send each person the other's name instead.
 
-    For workspaces where the bot may not open group messages (the scope mpim:write
-    is optional), for accounts that Slack cannot bring together, and for somebody
-    who left in the meantime. Where it cannot be found out whether the common message
-    was posted, a word to each is the lesser evil: the message itself is not repeated.
+    Used when the bot lacks the optional mpim:write scope, when Slack cannot put the two
+    accounts in one conversation, or when one of them has left. Also used when it is
+    unknown whether the group message was posted, so that it is never repeated.
     """
     with db.begin() as session, suppress(NotFoundError):
         over = MessageState.CANCELLED
@@ -176,14 +175,14 @@ def introduce_directly(
 
 @tells
 def direct(work: Work, message: Message) -> Direct | None:
-    """Return what one of two who agreed is told directly; None for who left."""
+    """Load the data for a direct introduction, or None if the recipient has left."""
     introduction, side = _for_message(work, message)
     own, other = _both(work, introduction, side)
     reader, user = _users(work, own, other)
     if not (introduction.is_agreed and reader):
         return None
-    given_up = outbox.by_key(work.session, _together_key(introduction.id))
-    why = outbox.with_reason(work.session, given_up.id) if given_up else None
+    cancelled = outbox.by_key(work.session, _together_key(introduction.id))
+    why = outbox.with_reason(work.session, cancelled.id) if cancelled else None
     is_doubtful = why is not None and why[1] in _UNREACHABLE
     return Direct(own=own, other=other, other_user=user, is_doubtful=is_doubtful)
 
@@ -208,7 +207,7 @@ def _users(work: Work, *offers: Offer) -> list[str | None]:
 
 
 def _both(work: Work, introduction: Introduction, first: OfferKind) -> list[Offer]:
-    """Return what is stated on one side, and on the other."""
+    """Return the offer or request on the ``first`` side, then the other."""
     ids = introduction.need_id, introduction.offer_id
     both = [rows.offer(work.session, work.sig.id, each) for each in ids]
     return both if first is OfferKind.NEED else both[::-1]
@@ -220,13 +219,13 @@ def _people(work: Work, introduction: Introduction) -> list[Person]:
 
 
 def _for_message(work: Work, message: Message) -> tuple[Introduction, OfferKind]:
-    """Return the introduction, and which side the message's reader is."""
+    """Return the introduction and the recipient's side of it."""
     introduction = rows.introduction(work.session, work.sig.id, message.object_id)
     for person in _people(work, introduction):
         side = introduction.side_of(person.id)
         if person.user_id == message.recipient and side is not None:
             return introduction, side
-    raise NotFoundError("Somebody else is asked about this now.")
+    raise NotFoundError("This request has been passed to someone else.")
 
 
 def _asked_key(introduction_id: int, person_id: int) -> str:
@@ -237,13 +236,13 @@ def _together_key(introduction_id: int) -> str:
     return f"introduction:{introduction_id}:together"
 
 
-# These leave something to answer.
+# The statuses in which an answer can still be given or changed.
 _OPEN = {Standing.ASKED, Standing.WAITING, Standing.DECLINED}
 
 
 @reads(Permission.MATCH_OFFERS)
 def matches(work: Asked) -> tuple[Match, ...]:
-    """Return the needs and offers of the group that fit, the best first."""
+    """Return the group's matches, best first."""
     offers = rows.offers(work.session, work.sig.id)
     known = rows.cluster_holders(work.session, work.sig.id)
     introductions = rows.introductions(work.session, work.sig.id)
@@ -255,7 +254,7 @@ def matches(work: Asked) -> tuple[Match, ...]:
 
 @saves(Permission.MATCH_OFFERS)
 def propose(work: Asked, *, need_id: int, offer_id: int) -> Match:
-    """Ask the two people of a pair privately; doing it again asks nobody twice."""
+    """Ask both contacts privately whether they want an introduction; idempotent."""
     need, offer = (
         rows.offer(work.session, work.sig.id, each) for each in (need_id, offer_id)
     )
@@ -263,8 +262,8 @@ def propose(work: Asked, *, need_id: int, offer_id: int) -> Match:
     pair = fit(need, offer, day=work.today, known=known)
     if pair is None:
         raise InvalidTransitionError(
-            "These two do not fit any more: one was changed or closed in the "
-            "meantime. Type /sig match to see what fits now."
+            "These no longer match, because one has been changed or closed. Use /sig "
+            "match to see the current matches."
         )
     people = {each: _contact(work, each, known) for each in (pair.need, pair.offer)}
     new = Introduction(
@@ -290,23 +289,23 @@ def propose(work: Asked, *, need_id: int, offer_id: int) -> Match:
 
 @saves(Permission.STATE_OFFER)
 def answer(work: Asked, *, introduction_id: int, yes: bool) -> Request:
-    """Take what one of the two says; once both agreed they are brought together.
+    """Record one side's answer, and introduce the two once both have agreed.
 
-    The same answer again changes nothing; another one counts until both have
-    answered. Where there is nothing to answer any more, the result says why.
+    An answer can be changed until both have answered. If there is nothing left to
+    answer, the result says why.
     """
     session = work.session
     before = rows.lock_introduction(session, work.sig.id, introduction_id)
     side = before.side_of(work.caller.person.id)
     if side is None:
-        raise NotAllowedError("Only the two people who were asked can answer.")
+        raise NotAllowedError("Only the two people who were asked can reply.")
     known = rows.cluster_holders(session, work.sig.id)
     asked = request(work, before, side, known)
     person = contact(work, asked.own, known)
     if person is None or person.id != work.caller.person.id:
         raise NotAllowedError(
-            f"You do not speak for {asked.own.cluster_name} about this any more, so "
-            "its people decide."
+            f"You're no longer the contact for this at {asked.own.cluster_name}, so "
+            "you can't reply."
         )
     if asked.standing not in _OPEN or before.answer_of(side) is yes:
         return asked
@@ -323,9 +322,9 @@ def _contact(work: Asked, offer: Offer, known: Holders) -> Person:
     person = contact(work, offer, known)
     if person is None:
         raise NotFoundError(
-            f"There is nobody to ask at {offer.cluster_name}: whoever stated this "
-            "does not speak for it any more. Somebody of that cluster can take it "
-            "over: /sig offer list, then Edit and Save."
+            f"There's no one to ask at {offer.cluster_name}, because the contact no "
+            "longer represents it. A colleague can take over by opening it in /sig "
+            "offer list and saving it."
         )
     return person
 

@@ -1,4 +1,4 @@
-"""Needs and offers: state, change, close, open again, list."""
+"""Creates, edits, closes, reopens and lists offers and requests."""
 
 from dataclasses import dataclass, replace
 from datetime import date
@@ -37,7 +37,7 @@ _GONE = {
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What the form offers to choose from, and the last day it proposes."""
+    """The form's theme options and default expiry date."""
 
     themes: tuple[Theme, ...]
     until: date
@@ -45,10 +45,10 @@ class Choices:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Saved:
-    """What became of a form: stored, or sent back with what to think about.
+    """The result of submitting the form: the stored offer, or a reason to ask again.
 
-    ``warned`` are words that look like contact details; ``newer`` is what somebody
-    else saved since the form was opened.
+    ``warned`` are possible contact details; ``newer`` is what someone else has saved
+    since the form was opened.
     """
 
     offer: Offer | None = None
@@ -58,7 +58,7 @@ class Saved:
 
 @reads(Permission.STATE_OFFER)
 def choices(work: Asked) -> Choices:
-    """Return what the form offers."""
+    """Return the form's options."""
     _cluster_of(work.caller)
     themes = theme_rows.themes(work.session, work.sig.id)
     return Choices(themes=themes, until=default_until(work.today))
@@ -66,28 +66,28 @@ def choices(work: Asked) -> Choices:
 
 @reads(Permission.STATE_OFFER)
 def practices_to_choose(work: Asked, *, typed: str) -> tuple[Practice, ...]:
-    """Return the practices an offer may belong to and that have what was typed."""
+    """Return the practices that can be linked to an offer and match the search."""
     wanted = normalise_line(typed).casefold()
-    found = (
+    matches = (
         each
         for each in _possible_practices(work)
         if wanted in f"{each.ref} {each.content.title}".casefold()
     )
-    return tuple(found)[:_MOST_CHOICES]
+    return tuple(matches)[:_MOST_CHOICES]
 
 
 @saves(Permission.STATE_OFFER)
 def state(
     work: Asked, *, nonce: str, statement: Statement, confirmed: str = ""
 ) -> Saved:
-    """Store a new need or offer; the same nonce is the same one.
+    """Create an offer or request; ``nonce`` makes this idempotent.
 
-    ``confirmed`` is the fingerprint of the text whose contact details were asked
-    about before.
+    ``confirmed`` is the fingerprint of a text for which the contact details warning has
+    already been shown.
     """
     cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
-    known = rows.first(work.session, work.sig.id, nonce=nonce)
-    if known is None:
+    offer = rows.first(work.session, work.sig.id, nonce=nonce)
+    if offer is None:
         _require_valid(work, statement)
         if warned := _doubts(statement, confirmed):
             return Saved(warned=warned)
@@ -101,16 +101,16 @@ def state(
             until=work.today,
             stated_on=work.today,
         )
-        known = rows.add_offer(work.session, statement.onto(blank))
-        work.log("stated", "offer", known.id)
-    if known.person_id != person_id:
-        raise NotAllowedError("This form belongs to somebody else.")
-    return Saved(offer=known)
+        offer = rows.add_offer(work.session, statement.onto(blank))
+        work.log("stated", "offer", offer.id)
+    if offer.person_id != person_id:
+        raise NotAllowedError("This form belongs to someone else.")
+    return Saved(offer=offer)
 
 
 @reads(Permission.STATE_OFFER)
 def editable(work: Asked, *, offer_id: int) -> Offer:
-    """Return a need or offer that the caller may change."""
+    """Return an offer or request that the caller may edit."""
     offer = rows.offer(work.session, work.sig.id, offer_id)
     _require_ours(work, offer)
     return offer
@@ -125,9 +125,9 @@ def change(
     statement: Statement,
     confirmed: str = "",
 ) -> Saved:
-    """Store a changed text; whether it is a need or an offer stays.
+    """Save changes to an offer or request; its kind cannot change.
 
-    Where the contact is gone, whoever changes it becomes its contact.
+    If its contact has left, the caller becomes the contact.
     """
     before = rows.lock_offer(work.session, work.sig.id, offer_id)
     known = _require_ours(work, before)
@@ -146,7 +146,7 @@ def change(
 
 @saves(None)
 def close(work: Asked, *, offer_id: int) -> Offer:
-    """Close a need or offer, one's own or as a leader; again changes nothing."""
+    """Close the caller's offer or request, or anyone's as a leader; idempotent."""
     is_leader = work.may(Permission.MANAGE_CLUSTERS)
     if not is_leader:
         work.require(Permission.STATE_OFFER)
@@ -160,7 +160,7 @@ def close(work: Asked, *, offer_id: int) -> Offer:
 
 @saves(Permission.STATE_OFFER)
 def reopen(work: Asked, *, offer_id: int) -> Offer:
-    """Open a need or offer again, with a new last day where the old one is over."""
+    """Reopen an offer or request, extending it if it has expired."""
     before = rows.lock_offer(work.session, work.sig.id, offer_id)
     _require_ours(work, before)
     if before.is_open(work.today):
@@ -170,9 +170,9 @@ def reopen(work: Asked, *, offer_id: int) -> Offer:
 
 @reads(Permission.READ_GROUP)
 def listed(work: Asked, *, shown: Shown) -> tuple[Listed, ...]:
-    """Return the needs and offers somebody asks for, newest first.
+    """Return the offers and requests that match the filter, newest first.
 
-    Those of the caller's own cluster come with the closed ones, after the open ones.
+    The list for the caller's own cluster ends with the closed ones.
     """
     may_state = work.may(Permission.STATE_OFFER)
     may_lead = work.may(Permission.MANAGE_CLUSTERS)
@@ -195,9 +195,9 @@ def listed(work: Asked, *, shown: Shown) -> tuple[Listed, ...]:
 
 @reads(None)
 def of_practice(work: Asked, *, practice_id: int) -> tuple[Offer, ...]:
-    """Return the open needs and offers on a practice; nothing for externals.
+    """Return the open offers and requests linked to a practice.
 
-    They are for members of the group only, also on a practice everybody reads.
+    Guests get none: these are for members only, even on a public practice.
     """
     if not work.may(Permission.READ_GROUP):
         return ()
@@ -209,16 +209,15 @@ def of_practice(work: Asked, *, practice_id: int) -> tuple[Offer, ...]:
 
 
 def _cluster_of(caller: Caller) -> int:
-    """Return the cluster the caller speaks for.
+    """Return the id of the cluster that the caller represents.
 
     Raises:
-        NotAllowedError: the group does not know which one that is.
+        NotAllowedError: The caller has no cluster.
     """
     if caller.actor.cluster_id is None:
         raise NotAllowedError(
-            "Needs and offers belong to a cluster, and I do not know which one you "
-            "speak for. Please ask the chair or the secretariat to enter it: they "
-            "find you under /sig members."
+            "Offers and requests belong to a cluster, and I don't know which one you "
+            "represent. Please ask the chair or secretariat to set it in /sig members."
         )
     return caller.actor.cluster_id
 
@@ -238,7 +237,7 @@ def _is_ours(work: Asked, offer: Offer, known: Holders) -> bool:
 def _require_ours(work: Asked, offer: Offer) -> Holders:
     known = rows.cluster_holders(work.session, work.sig.id)
     if not _is_ours(work, offer, known):
-        raise NotAllowedError(f"Only people of {offer.cluster_name} can change this.")
+        raise NotAllowedError(f"Only members of {offer.cluster_name} can change this.")
     return known
 
 
@@ -252,8 +251,8 @@ def _require_valid(
         each.id for each in _possible_practices(work)
     }:
         problems["practice"] = (
-            "Please choose a practice of your cluster or one that is accepted and "
-            "open to everybody."
+            "Please select one of your cluster's practices, or an accepted public "
+            "practice."
         )
     if problems:
         raise InvalidInputError(problems)

@@ -23,19 +23,19 @@ from storage.mapping import record_of
 
 _USEFUL = timedelta(days=60)
 _KEY = 40
-# Whom to ask: the secretariat and the chairs, else the vice chairs.
+# Who decides: the secretariat and chairs or, failing that, the vice chairs.
 _DECIDERS = {Role.SECRETARIAT, Role.CHAIR}, {Role.VICE_CHAIR}
 _ENDS = {
     MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
     MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
 }
-_NEWER = "This proposal was changed since. There is a newer message about it."
+_NEWER = "This proposal has since changed. Please use the latest message about it."
 
 
 def add_own_cluster(
     work: Work, group: Group, person: Person, typed: Values
 ) -> tuple[Cluster, bool]:
-    """Return the cluster that a person describes, and whether it had to be added.
+    """Return the cluster that a person describes, and whether it was created.
 
     Unless the person leads the group, the leaders are asked to confirm its vote.
     """
@@ -57,9 +57,9 @@ def add_own_cluster(
 
 @saves(Permission.MANAGE_CLUSTERS)
 def accept_cluster(work: Asked, *, proposal_id: int, version: int) -> News:
-    """Give a newcomer's cluster its vote. Doing it again changes nothing.
+    """Give a newcomer's cluster its vote; idempotent.
 
-    ``version`` is the one that was read.
+    ``version`` is the version that the caller saw.
     """
     group = people.lock(work.session, work.sig.id)
     proposal = _asked(work, proposal_id, version, to=ProposalState.ACCEPTED)
@@ -70,7 +70,7 @@ def accept_cluster(work: Asked, *, proposal_id: int, version: int) -> News:
 
 
 def _add_late(work: Work, group: Group, proposal: Proposal) -> int:
-    """Add the cluster of a proposal from a release that waited for the decision."""
+    """Create the cluster for a proposal from a release that added it on approval."""
     cluster = rules.same_cluster(proposal.cluster.name, group.active)
     cluster = cluster or _add(work, proposal.cluster)
     proposer = group.find(proposal.person_id)
@@ -82,7 +82,7 @@ def _add_late(work: Work, group: Group, proposal: Proposal) -> int:
 
 @saves(Permission.MANAGE_CLUSTERS)
 def decline_cluster(work: Asked, *, proposal_id: int, version: int) -> News:
-    """Remove a newcomer's cluster. Its people stay, and may choose another one."""
+    """Remove a newcomer's cluster. Its members stay and may choose another one."""
     group = people.lock(work.session, work.sig.id)
     proposal = _asked(work, proposal_id, version, to=ProposalState.DECLINED)
     if proposal.state is ProposalState.OPEN:
@@ -107,28 +107,30 @@ def _remove(work: Work, group: Group, cluster: Cluster) -> None:
 
 @tells
 def proposal_for_message(work: Work, message: Message) -> News | None:
-    """Return what a message speaks of, or None when its reason is gone."""
+    """Load the data for a message about a proposal, or None if it is obsolete."""
     proposal = proposal_rows.get(work.session, work.sig.id, message.object_id)
     is_question = message.kind is MessageKind.CLUSTER_PROPOSED
-    holds = proposal.state is ProposalState.OPEN or not is_question
+    is_current = proposal.state is ProposalState.OPEN or not is_question
     is_newest = message.key.split(":")[2] == f"v{proposal.asked_version}"
-    return _news(work, proposal) if is_newest and holds else None
+    return _news(work, proposal) if is_newest and is_current else None
 
 
-# The question that a later message brings up to date.
+# Finds the original request that a later message updates.
 question_of = earlier(lambda message: message.key.removesuffix(":refresh"))
 
 
 def _asked(
     work: Asked, proposal_id: int, version: int, *, to: ProposalState
 ) -> Proposal:
-    """Return a proposal that waits for a decision, or has this one already."""
+    """Return a proposal that is pending, or already in the target state."""
     proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
     if version != proposal.asked_version:
         raise StaleVersionError(_NEWER)
     if proposal.state not in {ProposalState.OPEN, to}:
         was = "confirmed" if proposal.state is ProposalState.ACCEPTED else "declined"
-        message = f"{proposal.cluster.name} was {was} already; nothing is changed."
+        message = (
+            f"{proposal.cluster.name} has already been {was}, so nothing has changed."
+        )
         raise InvalidTransitionError(message)
     return proposal
 
@@ -155,14 +157,14 @@ def _decide(
 
 def _news(work: Work, proposal: Proposal) -> News:
     session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
-    known = work.clusters()
+    clusters = work.clusters()
     place = rows.place(session, work.sig.id, proposal.person_id)
     return News(
         sig=work.sig,
         proposal=proposal,
         proposer=rows.person(session, proposal.person_id),
         has_voice=bool(cluster_id and place and place.cluster_id == cluster_id),
-        cluster=next((each for each in known if each.id == cluster_id), None),
+        cluster=next((each for each in clusters if each.id == cluster_id), None),
         decided_by=rows.person(session, by) if by else None,
     )
 

@@ -1,4 +1,4 @@
-"""Collecting practices: draft, submit, edit, decide, read, compare."""
+"""Use cases for practices: draft, submit, edit, decide, read and compare."""
 
 from bot.services.practices.collecting import (
     Kept,

@@ -1,7 +1,7 @@
-"""Practices that come from elsewhere: a message, or a form from outside Slack.
+"""Imports practices from messages and offline forms.
 
-Both become drafts. Whoever brings them in confirms rights and consent in the second
-step of the form, before anybody else sees them.
+Both become drafts. The importer confirms rights and consent in the form before anyone
+else sees them.
 """
 
 from dataclasses import dataclass
@@ -38,14 +38,14 @@ from storage import trail
 from storage.database import Database
 
 _NOWHERE = (
-    "You are in no group yet. Type /practice in the channel of your group: that takes "
-    "you in."
+    "You haven't joined a group yet. Type /practice in your group's channel to get "
+    "started."
 )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Kept:
-    """A draft; ``is_new`` says that it was not there before."""
+    """A stored draft, and whether it has just been created."""
 
     practice: Practice
     is_new: bool
@@ -53,20 +53,20 @@ class Kept:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Sponsor:
-    """Who answers for a form from outside: the voice of a cluster."""
+    """The cluster representative who is responsible for an imported form."""
 
     person: Person
     cluster: Cluster
 
 
 def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
-    """Return the groups in which somebody may mean to share a practice.
+    """Return the groups in which a user might want to share a practice.
 
-    That of the channel, else those they belong to. Nobody comes into a group whose
-    channel they are not in.
+    That is the channel's group, or else those they belong to. No one can join a group
+    without being in its channel.
 
     Raises:
-        SetupNeededError: there is none.
+        SetupNeededError: There is none.
     """
     with db.read() as session:
         if here := groups_at(session, origin):
@@ -76,15 +76,15 @@ def groups(db: Database, origin: Origin) -> tuple[Sig, ...]:
 
 @saves(Permission.SUBMIT_PRACTICE)
 def take_in(work: Asked, *, reading: Reading) -> tuple[Kept, ...]:
-    """Make drafts of the caller's of a whole form, or of nothing of it."""
+    """Import all practices in a form as the caller's drafts, atomically."""
     return _take_in(work, work.caller.person.id, reading)
 
 
 def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig | None]:
-    """Return what the form offers, for the operator: of the group, or of a new one.
+    """Return the themes for the offline form: the group's, or else the defaults.
 
     Raises:
-        NotFoundError: there is no such group, or several and none was named.
+        NotFoundError: There is no such group, or there are several and none was named.
     """
     with db.read() as session:
         sig = sig_rows.chosen(session, sig_id)
@@ -92,10 +92,10 @@ def form_for(db: Database, sig_id: int | None) -> tuple[tuple[Theme, ...], Sig |
 
 
 def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
-    """Return who would answer for a form, for the operator; ``cluster`` as typed.
+    """Return the sponsor for a form imported on the command line.
 
     Raises:
-        NotFoundError: there is no such cluster, or nobody in Slack speaks for it.
+        NotFoundError: There is no such cluster, or it has no representative in Slack.
     """
     with db.read() as session:
         return _sponsor(session, sig, cluster)
@@ -104,11 +104,11 @@ def sponsor(db: Database, sig: Sig, cluster: str) -> Sponsor:
 def take_in_for(
     db: Database, clock: Clock, *, sig: Sig, cluster: str, reading: Reading
 ) -> tuple[Kept, ...]:
-    """Make drafts of the sponsor's of a whole form, for the operator, and tell them.
+    """Import a form as drafts of a cluster's representative, and notify them.
 
     Raises:
-        NotFoundError: there is no such cluster, or nobody in Slack speaks for it.
-        InvalidInputError: something in the form is wrong; nothing is saved.
+        NotFoundError: There is no such cluster, or it has no representative in Slack.
+        InvalidInputError: The form has errors; nothing is saved.
     """
     with db.begin() as session:
         person = _sponsor(session, sig, cluster).person
@@ -123,12 +123,12 @@ def take_in_for(
 def collect_for(
     work: Asked, *, cluster_id: int, nonce: str, content: PracticeContent
 ) -> Practice:
-    """Keep a text as a draft of a cluster: of its voice, else of the caller."""
+    """Save a draft for a cluster, owned by its representative or else the caller."""
     group = people.load(work.session, work.sig)
     if group.cluster(cluster_id) is None:
         raise NotFoundError("There is no such cluster in this group.")
-    voice = asked_in_private(group.members).get(cluster_id)
-    person = voice.person if voice else work.caller.person
+    representative = asked_in_private(group.members).get(cluster_id)
+    person = representative.person if representative else work.caller.person
     kept = keep_draft(work, person.id, nonce, content, cluster_id=cluster_id)
     if person.id != work.caller.person.id:
         _tell(work, kept, person)
@@ -143,20 +143,20 @@ def _tell(work: Work, kept: Kept, person: Person) -> None:
 
 @tells
 def imported_for_message(work: Work, message: Message) -> Practice | None:
-    """Return the draft that a sponsor is told about; None: they went on without."""
+    """Load the imported draft, or None if the sponsor has already submitted it."""
     practice = rows.by_id(work.session, message.object_id)
     return practice if practice.status is PracticeStatus.DRAFT else None
 
 
 def is_first_sight(db: Database, clock: Clock, *, file_id: str) -> bool:
-    """Note that somebody shared a file with the bot; say whether that is news."""
+    """Record a shared file, and return whether it is the first event about it."""
     with db.begin() as session:
         return trail.first_time(session, f"practice:file:{file_id}", clock())
 
 
 def _take_in(work: Work, person_id: int, reading: Reading) -> tuple[Kept, ...]:
     if not reading.is_fine:
-        raise InvalidInputError({"file": "There is something to mend in this form."})
+        raise InvalidInputError({"file": "This form has errors that need correcting."})
     kept = []
     for place, outside in enumerate(reading.practices):
         nonce = nonce_of_file(reading.digest, person_id=person_id, place=place)
@@ -172,21 +172,21 @@ def keep_draft(
     *,
     cluster_id: int | None = None,
 ) -> Kept:
-    """Keep a text as a draft of a person's, whoever brings it in."""
+    """Save content as a person's draft; ``nonce`` makes this idempotent."""
     session, sig_id = work.session, work.sig.id
-    sig_rows.lock(session, sig_id)  # two deliveries of one click: one is first
-    known = rows.by_nonce(session, sig_id, nonce)
-    if known is not None:
-        if known.author_id != person_id:
-            raise NotAllowedError("This draft belongs to somebody else.")
-        return Kept(practice=known, is_new=False)
-    place = member_rows.membership(session, sig_id, person_id)
+    sig_rows.lock(session, sig_id)  # serialise duplicate deliveries of one click
+    existing = rows.by_nonce(session, sig_id, nonce)
+    if existing is not None:
+        if existing.author_id != person_id:
+            raise NotAllowedError("This draft belongs to someone else.")
+        return Kept(practice=existing, is_new=False)
+    membership = member_rows.membership(session, sig_id, person_id)
     content = tidy(content)
     require_valid(check_lengths(content))
     draft = Practice(
         sig_id=sig_id,
         author_id=person_id,
-        cluster_id=cluster_id or (place.home_cluster_id if place else None),
+        cluster_id=cluster_id or (membership.home_cluster_id if membership else None),
         content=content,
     )
     practice = rows.add_draft(session, draft, nonce)
@@ -199,23 +199,29 @@ def _sponsor(session: Session, sig: Sig, typed: str) -> Sponsor:
     if not typed.strip():
         listed = ", ".join(each.name for each in clusters)
         raise NotFoundError(
-            "Which cluster answers for this form? Say it with --sponsor. There are: "
+            "Which cluster is responsible for this form? Use --sponsor with one of: "
             f"{listed or 'none yet'}."
         )
     named = [(each.key, each) for each in clusters]
     for each in clusters:
         also = (each.name, each.acronym, each.name_original)
         named += [(name, each) for name in also if name]
-    found = names.matches(typed, named) if names.keys(typed) else ()
-    if len(found) != 1:
-        listed = ", ".join(each.name for each in found or clusters)
-        what = "fits more than one cluster" if found else "is no cluster of this group"
-        raise NotFoundError(f"“{typed}” {what}. There are: {listed or 'none yet'}.")
-    (cluster,) = found
-    voice = asked_in_private(member_rows.roster(session, sig.id)).get(cluster.id)
-    if voice is None:
-        raise NotFoundError(
-            f"Nobody in Slack speaks for {cluster.name} yet. Somebody who does has to "
-            "type /practice in the group's channel first."
+    matches = names.matches(typed, named) if names.keys(typed) else ()
+    if len(matches) != 1:
+        listed = ", ".join(each.name for each in matches or clusters)
+        what = (
+            "matches more than one cluster"
+            if matches
+            else "is not a cluster in this group"
         )
-    return Sponsor(person=voice.person, cluster=cluster)
+        raise NotFoundError(f"“{typed}” {what}. Choose from: {listed or 'none yet'}.")
+    (cluster,) = matches
+    representative = asked_in_private(member_rows.roster(session, sig.id)).get(
+        cluster.id
+    )
+    if representative is None:
+        raise NotFoundError(
+            f"{cluster.name} has no representative in Slack yet. Ask them to type "
+            "/practice in the group's channel first."
+        )
+    return Sponsor(person=representative.person, cluster=cluster)

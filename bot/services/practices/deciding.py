@@ -1,4 +1,4 @@
-"""Deciding about practices: accept alone, reject, withdraw, replace, publish."""
+"""Decisions on practices: accept, reject, withdraw, supersede and publish."""
 
 from collections.abc import Mapping
 
@@ -34,10 +34,10 @@ _DONE = {
 def moved_on(
     work: Asked, *, practice_id: int, event: PracticeEvent, revision: int | None = None
 ) -> Practice | None:
-    """Return the practice if a button for this step is out of date, else None.
+    """Return the practice if the button for this event is out of date, else None.
 
-    A button whose step was done already is not: pressing it twice is pressing it once.
-    Whoever may not do the step does not hear what became of the practice either.
+    A button whose event has already happened is not out of date, so a double click is
+    harmless. A caller without permission learns nothing about the practice.
     """
     practice = rows.by_id(work.session, practice_id)
     require_steppable(work.clock, work.caller, practice, event)
@@ -56,20 +56,20 @@ def accept(
     revision: int | None = None,
     label: Label | None = None,
 ) -> Practice:
-    """Accept a practice alone, which is recorded as a ruling, and tell its author.
+    """Accept a practice directly, without reviews, and notify its author.
 
-    ``revision`` is the text that was read, where that is known. Editors decide about
-    nothing that they or their cluster sent. Accepting again changes nothing.
+    ``revision`` is the one the caller read, if known. Editors cannot accept their own
+    or their cluster's practices. Idempotent.
     """
     return _accept(work, practice_id, revision, label)
 
 
 @saves(Permission.ACCEPT_PRACTICE)
 def accept_all(work: Asked, *, revisions: Mapping[int, int]) -> list[str]:
-    """Accept practices, each in the revision that was listed, by their ids.
+    """Accept several practices; ``revisions`` maps ids to the revisions listed.
 
     Returns:
-        A sentence for each one that could not be accepted.
+        An error message for each one that could not be accepted.
     """
     refused = []
     for practice_id, revision in sorted(revisions.items()):
@@ -89,7 +89,7 @@ def _accept(
     _require_unbiased(work, practice)
     if revision is not None and practice.revision != revision:
         raise StaleVersionError(
-            f"{practice.ref} was changed in the meantime. Please read it again."
+            f"{practice.ref} has changed since you opened it. Please read it again."
         )
     accepted = practice.accept(work.now, label=label)
     return _take(work, PracticeEvent.RULE, practice, accepted)
@@ -97,14 +97,16 @@ def _accept(
 
 @saves(Permission.REJECT_PRACTICE)
 def reject(work: Asked, *, practice_id: int, reason: str) -> Practice:
-    """Do not accept a practice, and tell its author why; it is kept, never printed.
+    """Reject a practice and send its author the reason; idempotent.
 
-    Where an earlier text was accepted, that one holds on. Doing it again changes
-    nothing.
+    It is kept but never published. If an earlier revision was accepted, that one stays
+    in effect.
     """
     reason = normalise(reason)
     if not reason:
-        raise InvalidInputError({"reason": "Please say why; its author reads it."})
+        raise InvalidInputError(
+            {"reason": "Please give a reason. The author will see it."}
+        )
     require_valid(check_length("reason", reason, MAX_REASON))
     practice = locked(work, practice_id)
     if practice.reason == reason and practice.status not in EDITABLE - DECIDED:
@@ -117,7 +119,7 @@ def reject(work: Asked, *, practice_id: int, reason: str) -> Practice:
 
 @saves(None)
 def withdraw(work: Asked, *, practice_id: int) -> Practice:
-    """Take a practice out of the group's collection; doing it again changes nothing."""
+    """Withdraw a practice from the group's collection; idempotent."""
     practice = rows.lock(work.session, practice_id)
     require_steppable(work.clock, work.caller, practice, PracticeEvent.WITHDRAW)
     if practice.status is PracticeStatus.WITHDRAWN:
@@ -127,13 +129,16 @@ def withdraw(work: Asked, *, practice_id: int) -> Practice:
 
 @saves(None)
 def discard(work: Asked, *, nonce: str) -> None:
-    """Throw the caller's draft away; a form that was never saved is none."""
+    """Delete the caller's draft, if the form has saved one."""
     draft = rows.by_nonce(work.session, work.sig.id, nonce)
     if draft is None:
         return
     require_own(work.caller, draft)
     if draft.status is not PracticeStatus.DRAFT:
-        message = f"{draft.ref} was submitted. `/practice withdraw` takes it out."
+        message = (
+            f"{draft.ref} has already been submitted. You can withdraw it with "
+            "`/practice withdraw`."
+        )
         raise InvalidTransitionError(message)
     if rows.delete_draft(work.session, draft):
         work.log("discarded", "practice", draft.id)
@@ -141,23 +146,26 @@ def discard(work: Asked, *, nonce: str) -> None:
 
 @saves(Permission.SUPERSEDE_PRACTICE)
 def supersede(work: Asked, *, practice_id: int, newer: int) -> Practice:
-    """Replace a practice by a newer one, which its page then leads to."""
+    """Supersede a practice with a newer one, to which its card then points."""
     practice = locked(work, practice_id)
     if practice.superseded_by == newer:
         return practice
     other = rows.get(work.session, work.sig.id, newer)
     if other.id == practice.id:
-        raise InvalidInputError({"newer": "A practice cannot replace itself."})
+        raise InvalidInputError({"newer": "A practice can't replace itself."})
     if other.status not in DECIDED:
-        said = f"{other.ref} is not accepted, so it cannot replace another one yet."
-        raise InvalidInputError({"newer": said})
+        message = (
+            f"{other.ref} hasn't been accepted, so it can't replace another practice "
+            "yet."
+        )
+        raise InvalidInputError({"newer": message})
     return _take(work, PracticeEvent.SUPERSEDE, practice, practice.supersede(newer))
 
 
 def publish(work: Work, practice_id: int) -> Practice:
-    """Note that an edition of the paper, 1.0 or later, prints this practice.
+    """Mark a practice as published in an edition of the paper (1.0 or later).
 
-    Whatever is not accepted, or is published already, stays as it is.
+    A practice in any status other than accepted is left unchanged.
     """
     practice = rows.lock(work.session, practice_id)
     if practice.status is not PracticeStatus.ACCEPTED:
@@ -168,7 +176,7 @@ def publish(work: Work, practice_id: int) -> Practice:
 def _take(
     work: Work, event: PracticeEvent, before: Practice, after: Practice
 ) -> Practice:
-    """Store a step, end the review of this text, and tell everybody concerned."""
+    """Store a transition, close the revision's reviews, and send notifications."""
     practice = step(work, event, before, after)
     cancel_nudges(work, before)
     close(work, practice, before.revision)
@@ -176,10 +184,10 @@ def _take(
 
 
 def _require_unbiased(work: Asked, practice: Practice) -> None:
-    """Let pass who leads the group, and editors who have no part in the practice.
+    """Check that the caller is a leader, or an editor with no conflict of interest.
 
     Raises:
-        NotAllowedError: an editor's own practice, or one of their cluster.
+        NotAllowedError: It is the editor's own practice, or their cluster's.
     """
     if work.may(Permission.REJECT_PRACTICE):
         return
@@ -187,4 +195,4 @@ def _require_unbiased(work: Asked, practice: Practice) -> None:
     try:
         require_independent(practice, person_id=person_id, cluster_id=cluster_id)
     except NotAllowedError as error:
-        raise NotAllowedError(f"{error} The chair can decide about it too.") from None
+        raise NotAllowedError(f"{error} The chair can also accept it.") from None

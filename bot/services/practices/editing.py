@@ -1,4 +1,4 @@
-"""Changing a practice that is with the group: kept while it is written, then saved."""
+"""Edits a shared practice: a private working copy, then a new revision."""
 
 from dataclasses import dataclass
 
@@ -22,11 +22,11 @@ from storage.practices import loading
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Edited:
-    """What somebody writes of a practice, beside what the group has now.
+    """A user's working copy, together with the stored practice.
 
-    ``others`` names the fields that somebody else changed since this person began
-    with version ``since``; then nothing was saved as a version, and both are kept.
-    ``is_submitted``: it was an idea until now.
+    ``others`` names the fields that someone else has changed since revision ``since``;
+    in that case no revision was saved, and both texts are kept. ``is_submitted`` says
+    that this edit submitted an idea.
     """
 
     practice: Practice
@@ -39,12 +39,12 @@ class Edited:
 
 @saves(None)
 def resume(work: Asked, *, practice_id: int) -> Edited:
-    """Return the text to edit: what the caller has not sent yet, else the newest."""
+    """Return the text to edit: the caller's working copy, or the latest revision."""
     practice = editable(work, practice_id)
-    kept = rows.edit_of(work.session, practice.id, work.caller.person.id)
-    if kept is None:
+    working_copy = rows.edit_of(work.session, practice.id, work.caller.person.id)
+    if working_copy is None:
         return Edited(practice=practice, content=practice.content)
-    return _keep(work, practice, kept.content, since=kept.revision)
+    return _keep(work, practice, working_copy.content, since=working_copy.revision)
 
 
 @saves(None)
@@ -56,7 +56,7 @@ def keep_edit(
     change: Change,
     strict: Check = check_lengths,
 ) -> Edited:
-    """Keep what was typed so far of a new text; only its writer sees it."""
+    """Save the caller's private working copy."""
     practice = editable(work, practice_id)
     content = tidy(change(writing.written(work, practice)))
     require_valid(strict(content))
@@ -73,14 +73,12 @@ def edit(
     declaration: Declaration | None = None,
     needed: int = DEFAULT_REVIEWS,
 ) -> Edited:
-    """Save a new version of a practice.
+    """Save a new revision of a practice.
 
-    An idea is submitted when its author declares what has to be declared.
-
-    ``revision`` is the version that was changed. Where somebody else saved another
-    one since, nothing is overwritten: the text is kept, and the result says what they
-    changed. ``declaration`` is the author's, renewed; without it the one of before
-    holds.
+    An idea is submitted when its author makes the required declarations. ``revision``
+    is the one that was edited. If someone else has saved another since, nothing is
+    overwritten: the working copy is kept, and the result lists their changes. Without a
+    new ``declaration``, the previous one still applies.
     """
     practice = editable(work, practice_id)
     content = tidy(change(writing.written(work, practice)))
@@ -102,11 +100,11 @@ def edit(
 def _keep(
     work: Asked, practice: Practice, content: PracticeContent, *, since: int
 ) -> Edited:
-    """Keep what the caller writes, who began with the version ``since``."""
+    """Save the caller's working copy, which is based on revision ``since``."""
     others: tuple[str, ...] = ()
     if practice.revision != since:
-        begun = loading.text(work.session, practice, since)
-        others = changed_fields(begun, practice.content)
+        base = loading.text(work.session, practice, since)
+        others = changed_fields(base, practice.content)
     edit = rows.Edit(
         practice_id=practice.id,
         person_id=work.caller.person.id,

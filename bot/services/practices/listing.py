@@ -1,4 +1,4 @@
-"""Lists of practices with filters, as a file too, and which one to present next."""
+"""Filtered lists and exports of practices, and which one to present next."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -20,9 +20,9 @@ from storage.practices import outlines
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Chosen:
-    """The practices that somebody asked for, of those they may read.
+    """The readable practices that match the filters.
 
-    ``total`` counts those without filters; ``themes`` are labels by slug.
+    ``total`` is the unfiltered count; ``themes`` maps slugs to labels.
     """
 
     practices: tuple[Practice, ...]
@@ -33,7 +33,7 @@ class Chosen:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Suggestion:
-    """The practice of the month, and how many wait for their turn; None: none does."""
+    """The practice of the month, if any, and how many have yet to be presented."""
 
     practice: Practice | None
     waiting: int
@@ -41,62 +41,66 @@ class Suggestion:
 
 @reads(None)
 def chosen(work: Asked, *, filters: str) -> Chosen:
-    """Return the practices that the filters let pass and the caller may read.
+    """Return the practices that match the filters and that the caller may read.
 
-    Drafts are nobody else's: they come only where ``mine`` is asked for.
+    Drafts are private, and included only with the ``mine`` filter.
     """
     return _let_pass(work, filters)
 
 
 def _let_pass(work: Asked, filters: str) -> Chosen:
-    """Return the practices that the filters let pass.
+    """Return the practices that match the filters.
 
     Raises:
-        InvalidInputError: a filter or its value is not known.
+        InvalidInputError: A filter or its value is unknown.
     """
     readable, person_id = all_readable(work), work.caller.person.id
     clusters = work.clusters()
-    if not work.may(Permission.READ_GROUP):  # externals learn of no cluster by a filter
+    if not work.may(
+        Permission.READ_GROUP
+    ):  # filters must not reveal clusters to guests
         named = {each.cluster_id for each in readable}
         clusters = tuple(each for each in clusters if each.id in named)
     themes = theme_rows.all_themes(work.session, work.sig.id)
-    asked = parse(filters, Known(themes=themes, clusters=clusters))
-    drafts = rows.drafts_of(work.session, work.sig.id, person_id) if asked.mine else ()
-    found = (*drafts, *readable)
+    parsed = parse(filters, Known(themes=themes, clusters=clusters))
+    drafts = rows.drafts_of(work.session, work.sig.id, person_id) if parsed.mine else ()
+    candidates = (*drafts, *readable)
     return Chosen(
         practices=tuple(
-            each for each in found if asked.lets_pass(each, person_id=person_id)
+            each for each in candidates if parsed.lets_pass(each, person_id=person_id)
         ),
-        filters=asked,
-        total=len(found),
+        filters=parsed,
+        total=len(candidates),
         themes={theme.slug: theme.label for theme in themes},
     )
 
 
 @reads(Permission.READ_PRACTICES)
 def suggested(work: Asked) -> Suggestion:
-    """Return what the next meeting could hear of: accepted, and waiting the longest."""
-    known = rows.numbered(work.session, work.sig.id)
-    found = waiting(known, outlines.presented(work.session, work.sig.id))
-    return Suggestion(practice=next(iter(found), None), waiting=len(found))
+    """Return the accepted practice that has waited longest to be presented."""
+    numbered = rows.numbered(work.session, work.sig.id)
+    candidates = waiting(numbered, outlines.presented(work.session, work.sig.id))
+    return Suggestion(practice=next(iter(candidates), None), waiting=len(candidates))
 
 
 @saves(None)
 def export(work: Asked, *, filters: str = "") -> Chosen:
-    """Return the practices that a file is made of, and note who took them."""
-    found = _let_pass(work, filters)
-    numbered = tuple(each for each in found.practices if each.number)
+    """Return the practices to export, and record the export in the audit log."""
+    selection = _let_pass(work, filters)
+    numbered = tuple(each for each in selection.practices if each.number)
     if not numbered:
-        asked = f" with {', '.join(found.filters.words)}" if filters.strip() else ""
-        raise NotFoundError(f"There is no practice{asked} to put into a file.")
+        matching = (
+            f" matching {', '.join(selection.filters.words)}" if filters.strip() else ""
+        )
+        raise NotFoundError(f"There are no practices{matching} to export.")
     work.log("exported", "sig", work.sig.id)
-    return replace(found, practices=numbered)
+    return replace(selection, practices=numbered)
 
 
 def referred(db: Database, sig_id: int, practices: Sequence[Practice]) -> Json:
-    """Return what practices name that another group may not have, in a few words.
+    """Return summaries of the register entries that the practices refer to.
 
-    That group takes from it only what it lacks.
+    An importing group adds only those that it does not have.
     """
     contents = [each.content for each in practices]
     slugs = {slug for each in contents for slug in each.themes}

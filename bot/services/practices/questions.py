@@ -1,4 +1,4 @@
-"""Follow-up questions about short practices, and the request to print an idea."""
+"""Follow-up questions about short practices, and requests to publish ideas."""
 
 from collections.abc import Iterator
 from dataclasses import replace
@@ -40,26 +40,26 @@ from storage.database import Database
 from storage.planning import Plan, carry_out, compared
 from storage.practices import follow_up
 
-# By the end of the week the question is not worth a message any more.
+# A question that is still unsent by the end of the week is dropped.
 _USEFUL = timedelta(days=3)
-# The request for permission comes first, and has its week to itself.
+# The request for permission comes first, and no question is sent in the same week.
 _AFTER_PERMISSION = timedelta(days=6)
 
 
 def ask_all(db: Database, clock: Clock) -> None:
-    """Plan the next message to each author of a short practice or an idea."""
+    """Schedule the next message to each author of a short practice or an idea."""
     now = clock()
     with db.read() as session:
         wanted = list(_wanted(session, now))
-        found = compared(session, wanted, (), change=lambda *_: {}, now=now)
-    if not found.is_empty:
+        plan = compared(session, wanted, (), change=lambda *_: {}, now=now)
+    if not plan.is_empty:
         with db.begin() as session:
-            carry_out(session, Plan(new=found.new))
+            carry_out(session, Plan(new=plan.new))
 
 
 @tells
 def question_of(work: Work, message: Message) -> Question | None:
-    """Return what somebody is asked this week; None where nothing is open."""
+    """Load this week's question for an author, or None if there is none."""
     actor = member_rows.actor(work.session, work.sig.id, message.object_id)
     if actor is None or not may(actor, Permission.SUBMIT_PRACTICE, today=work.today):
         return None
@@ -75,17 +75,17 @@ def question_of(work: Work, message: Message) -> Question | None:
 
 @tells
 def permission_of(work: Work, message: Message) -> Question | None:
-    """Return the request to allow printing; None once it is no longer an idea."""
+    """Load the request for permission, or None once it is no longer an idea."""
     practice = spoken_of(work, message)
     return Question(practice=practice, licence=work.sig.licence) if practice else None
 
 
 @saves(Permission.ACCEPT_PRACTICE)
 def remind_author(work: Asked, *, practice_id: int) -> Practice:
-    """Ask the author of an idea to allow printing, at most once a week."""
+    """Ask the author of an idea for permission to publish, at most once a week."""
     practice = locked(work, practice_id)
     if practice.status is not PracticeStatus.IDEA:
-        raise StaleVersionError(f"{practice.ref} is {practice.status.word} by now.")
+        raise StaleVersionError(f"{practice.ref} is now {practice.status.word}.")
     if practice.author_id is None or practice.author_user_id is None:
         raise NotFoundError(f"The author of {practice.ref} can't be reached in Slack.")
     author = member_rows.person(work.session, practice.author_id)
@@ -96,7 +96,7 @@ def remind_author(work: Asked, *, practice_id: int) -> Practice:
 
 @tells
 def completed(work: Work, message: Message) -> Question | None:
-    """Return the question whether an idea is right that an editor has completed."""
+    """Load the request for permission for an idea that an editor has completed."""
     practice = rows.by_id(work.session, message.object_id)
     is_idea = practice.status is PracticeStatus.IDEA
     return Question(practice=practice, licence=work.sig.licence) if is_idea else None
@@ -104,7 +104,7 @@ def completed(work: Work, message: Message) -> Question | None:
 
 @reads(Permission.SUBMIT_PRACTICE)
 def next_of(work: Asked, *, practice_id: int) -> Question | None:
-    """Return what the caller is asked next so that their idea can be printed."""
+    """Return the next question that the caller's idea needs for publication."""
     practice = rows.by_id(work.session, practice_id)
     require_own(work.caller, practice)
     return before_printing(work, practice)
@@ -114,17 +114,17 @@ def next_of(work: Asked, *, practice_id: int) -> Question | None:
 def answer(
     work: Asked, *, practice_id: int, change: Change, needed: int = DEFAULT_REVIEWS
 ) -> Question | None:
-    """Put an answer into the caller's practice, and return the next question.
+    """Save an answer in the caller's practice, and return the next question.
 
-    What they have begun to write in the whole form has it too.
+    The answer is also applied to their working copy, if they have one.
     """
     practice = _own(work, practice_id)
     content = checks.tidy(change(practice.content))
     checks.require_valid(checks.check_limits(content) | checks.check_details(content))
-    if kept := rows.edit_of(work.session, practice.id, work.caller.person.id):
-        text = checks.tidy(change(kept.content))
+    if working_copy := rows.edit_of(work.session, practice.id, work.caller.person.id):
+        text = checks.tidy(change(working_copy.content))
         revision = practice.revision + (content != practice.content)
-        edit = replace(kept, content=text, revision=revision)
+        edit = replace(working_copy, content=text, revision=revision)
         rows.keep_edit(work.session, edit)
     practice = save_version(work, practice, content, needed=needed)
     return about(work, practice)
@@ -132,7 +132,7 @@ def answer(
 
 @saves(Permission.SUBMIT_PRACTICE)
 def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
-    """Never ask the caller again for a field; editors see that it is open."""
+    """Stop asking the caller about a field; editors see it marked as unknown."""
     practice = _own(work, practice_id)
     if field not in ASKED_LATER:
         raise InvalidInputError({"field": "There is no such question."})
@@ -147,17 +147,19 @@ def leave_open(work: Asked, *, practice_id: int, field: str) -> Question | None:
 def confirm(
     work: Asked, *, practice_id: int, revision: int, needed: int = DEFAULT_REVIEWS
 ) -> Practice:
-    """Submit the caller's idea as they read it, declaring all that has to be declared.
+    """Submit the revision of the caller's idea that they saw, with full consent.
 
-    Pressing twice is pressing once.
+    Idempotent.
     """
     practice = rows.lock(work.session, practice_id)
     require_own(work.caller, practice)
     if practice.status is not PracticeStatus.IDEA:
         return practice
     if practice.revision != revision:
-        said = f"{practice.ref} was changed in the meantime. Please read it again."
-        raise StaleVersionError(said)
+        message = (
+            f"{practice.ref} has changed since you opened it. Please read it again."
+        )
+        raise StaleVersionError(message)
     declaration = full_consent(work.caller.person.display_name)
     writing.require_entry(work, practice.content, declaration)
     return writing.hand_in(
@@ -166,9 +168,9 @@ def confirm(
 
 
 def _wanted(session: Session, now: datetime) -> Iterator[Message]:
-    known = {sig.id: sig for sig in sigs.all_sigs(session)}
+    groups = {sig.id: sig for sig in sigs.all_sigs(session)}
     for each in follow_up.incomplete(session, since=now - LATEST):
-        sig = known[each.sig_id]
+        sig = groups[each.sig_id]
         zone = sig.clock_of(each.zone)
         moment = next_morning(now, zone)
         due = sig.when_awake(moment, each.zone)
@@ -190,7 +192,7 @@ def _permission_key(practice_id: int) -> str:
 
 
 def _is_due(work: Work, practice: Practice) -> bool:
-    """Whether a practice may be asked about now."""
+    """Return whether a question about this practice may be sent now."""
     shared_at = practice.submitted_at
     if not (shared_at and is_time(shared_at, work.now) and is_short(practice.content)):
         return False
@@ -204,12 +206,12 @@ def _own(work: Asked, practice_id: int) -> Practice:
     practice = editable(work, practice_id)
     require_own(work.caller, practice)
     if practice.number is None:
-        raise NotFoundError("This practice has not been shared yet.")
+        raise NotFoundError("This practice hasn't been shared yet.")
     return practice
 
 
 def before_printing(work: Work, practice: Practice) -> Question | None:
-    """Return the next question that printing an idea needs, the permission last."""
+    """Return the next question needed to publish an idea; permission comes last."""
     missing = checks.missing_fields(practice.content)
     if practice.status is not PracticeStatus.IDEA or {*missing} & {*practice.unknown}:
         return None
@@ -220,7 +222,7 @@ def before_printing(work: Work, practice: Practice) -> Question | None:
 
 
 def about(work: Work, practice: Practice) -> Question | None:
-    """Return the next question; the last one about an idea is whether to print it."""
+    """Return the next question; for an idea, the last is whether to publish it."""
     has_themes = bool(theme_rows.themes(work.session, work.sig.id))
     name = next(iter(open_questions(practice, has_themes=has_themes)), None)
     if name is None and practice.status is not PracticeStatus.IDEA:

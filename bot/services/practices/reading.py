@@ -1,4 +1,4 @@
-"""Reading practices: who may see which, found by words or by likeness, and compared."""
+"""Queries on practices, and the rules for who may read or change them."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
@@ -46,9 +46,9 @@ from storage.practices.loading import texts
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Comparison:
-    """Two texts of a practice; ``first`` and ``second`` are the numbers of versions.
+    """Two revisions of a practice, numbered ``first`` and ``second``.
 
-    ``themes`` are the words for the slugs of themes.
+    ``themes`` maps slugs to labels.
     """
 
     practice: Practice
@@ -66,7 +66,7 @@ class Comparison:
 
 EVERY_STATE = frozenset(product(PracticeStatus, Visibility))
 _SHARED = DECIDED | {PracticeStatus.IDEA}
-# What somebody reads of others, by the first of these permissions that they have.
+# Which of other people's practices a user can read; the first permission held applies.
 _READS = {
     Permission.ACCEPT_PRACTICE: EVERY_STATE,
     Permission.REVIEW_PRACTICE: frozenset(product(_SHARED | BEING_REVISED, Visibility)),
@@ -76,19 +76,19 @@ _PUBLIC = frozenset(product(DECIDED, [Visibility.PUBLIC]))
 
 
 def reach_of(clock: Clock, caller: Caller) -> Reach:
-    """Return what the caller may read; searching and reading both go by it."""
+    """Return the caller's read access, which both searching and reading apply."""
     allowed = (states for each, states in _READS.items() if caller.may(clock, each))
     others = next(allowed, _PUBLIC)
     return Reach(person_id=caller.person.id, own=EVERY_STATE, others=others)
 
 
 def may_read(clock: Clock, caller: Caller, practice: Practice) -> bool:
-    """Whether the caller may read this practice, of their group, in its state."""
+    """Return whether the caller may read this practice in its current status."""
     return practice.sig_id == caller.sig.id and practice in reach_of(clock, caller)
 
 
 def _shown(work: Asked, practice: Practice) -> Practice:
-    """Hide from externals where an anonymous practice comes from."""
+    """Hide the origin of an anonymous practice from guests."""
     is_own = practice.author_id == work.caller.person.id
     if is_own or not practice.is_anonymous or work.may(Permission.READ_PRACTICES):
         return practice
@@ -99,26 +99,27 @@ def _shown(work: Asked, practice: Practice) -> Practice:
 
 
 def _readable(work: Asked, practice: Practice) -> Practice:
-    """Return the text of a practice that the caller may read.
+    """Return the revision of a practice that the caller may read.
 
     Raises:
-        NotFoundError: it is somebody else's draft.
-        NotAllowedError: externals read their own and what is public.
+        NotFoundError: It is someone else's draft.
+        NotAllowedError: The caller may not read it; guests see only their own and
+            public practices.
     """
     reach = reach_of(work.clock, work.caller)
     if of_group(work.caller, practice) in reach:
         return _shown(work, practice)
     if (printed := rows.by_id(work.session, practice.id, printable=True)) in reach:
         return _shown(work, printed)
-    who = "Its author and the editors" if practice.number else "Its author"
-    raise NotAllowedError(f"{who} can read {practice.ref} now, nobody else.")
+    who = "its author and the editors" if practice.number else "its author"
+    raise NotAllowedError(f"Only {who} can read {practice.ref} at the moment.")
 
 
 @reads(None)
 def read(work: Asked, *, practice_id: int) -> Practice:
-    """Return a practice that the caller may read: the newest text, else the accepted.
+    """Return the latest revision that the caller may read, or else the accepted one.
 
-    Externals read their own and what is public.
+    Guests can read only their own and public practices.
     """
     return _readable(work, rows.by_id(work.session, practice_id))
 
@@ -153,12 +154,12 @@ def all_readable(work: Asked) -> tuple[Practice, ...]:
 
 
 def locked(work: Asked, practice_id: int) -> Practice:
-    """Return a practice of the caller's group, locked until the work is done."""
+    """Return a practice of the caller's group, locked for this transaction."""
     return of_group(work.caller, rows.lock(work.session, practice_id))
 
 
 def editable(work: Asked, practice_id: int) -> Practice:
-    """Return a practice that the caller may change, locked until that is done."""
+    """Return a practice that the caller may edit, locked for this transaction."""
     practice = rows.lock(work.session, practice_id)
     require_editable(work.clock, work.caller, practice)
     return practice
@@ -186,7 +187,7 @@ def may_accept(work: Asked, practice: Practice) -> bool:
 def possible(
     clock: Clock, caller: Caller, practice: Practice
 ) -> frozenset[PracticeEvent]:
-    """Return what the caller may do with this practice now, by the table of states."""
+    """Return the events that the caller may trigger on this practice now."""
     is_author = practice.author_id == caller.person.id
 
     def is_allowed(event: PracticeEvent) -> bool:
@@ -205,11 +206,11 @@ def possible(
 def require_possible(
     clock: Clock, caller: Caller, practice: Practice, event: PracticeEvent
 ) -> None:
-    """Let pass whoever may do this with the practice now.
+    """Check that the caller may trigger this event now.
 
     Raises:
-        NotAllowedError: the table of states gives it to others.
-        InvalidTransitionError: its state does not allow it.
+        NotAllowedError: The caller lacks permission.
+        InvalidTransitionError: The practice's status does not allow it.
     """
     require_steppable(clock, caller, practice, event)
     after(event, practice.status, practice.ref)
@@ -218,12 +219,11 @@ def require_possible(
 def require_steppable(
     clock: Clock, caller: Caller, practice: Practice, event: PracticeEvent
 ) -> None:
-    """Let pass whoever may do this with the practice, in whatever state it is.
+    """Check that the caller may trigger this event, regardless of status.
 
     Raises:
-        NotFoundError: it is of another group, or somebody else's draft.
-        NotAllowedError: the table of states gives it to others, or an external's last
-            day is over.
+        NotFoundError: It is another group's practice, or someone else's draft.
+        NotAllowedError: The caller lacks permission, or their guest access has expired.
     """
     of_group(caller, practice)
     require_access(clock, caller)
@@ -234,27 +234,29 @@ def require_steppable(
 
 
 def require_editable(clock: Clock, caller: Caller, practice: Practice) -> None:
-    """Let pass whoever may change this practice now.
+    """Check that the caller may edit this practice now.
 
     Raises:
-        NotFoundError: it is of another group, or somebody else's draft.
-        NotAllowedError: somebody else's, or it is no longer waiting.
+        NotFoundError: It is another group's practice, or someone else's draft.
+        NotAllowedError: The caller lacks permission, or its status is final.
     """
     of_group(caller, practice)
     is_author = practice.author_id == caller.person.id
     allowed = Permission.SUBMIT_PRACTICE if is_author else Permission.ACCEPT_PRACTICE
     if not caller.may(clock, allowed):
-        raise NotAllowedError(f"Only its author and editors can change {practice.ref}.")
+        raise NotAllowedError(
+            f"Only its author and the editors can change {practice.ref}."
+        )
     if practice.status not in EDITABLE | {PracticeStatus.DRAFT}:
-        said = f"{practice.ref} is {practice.status.word}"
-        raise NotAllowedError(f"{said}, so it cannot be changed any more.")
+        status = f"{practice.ref} is {practice.status.word}"
+        raise NotAllowedError(f"{status}, so it can no longer be changed.")
 
 
 def of_group(caller: Caller, practice: Practice) -> Practice:
     """Return a numbered practice of the caller's group, or the caller's own draft.
 
     Raises:
-        NotFoundError: to the caller there is no such practice.
+        NotFoundError: The practice is not visible to the caller.
     """
     is_own = practice.author_id == caller.person.id
     if practice.sig_id != caller.sig.id or not (practice.number or is_own):
@@ -263,13 +265,13 @@ def of_group(caller: Caller, practice: Practice) -> Practice:
 
 
 def require_own(caller: Caller, draft: Practice) -> None:
-    """Let pass whose draft it is.
+    """Check that the caller is the draft's author.
 
     Raises:
-        NotAllowedError: it is somebody else's.
+        NotAllowedError: It is someone else's.
     """
     if draft.author_id != caller.person.id:
-        raise NotAllowedError("This draft belongs to somebody else.")
+        raise NotAllowedError("This draft belongs to someone else.")
 
 
 @reads(None)
@@ -277,10 +279,10 @@ def compare(work: Asked, *, practice_id: int, version: int | None = None) -> Com
     """Compare the newest version with an earlier one, by default the accepted one."""
     practice = _with_versions(work, practice_id)
     if practice.revision == 1:
-        said = f"{practice.ref} has one version only, so there is nothing to compare."
+        said = f"{practice.ref} only has one version, so there's nothing to compare."
         raise InvalidInputError({"version": said})
     if version == practice.revision:
-        message = f"Version {version} is the newest one; name an earlier one."
+        message = f"Version {version} is the latest. Please choose an earlier one."
         raise InvalidInputError({"version": message})
     earlier = practice.accepted_revision if practice.has_newer_text else None
     first = version or earlier or practice.revision - 1
@@ -299,13 +301,13 @@ def compare(work: Asked, *, practice_id: int, version: int | None = None) -> Com
 def version(
     work: Asked, *, practice_id: int, number: int
 ) -> tuple[Practice, PracticeContent]:
-    """Return a practice and one of its texts, in full."""
+    """Return a practice and the full content of one of its revisions."""
     practice = _with_versions(work, practice_id)
     return practice, loading.text(work.session, practice, number)
 
 
 def _with_versions(work: Asked, practice_id: int) -> Practice:
-    """Return a practice; externals read what is public, and nobody else's versions."""
+    """Return a practice whose history the caller may see; guests only their own."""
     practice = _readable(work, rows.by_id(work.session, practice_id))
     if practice.author_id != work.caller.person.id:
         work.require(Permission.READ_PRACTICES)
@@ -313,7 +315,7 @@ def _with_versions(work: Asked, practice_id: int) -> Practice:
 
 
 class LookAlike(NamedTuple):
-    """A practice that a text looks like; ``score`` is up to 100."""
+    """A possible duplicate, with a similarity ``score`` of up to 100."""
 
     practice: Practice
     score: float
@@ -337,10 +339,10 @@ def search(work: Asked, *, words: str, offset: int = 0) -> Found:
 def look_alikes(
     work: Asked, content: PracticeContent, *, besides: int | None = None
 ) -> tuple[LookAlike, ...]:
-    """Return up to three practices that a text looks like, the most alike first.
+    """Return up to three possible duplicates, most similar first.
 
-    Only those that the caller may read are compared: that there is another one would
-    itself tell something of it. ``besides`` is the practice whose text this is.
+    Only practices that the caller may read are compared, since a match would reveal
+    something about the others. ``besides`` is the id of the practice being checked.
     """
     session, reach = work.session, reach_of(work.clock, work.caller)
     others = index.shown(session, work.sig.id, reach=reach, besides=besides)
@@ -354,9 +356,9 @@ def look_alikes(
 
 
 def remember(db: Database) -> None:
-    """Fold what new practices will be compared with, of all groups.
+    """Warm the duplicate detection cache for all groups.
 
-    Whoever sends the first form after a start does not wait for it then.
+    This keeps the first submission after start-up fast.
     """
     reach = Reach(person_id=0, own=EVERY_STATE, others=EVERY_STATE)
     with db.read() as session:

@@ -29,10 +29,10 @@ from storage import sigs as sig_rows
 
 @saves(Permission.SUBMIT_PRACTICE)
 def draft_from_text(work: Asked, *, text: str, content: PracticeContent) -> Kept:
-    """Keep what was extracted from a text as a draft; the same text is the same draft.
+    """Save content extracted from a text as a draft; idempotent for the same text.
 
     Raises:
-        InvalidInputError: the text is too long for a practice.
+        InvalidInputError: The text is too long for a practice.
     """
     length, limit = len(content.description), LIMITS["description"]
     if length > limit:
@@ -42,7 +42,7 @@ def draft_from_text(work: Asked, *, text: str, content: PracticeContent) -> Kept
         )
         raise InvalidInputError({"what": sentence})
     if not content.description and len(text.splitlines()) == 1:
-        # One line is all there is: it says what is done, and may also do as the title.
+        # A single line serves as both the description and the title.
         content = replace(content, description=content.title)
     person_id = work.caller.person.id
     content = with_defaults(content, writing.begun(work, work.caller.actor.cluster_id))
@@ -60,22 +60,21 @@ def share(
     call_id: int | None = None,
     needed: int = DEFAULT_REVIEWS,
 ) -> Practice:
-    """Number a practice and announce it: submitted if it may be printed, else an idea.
+    """Number and announce a practice: submitted if it has consent, else an idea.
 
-    The same nonce again returns the practice of the first time. ``call_id`` is the
-    call that it answers.
+    ``nonce`` makes this idempotent. ``call_id`` is the survey that it answers.
     """
     draft = writing.own_or_new(work, nonce)
     if draft.number is not None:
         return draft
     content = draft.content
-    if not draft.id:  # a stored draft has been through the extraction, or a form
+    if not draft.id:  # a stored draft has already been through extraction or a form
         content = with_stated_facts(content, extract_practice(idea.what))
     draft = replace(draft, content=_checked(idea, content))
     number = sig_rows.next_number(work.session, work.sig.id, Kind.PRACTICE)
     step = draft.submit if idea.may_print else draft.share
     practice = rows.submit(work.session, step(number, work.now), nonce)
-    if practice.number != number:  # the same form was taken at the same moment
+    if practice.number != number:  # a concurrent submission of the same form won
         return practice
     call_rows.bring(work.session, work.sig.id, call_id, practice.id)
     writing.count_for_calls(work, practice)
@@ -97,9 +96,9 @@ def complete(
     idea: Idea,
     needed: int = DEFAULT_REVIEWS,
 ) -> Practice:
-    """Save the short form of the caller's idea, and submit it if it may be printed.
+    """Save the short form of the caller's idea, and submit it if it has consent.
 
-    ``revision`` is the text that the form showed. Sending it twice changes nothing.
+    ``revision`` is the one that the form showed. Idempotent.
     """
     practice = editable(work, practice_id)
     require_own(work.caller, practice)

@@ -1,4 +1,4 @@
-"""Who hears of a practice: the channel, its author, and those asked to review it."""
+"""Notifies the channel, authors and reviewers as a practice moves through review."""
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
@@ -30,7 +30,7 @@ from storage import calls, outbox, reviews
 from storage import members as member_rows
 from storage import practices as rows
 
-# A nudge that could not be sent is worth sending until the next one is near.
+# An unsent reminder expires shortly before the next one is due.
 _NUDGE_USEFUL = timedelta(days=5)
 _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.TAKE_UP: MessageKind.PRACTICE_TAKEN_UP,
@@ -45,7 +45,7 @@ _TO_AUTHOR: Mapping[PracticeEvent, MessageKind] = {
     PracticeEvent.WITHDRAW: MessageKind.PRACTICE_WITHDRAWN,
     PracticeEvent.SUPERSEDE: MessageKind.PRACTICE_SUPERSEDED,
 }
-# These are news for the author only when somebody else did it.
+# The author is notified of these only if someone else triggered them.
 _OWN = {
     PracticeEvent.COMPLETE,
     PracticeEvent.EDIT,
@@ -54,7 +54,7 @@ _OWN = {
     PracticeEvent.SUPERSEDE,
 }
 _THERE = frozenset(PracticeStatus) - GONE
-# In which states a message is still true when it is sent; the others always are.
+# The statuses in which a message is still worth sending; unlisted kinds always are.
 _STILL_TRUE: Mapping[MessageKind, Collection[PracticeStatus]] = {
     MessageKind.PRACTICE_SUBMITTED: _THERE,
     MessageKind.PRACTICE_ACCEPTED: _THERE,
@@ -72,9 +72,9 @@ announcement_of = earlier(lambda message: _announcement_key(message.object_id))
 
 
 def spoken_of(work: Work, message: Message) -> Practice | None:
-    """Return what a message speaks of, or None when its reason is gone.
+    """Load the practice for a message, or None if the message is obsolete.
 
-    A withdrawn practice is no news any more, but its announcement still has to say so.
+    A withdrawn practice is not announced, but an existing announcement is updated.
     """
     practice = rows.by_id(work.session, message.object_id)
     if message.kind is MessageKind.PRACTICE_REJECTED and not practice.reason:
@@ -89,33 +89,33 @@ for_message = tells(spoken_of)
 def note(
     work: Work, event: PracticeEvent, practice: Practice, *, is_new: bool = False
 ) -> None:
-    """Record a step that was just stored, tell the author, and then the channel.
+    """Log a stored transition, then notify the author and the channel.
 
-    The channel hears of a practice once, when it ``is_new``; later its message changes.
+    A practice is announced once, when it ``is_new``; later that message is updated.
     """
     work.log(event.value.verb, "practice", practice.id)
     is_own = work.actor_id == practice.author_id and event in _OWN
-    place = f"practice:{practice.id}:v{practice.version}"
+    prefix = f"practice:{practice.id}:v{practice.version}"
     if event in _TO_AUTHOR and practice.number and not is_own:
         kind, author = _TO_AUTHOR[event], practice.author_user_id
-        key = f"{place}:{kind}:author"
+        key = f"{prefix}:{kind}:author"
         work.send(kind, practice.id, to=author, key=key, until=NEWS)
     key = _announcement_key(practice.id)
-    # Of an idea that came from a file it has not heard yet.
+    # An imported idea has not been announced yet.
     if is_new or (
         event is PracticeEvent.SUBMIT and not outbox.by_key(work.session, key)
     ):
         work.say(MessageKind.PRACTICE_SUBMITTED, practice.id, key=key)
     elif practice.number:
-        work.say(MessageKind.PRACTICE_REFRESH, practice.id, key=f"{place}:refresh")
+        work.say(MessageKind.PRACTICE_REFRESH, practice.id, key=f"{prefix}:refresh")
     for call_id in calls.of_practice(work.session, practice.id):
-        work.say(MessageKind.CALL_REFRESH, call_id, key=f"call:{call_id}:{place}")
+        work.say(MessageKind.CALL_REFRESH, call_id, key=f"call:{call_id}:{prefix}")
 
 
 def step(
     work: Work, event: PracticeEvent, before: Practice, after: Practice
 ) -> Practice:
-    """Store a step of a practice's life, and tell of it."""
+    """Store a transition and send its notifications."""
     store = rows.change_status if after.content == before.content else rows.revise
     practice = store(work.session, before, after)
     note(work, event, practice)
@@ -124,22 +124,22 @@ def step(
 
 @saves(Permission.READ_PRACTICES)
 def refresh(work: Asked, *, practice: Practice) -> None:
-    """Let the channel's announcement say what is true now, once more.
+    """Update the channel's announcement again after a click on a stale button.
 
-    For a message that somebody still saw as it was before. Many clicks are one.
+    Clicks within the same minute cause a single update.
     """
     if practice.sig_id != work.sig.id:
         raise NotFoundError("There is no such practice in this group.")
     if practice.number:
-        place = f"practice:{practice.id}:v{practice.version}"
-        key = f"{place}:refresh:{work.now:%Y%m%d%H%M}"
+        prefix = f"practice:{practice.id}:v{practice.version}"
+        key = f"{prefix}:refresh:{work.now:%Y%m%d%H%M}"
         work.say(MessageKind.PRACTICE_REFRESH, practice.id, key=key)
 
 
 def plan_nudges(
     work: Work, about: Practice | Review, *, to: str | None, zone: str | None
 ) -> None:
-    """Remind, in private and by day, an author of changes or a reviewer of a review."""
+    """Schedule private daytime reminders for an author or a reviewer."""
     is_review = isinstance(about, Review)
     kind = MessageKind.REVIEW_NUDGE if is_review else MessageKind.PRACTICE_NUDGE
     since = about.asked_at if isinstance(about, Review) else work.now
@@ -157,7 +157,7 @@ def plan_nudges(
 
 
 def cancel_nudges(work: Work, about: Practice | Review) -> None:
-    """Send no reminder about a text or a review that is there, or not needed now."""
+    """Cancel the reminders about a revision or a review."""
     keys = (_nudge_key(about, days) for days in NUDGE_DAYS)
     outbox.cancel(work.session, *keys, reason="it moved on")
 
@@ -169,7 +169,7 @@ def _nudge_key(about: Practice | Review, days: int) -> str:
 
 
 def tell_leaders(work: Work, practice: Practice, kind: MessageKind) -> None:
-    """Tell those who lead the group that a practice needs their word."""
+    """Notify the chair and secretariat that a practice needs their decision."""
     for person in work.people_with(Permission.REJECT_PRACTICE.roles):
         key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
         work.send(kind, practice.id, to=person.user_id, key=key, until=NEWS)
@@ -187,51 +187,55 @@ def ask_reviewers(
     is_known: bool = False,
     before: int | None = None,
 ) -> None:
-    """Ask as many as are needed about a text, first those asked about that ``before``.
+    """Request the reviews needed, preferring the reviewers of revision ``before``.
 
-    What these had begun to write, and the answers they gave, stand in their form.
-
-    Where there are too few, the group's leaders are told, since they may decide alone.
-    In a group without reviewers they always decide. They see a new practice in the
-    channel, so they are only told of one that ``is_known`` there as an idea.
+    Their earlier answers are carried over. If there are too few reviewers, the leaders
+    are notified, since they can decide alone. In a group without reviewers they always
+    decide; they see new practices in the channel, so they are notified only of one that
+    ``is_known`` there as an idea.
     """
-    known = {each.person_id: each for each in _candidates(work)}
-    if not any(each.role is Role.REVIEWER for each in known.values()):
+    candidates = {each.person_id: each for each in _candidates(work)}
+    if not any(each.role is Role.REVIEWER for each in candidates.values()):
         if before:
             close(work, practice, before, is_told=False)
         if is_known:
             tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
         return
-    taken = []
+    used_clusters = []
     for review in reviews.of_text(work.session, practice.id, before) if before else ():
-        who = known.get(review.reviewer_id or 0)
+        candidate = candidates.get(review.reviewer_id or 0)
         was_asked = review.state is not ReviewState.CLOSED
         is_first = was_asked and review.kind is ReviewKind.REVIEWER
-        if who and is_first and is_independent(who, practice):
+        if candidate and is_first and is_independent(candidate, practice):
             answers = Opinion(answers=review.opinion.answers)
             is_sent = review.state is ReviewState.GIVEN
-            _ask(work, practice, who, opinion=answers if is_sent else review.opinion)
-            taken.append(who.cluster_id or 0)
+            _ask(
+                work,
+                practice,
+                candidate,
+                opinion=answers if is_sent else review.opinion,
+            )
+            used_clusters.append(candidate.cluster_id or 0)
     if before:
         close(work, practice, before, is_told=False)
-    missing = max(needed - len(taken), 0)
-    chosen = choose(known.values(), practice, taken=taken, count=missing)
-    for who in chosen:
-        _ask(work, practice, who)
+    missing = max(needed - len(used_clusters), 0)
+    chosen = choose(candidates.values(), practice, taken=used_clusters, count=missing)
+    for candidate in chosen:
+        _ask(work, practice, candidate)
     if len(chosen) < missing:
         tell_leaders(work, practice, MessageKind.REVIEW_MISSING)
 
 
 def ask_referee(work: Work, practice: Practice) -> bool:
-    """Ask one more, because the reviewers disagree; False when nobody is left."""
-    asked = reviews.of_text(work.session, practice.id, practice.revision)
-    if any(each.kind is ReviewKind.REFEREE for each in asked):
+    """Request a tie-breaking review; return False if there is no one left to ask."""
+    existing = reviews.of_text(work.session, practice.id, practice.revision)
+    if any(each.kind is ReviewKind.REFEREE for each in existing):
         return True
-    taken = {each.cluster_id for each in asked if each.cluster_id is not None}
-    found = _candidates(work)
-    chosen = choose(found, practice, taken=taken, count=1, with_leaders=True)
-    for who in chosen:
-        _ask(work, practice, who, kind=ReviewKind.REFEREE)
+    taken = {each.cluster_id for each in existing if each.cluster_id is not None}
+    candidates = _candidates(work)
+    chosen = choose(candidates, practice, taken=taken, count=1, with_leaders=True)
+    for candidate in chosen:
+        _ask(work, practice, candidate, kind=ReviewKind.REFEREE)
     return bool(chosen)
 
 
@@ -243,7 +247,7 @@ def _ask(
     kind: ReviewKind = ReviewKind.REVIEWER,
     opinion: Opinion | None = None,
 ) -> None:
-    """Ask one person about the practice's present text, with reminders."""
+    """Request one review of the current revision, and schedule reminders."""
     new = Review(
         sig_id=work.sig.id,
         practice_id=practice.id,
@@ -263,7 +267,7 @@ def _ask(
 def close(
     work: Work, practice: Practice, revision: int, *, is_told: bool = True
 ) -> None:
-    """Let those who have not answered know that they need not any more."""
+    """Close a revision's open reviews and, if ``is_told``, notify the reviewers."""
     for review in reviews.of_text(work.session, practice.id, revision):
         cancel_nudges(work, review)
         if review.state is not ReviewState.OPEN:
@@ -276,7 +280,7 @@ def close(
 
 
 def has_reviewers(work: Work) -> bool:
-    """Whether anybody in the group has the role of reviewer."""
+    """Return whether anyone in the group has the reviewer role."""
     return bool(work.people_with({Role.REVIEWER}))
 
 
@@ -288,9 +292,9 @@ def _candidates(work: Work) -> tuple[Candidate, ...]:
 def save_version(
     work: Asked, before: Practice, content: PracticeContent, *, needed: int
 ) -> Practice:
-    """Store a new version; an unchanged text is none, unless changes were requested.
+    """Store a new revision if the content changed or changes were requested.
 
-    A change to a printed practice takes effect at once if the caller may accept it.
+    A change to an accepted practice takes effect at once if the caller may accept it.
     Otherwise the same reviewers are asked again, or new ones for an accepted text.
     Ideas are not reviewed.
     """

@@ -1,4 +1,4 @@
-"""Writing a practice: drafts, the checks before it goes out, and submitting it."""
+"""Saves drafts from the long form, runs pre-submission checks and submits them."""
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
@@ -44,10 +44,10 @@ Check = Callable[[PracticeContent], dict[str, str]]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Choices:
-    """What a form needs besides the text; ``clusters`` only when it must ask.
+    """The form's options; ``clusters`` is set only if it must ask for one.
 
-    ``drafts`` are the unfinished practices of the caller, ``beginning`` what a new one
-    begins with.
+    ``drafts`` are the caller's unfinished practices, and ``beginning`` holds the
+    defaults for a new one.
     """
 
     themes: tuple[Theme, ...]
@@ -58,7 +58,7 @@ class Choices:
 
 @reads(Permission.SUBMIT_PRACTICE)
 def choices(work: Asked) -> Choices:
-    """Return what the form offers."""
+    """Return the form's options."""
     session, sig, who = work.session, work.sig, work.caller
     ask = who.actor.cluster_id is None and who.actor.role in CLUSTER_VOICES
     return Choices(
@@ -70,17 +70,17 @@ def choices(work: Asked) -> Choices:
 
 
 def check_entry(work: Work, content: PracticeContent) -> dict[str, str]:
-    """Return everything that stands in the way of a text that somebody enters now."""
+    """Return all errors that prevent submitting this content today, by field."""
     return checks.check_submission(content) | checks.check_as_of(content, work.today)
 
 
 def require_entry(
     work: Work, content: PracticeContent, declaration: Declaration | None = None
 ) -> None:
-    """Let pass a text that somebody enters now, with its author's word if they give it.
+    """Validate content for submission, and the author's declarations if given.
 
     Raises:
-        InvalidInputError: with a sentence per field.
+        InvalidInputError: With one message per field.
     """
     undeclared = checks.check_declaration(content, declaration) if declaration else {}
     checks.require_valid(check_entry(work, content) | undeclared)
@@ -94,26 +94,26 @@ def own_or_new(work: Asked, nonce: str, *, cluster_id: int | None = None) -> Pra
         require_own(work.caller, practice)
         if practice.cluster_id is not None and not cluster_id:
             return practice
-    place = member_rows.membership(session, sig_id, person_id)
-    if place and cluster_id and place.cluster_id is None:
-        place = _speak_for(session, place, cluster_id)
+    membership = member_rows.membership(session, sig_id, person_id)
+    if membership and cluster_id and membership.cluster_id is None:
+        membership = _speak_for(session, membership, cluster_id)
     if practice is None:
-        content = begun(work, place.cluster_id if place else None)
+        content = begun(work, membership.cluster_id if membership else None)
         practice = Practice(sig_id=sig_id, author_id=person_id, content=content)
-    if place and practice.number is None and practice.cluster_id is None:
-        practice = replace(practice, cluster_id=place.home_cluster_id)
+    if membership and practice.number is None and practice.cluster_id is None:
+        practice = replace(practice, cluster_id=membership.home_cluster_id)
     return practice
 
 
 def _added(work: Asked, draft: Practice, nonce: str) -> Practice:
-    """Store a new draft; where the same form came twice at once, return the first."""
+    """Store a new draft, or return the one that a concurrent submission stored."""
     stored = rows.add_draft(work.session, draft, nonce)
     require_own(work.caller, stored)
     return stored
 
 
 def begun(work: Work, cluster_id: int | None) -> PracticeContent:
-    """Return what a new practice begins with, for who speaks for that cluster."""
+    """Return the default content for a new practice of that cluster."""
     if cluster_id is None:
         return PracticeContent()
     return beginning(cluster_rows.cluster(work.session, work.sig.id, cluster_id))
@@ -129,9 +129,9 @@ def save_draft(
     call_id: int | None = None,
     strict: Check = checks.check_lengths,
 ) -> Practice:
-    """Keep what was typed so far; the same nonce is the same draft.
+    """Save the form so far; the same nonce updates the same draft.
 
-    ``call_id`` is the call for which it is written.
+    ``call_id`` is the survey that the practice answers.
     """
     rows.lock_draft(work.session, work.sig.id, nonce)
     draft = own_or_new(work, nonce, cluster_id=cluster_id)
@@ -156,10 +156,9 @@ def submit(
     declaration: Declaration,
     needed: int = DEFAULT_REVIEWS,
 ) -> Practice:
-    """Number the draft, record the consent and tell the channel, all or nothing.
+    """Number the draft, record the consent and announce it, atomically.
 
-    ``needed`` reviewers of other clusters are asked. Submitting the same nonce again
-    returns the practice of the first time.
+    ``needed`` reviewers from other clusters are asked. ``nonce`` makes this idempotent.
     """
     draft = own_or_new(work, nonce)
     draft = draft if draft.id else _added(work, draft, nonce)
@@ -170,7 +169,7 @@ def submit(
     number = sig_rows.next_number(work.session, work.sig.id, Kind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)
     practice = rows.submit(work.session, practice, nonce)
-    if practice.number == number:  # else the same form was taken at the same moment
+    if practice.number == number:  # otherwise a concurrent submission won
         practice = record_consent(work, practice, declaration)
         count_for_calls(work, practice)
         telling.note(work, PracticeEvent.SUBMIT, practice, is_new=True)
@@ -179,12 +178,12 @@ def submit(
 
 
 def _speak_for(session: Session, place: Membership, cluster_id: int) -> Membership:
-    """Remember which cluster the person speaks for, where the role has a voice."""
+    """Record which cluster the person represents, if their role represents one."""
     if place.role not in CLUSTER_VOICES:
         return place
     known = {each.id for each in cluster_rows.active(session, place.sig_id)}
     if cluster_id not in known:
-        raise InvalidInputError({"cluster": "I do not know this cluster."})
+        raise InvalidInputError({"cluster": "I don't recognise this cluster."})
     chosen = replace(place, cluster_id=cluster_id)
     member_rows.set_membership(session, chosen)
     return chosen
@@ -193,7 +192,7 @@ def _speak_for(session: Session, place: Membership, cluster_id: int) -> Membersh
 def record_consent(
     work: Asked, practice: Practice, declaration: Declaration
 ) -> Practice:
-    """Store the author's word about printing this text, and the name to print."""
+    """Store the author's consent to publication, and the name to credit."""
     attribution, person_id = practice.content.attribution, work.caller.person.id
     consent = PublicationConsent(
         publish=declaration.may_publish,
@@ -213,7 +212,7 @@ def record_consent(
 
 
 def count_for_calls(work: Work, practice: Practice) -> None:
-    """Count a practice for the open calls for practices, unless it answers one."""
+    """Attach a practice to the open surveys for practices, unless it answers one."""
     if call_rows.of_practice(work.session, practice.id):
         return
     for call_id in call_rows.open_for_practices(work.session, work.sig.id, work.now):
@@ -221,9 +220,10 @@ def count_for_calls(work: Work, practice: Practice) -> None:
 
 
 def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
-    """Submit an idea whose text is complete, and have it reviewed.
+    """Submit a complete idea and request its reviews.
 
-    The channel knows it already, so those who decide are told where nobody reviews.
+    It has already been announced, so in a group without reviewers the leaders are
+    notified.
     """
     after = idea.submit(idea.number or 0, work.now)
     count_for_calls(work, idea)
@@ -233,18 +233,18 @@ def hand_in(work: Work, idea: Practice, *, needed: int) -> Practice:
 
 
 def written(work: Asked, practice: Practice) -> PracticeContent:
-    """Return what the caller has written of it and not sent yet, else its text."""
-    kept = rows.edit_of(work.session, practice.id, work.caller.person.id)
-    return kept.content if kept else practice.content
+    """Return the caller's working copy of a practice, or else its content."""
+    working_copy = rows.edit_of(work.session, practice.id, work.caller.person.id)
+    return working_copy.content if working_copy else practice.content
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Doubts:
-    """What the author is asked once, before a text goes out.
+    """Warnings that are shown to the author once, before submission.
 
-    ``warned`` is what looks like contact details, by field; ``confirmed`` are the
-    signs to give back when the author sends it all the same. ``alike`` are practices
-    that look the same, and ``editable`` the ids of those the author may edit.
+    ``warned`` are possible contact details by field; ``confirmed`` are the fingerprints
+    to pass back if the author submits anyway. ``alike`` are possible duplicates, and
+    ``editable`` the ids of those that the author may edit.
     """
 
     warned: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
@@ -253,7 +253,7 @@ class Doubts:
     editable: tuple[int, ...] = ()
 
     def __bool__(self) -> bool:
-        """Whether there is anything to ask."""
+        """Return whether there are any warnings."""
         return bool(self.warned or self.alike)
 
 
@@ -266,9 +266,9 @@ def doubts(
     declaration: Declaration,
     confirmed: frozenset[str] = frozenset(),
 ) -> Doubts:
-    """Return what to ask about a draft that is about to be submitted.
+    """Return the warnings for a draft that is about to be submitted.
 
-    Nothing is saved. What was submitted already is not asked about again.
+    Nothing is saved. A practice that has already been submitted has none.
     """
     who = work.caller
     draft = rows.by_nonce(work.session, work.sig.id, nonce)
@@ -279,10 +279,10 @@ def doubts(
     before = draft.content if draft else begun(work, who.actor.cluster_id)
     content = tidy(change(before))
     require_entry(work, content, declaration)
-    if found := _warned(contacts_in(content), confirmed):
-        return found
-    found_alike = look_alikes(work, content, besides=draft.id if draft else None)
-    practices = tuple(each.practice for each in found_alike)
+    if warnings := _warned(contacts_in(content), confirmed):
+        return warnings
+    duplicates = look_alikes(work, content, besides=draft.id if draft else None)
+    practices = tuple(each.practice for each in duplicates)
     editable = tuple(
         each.id for each in practices if reading.may_edit(work.clock, who, each)
     )
@@ -297,7 +297,7 @@ def doubts_of_edit(
     change: Change,
     confirmed: frozenset[str] = frozenset(),
 ) -> Doubts:
-    """Return which contact details a new text of a practice brings, to ask about."""
+    """Return warnings about contact details that an edit adds."""
     practice = rows.by_id(work.session, practice_id)
     reading.require_editable(work.clock, work.caller, practice)
     content = tidy(change(written(work, practice)))
@@ -327,10 +327,9 @@ def become_version(
     declaration: Declaration,
     needed: int = DEFAULT_REVIEWS,
 ) -> Practice:
-    """Make the caller's draft the newest text of a practice; the draft is no more.
+    """Turn the caller's draft into a new revision of a practice; idempotent.
 
-    What the draft leaves empty stays as the practice has it. A second time nothing
-    changes.
+    Fields that are empty in the draft keep their value. The draft is deleted.
     """
     practice = reading.editable(work, practice_id)
     draft = rows.by_nonce(work.session, work.sig.id, nonce)
@@ -338,20 +337,19 @@ def become_version(
         return practice
     reading.require_own(work.caller, draft)
     if draft.number is not None:
-        raise NotAllowedError(f"Your text was sent as {draft.ref} already.")
+        raise NotAllowedError(f"You've already submitted this as {draft.ref}.")
     if rows.edit_of(work.session, practice.id, work.caller.person.id) is not None:
         raise NotAllowedError(
-            f"You have a new version of {practice.ref} that is not sent yet. Finish "
-            f"that one first: /practice edit {practice.ref}. This text stays your "
-            "draft."
+            f"You have unsaved changes to {practice.ref}. Please finish those first "
+            f"with /practice edit {practice.ref}. I've kept this text as a draft."
         )
-    # About printing its author alone decides.
+    # Only the author decides on attribution and visibility.
     is_author = practice.author_id == work.caller.person.id
-    decides = draft.content if is_author else practice.content
+    source = draft.content if is_author else practice.content
     content = replace(
         laid_over(draft.content, practice.content),
-        attribution=decides.attribution,
-        visibility=decides.visibility,
+        attribution=source.attribution,
+        visibility=source.visibility,
     )
     require_entry(work, content, declaration if is_author else None)
     practice = save_version(work, practice, content, needed=needed)

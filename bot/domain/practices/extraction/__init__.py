@@ -1,7 +1,7 @@
-"""Fills in a practice from a text that somebody already has.
+"""Extracts the fields of a practice from an existing text.
 
-Only what the text clearly states is filled in; when in doubt a field stays empty.
-No word is lost: whatever does not move into a field in full stays in the description.
+Only what the text clearly states is filled in; when in doubt a field stays empty. No
+text is lost: anything not moved into a field in full stays in the description.
 """
 
 from collections.abc import Sequence
@@ -15,7 +15,7 @@ from bot.domain.practices.values import PracticeContent
 
 _SECTIONS = ("problem", "evidence", "difficulties", "transfer", "resources")
 _BACKGROUND = {"problem", "aside"}
-# Facts are looked for this far into a text; a practice is much shorter.
+# Only this many characters are searched for facts; a practice is much shorter.
 _SEARCHED = 60_000
 
 
@@ -27,12 +27,12 @@ def extract_practice(text: str) -> PracticeContent:
     title, sections = split_title(sections_of(text))
     own = [each for each in sections if each.topic not in {"plan", *_BACKGROUND}]
     prose = sentences.split("\n".join(each.body for each in own)[:_SEARCHED])
-    found = {name: _field(name, sections) for name in _SECTIONS}
+    texts = {name: _field(name, sections) for name in _SECTIONS}
     country, place = places.find(title, sections)
     start, end = facts.period(sections, prose)
     organisation = facts.organisation(sections, prose)
     links = facts.links([each for each in sections if each.topic not in _BACKGROUND])
-    moved = {("organisation", organisation), *found.items()}
+    moved = {("organisation", organisation), *texts.items()}
     moved |= {(topic, link) for link in links for topic in ("link", "")}
     moved |= {(topic, place or "") for topic in ("place", "region")}
     moved |= {(topic, f"{value}.") for topic, value in moved}
@@ -46,11 +46,11 @@ def extract_practice(text: str) -> PracticeContent:
     return PracticeContent(
         title=title,
         description=_description(rest or [e for e in sections if e.body not in links]),
-        problem=found["problem"],
-        evidence=found["evidence"] or sentences.results(prose, LIMITS["evidence"]),
-        difficulties=found["difficulties"],
-        transfer=found["transfer"],
-        resources=found["resources"],
+        problem=texts["problem"],
+        evidence=texts["evidence"] or sentences.results(prose, LIMITS["evidence"]),
+        difficulties=texts["difficulties"],
+        transfer=texts["transfer"],
+        resources=texts["resources"],
         organisation=organisation,
         country=country,
         nuts_name=place,
@@ -79,9 +79,9 @@ def _field(topic: str, sections: Sequence[Section]) -> str:
         parts = sentences.split(body[:_SEARCHED])
         if topic == "evidence" and sentences.is_outlook(parts):
             continue
-        found = body if len(body) <= limit else sentences.leading(parts, limit)
-        if topic == "evidence" and found != body and not sentences.has_figure(found):
-            found = sentences.results(parts, limit) or found
-        if found:
-            return found
+        text = body if len(body) <= limit else sentences.leading(parts, limit)
+        if topic == "evidence" and text != body and not sentences.has_figure(text):
+            text = sentences.results(parts, limit) or text
+        if text:
+            return text
     return ""

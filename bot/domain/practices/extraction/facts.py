@@ -54,7 +54,7 @@ _INSTITUTION = re.compile(
 _PERSON = re.compile(r"(?:dr|prof|mr|mrs|ms|frau|herr|mme)\b")
 _URL = re.compile(r"(?:https?://|(?<![\w.@/-])www\.)[^\s<>\"|]+", re.IGNORECASE)
 _DOMAIN = re.compile(r"[a-z0-9-]+(?:\.[a-z0-9-]+)*\.[a-z]{2,10}(?:/\S*)?")
-# The address of a meeting lets anybody in, and a wrapped one names its recipient.
+# Meeting links grant access, and Safe Links URLs contain the recipient's address.
 _PRIVATE = re.compile(r"teams\.microsoft\.|zoom\.us/|meet\.google\.|safelinks\.")
 
 
@@ -67,7 +67,7 @@ def values(sections: Sequence[Section], *topics: str) -> Iterator[str]:
 
 
 def read_date(text: str) -> str | None:
-    """Return a year, month or day as it is stored, if the text is exactly one."""
+    """Return the stored form of a year, month or day, if the text is exactly one."""
     with suppress(ValueError):
         return partial(text)
     with suppress(ValueError):
@@ -97,7 +97,7 @@ def period(
 
 
 def _dates(text: str) -> list[tuple[str, str]]:
-    """Return each date, as exact as it can be read, with the text since the last."""
+    """Return each date at its own precision, with the text that precedes it."""
     found, position = [], 0
     for each in _DATE.finditer(text):
         date = read_date(each[0])
@@ -162,7 +162,7 @@ def _amount(texts: Sequence[str], country: str | None) -> tuple[int | None, str 
 
 
 def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
-    """Return the organisation in charge; never a person or contact details."""
+    """Return the lead organisation; never a person or contact details."""
     led = (str(name) for each in prose for name in _LED_BY.findall(each))
     named = (name for name in led if _INSTITUTION.search(fold(name)))
     for name in (*values(sections, "organisation"), *named):
@@ -173,7 +173,7 @@ def organisation(sections: Sequence[Section], prose: Sequence[str]) -> str:
 
 
 def links(sections: Sequence[Section]) -> tuple[str, ...]:
-    """Return the web addresses; of many, only those labelled or on a line alone."""
+    """Return the URLs; if there are many, only labelled or standalone ones."""
     labelled = [each.body for each in sections if each.topic == "link"]
     bare = [f"https://{e}" for e in values(sections, "link") if _DOMAIN.fullmatch(e)]
     lines = as_text(sections).split("\n")

@@ -72,7 +72,7 @@ SK Bratislava, Bratislave, Košice, Žilina
 TR Istanbul, Ankara, Izmir
 UA Kyiv, Lviv, Kharkiv, Odesa
 """
-# A star stands for an ending. Declined names of the country are listed here too.
+# An asterisk matches any ending. Inflected country names are listed here too.
 ADJECTIVES = """
 AT austrian österreichisch* autrichien* austriac*
 BE belgian belgisch* belge belges

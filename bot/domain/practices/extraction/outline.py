@@ -20,7 +20,7 @@ _INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
 _SHORTEST_WRAPPED, _LONGEST_HEADING = 55, 60
 # Headings that are only recognised by their look rank below those marked with #.
 _UNMARKED = 7
-# One line or paragraph says all there is to say under these.
+# Sections on these topics end after one line or paragraph.
 _BRIEF = {
     *("title", "organisation", "place", "region", "period", "start", "end"),
     *("budget", "eu", "programme", "grant", "link"),
@@ -31,8 +31,8 @@ _BRIEF = {
 class Section:
     """A heading or label and the lines under it; either may be missing.
 
-    ``level`` is 0 for a label or no heading. ``gap`` is what parts it from the
-    section before it.
+    ``level`` is 0 for a label or no heading. ``gap`` is the whitespace that separates
+    it from the previous section.
     """
 
     heading: str = ""
@@ -198,7 +198,7 @@ def _unwrapped(lines: Iterable[str]) -> Iterator[str]:
 
 
 def _plain(line: str) -> str:
-    """Return a line without Markdown's marks; a link's address follows its label."""
+    """Strip Markdown syntax from a line; a link's URL follows its label."""
     text = line.lstrip().removeprefix("> ")
     if item := _ITEM.match(text):
         indent = line[: len(line) - len(line.lstrip())].replace("\t", "  ")

@@ -20,12 +20,12 @@ _AMBIGUOUS = {
     *("island", "america", "georgia", "jersey", "jordan", "chad", "franca", "viro"),
     *("reunion", "dominica", "india", "mali", "cuba", "togo", "serbi", "rusi", "dania"),
 }
-# What surrounds "German" where it is the language: "available in German and French".
+# Context in which "German" is a language: "available in German and French".
 _AS = {"in", "into", "and", "or", "the", "en", "et", "auf", "und"}
 _LANGUAGE = re.compile(r"[,.)\n-]| (?:and|or|language|version|Sprache|text)|$")
 _LONGEST_NAME = 4
 _OPENING = 300
-# A name in passing weighs 1: "based on a model from Denmark" does not say where it is.
+# A passing mention weighs 1: "based on a model from Denmark" is not a location.
 _ENOUGH = 1.5
 _IN = {"in", "across", "throughout", "en", "au", "a", "em", "na", "i", "w", "v", "u"}
 _SEARCHED = 20_000

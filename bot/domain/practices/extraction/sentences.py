@@ -92,12 +92,12 @@ def results(sentences: Sequence[str], limit: int) -> str:
 
 
 def is_outlook(sentences: Sequence[str]) -> bool:
-    """Return whether all of the sentences speak of what is still to come."""
+    """Return whether all the sentences are about the future."""
     return all(_FUTURE.search(fold(each)) for each in sentences)
 
 
 def has_figure(text: str) -> bool:
-    """Return whether a text has a number or share in it; a year is none."""
+    """Return whether a text contains a number or proportion other than a year."""
     return bool(_FIGURE.search(fold(text)))
 
 

@@ -1,4 +1,4 @@
-"""Finds the title of a text: a real one, or none."""
+"""Finds the title of a text, if it has one."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -52,7 +52,7 @@ def split_title(sections: Sequence[Section]) -> tuple[str, list[Section]]:
 
 
 def _candidates(sections: Sequence[Section]) -> Iterator[tuple[int, str, Section]]:
-    """Yield where a title may be, its line, and the section without it; best first."""
+    """Yield title candidates, best first: index, line and the rest of the section."""
     for index, section in enumerate(sections):
         if section.topic == "title":
             yield index, section.body, Section()

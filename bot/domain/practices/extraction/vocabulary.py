@@ -135,7 +135,7 @@ _FILLERS = re.compile(
 _AND = re.compile(r"[&/,(]| (?:and|or|und|et|y|e|ed|en|i|og|och|ja) ", re.IGNORECASE)
 _NUMBER = re.compile(r"^\W*+(?:\d{1,2}|[IVX]{1,4}(?=\.)|[A-Ha-h](?=[.)]))[\d.)]*+\s")
 _NO_LETTERS = re.compile("[^a-z0-9]+")
-# A heading that goes on: "Results of the first year", "What problem does it solve?"
+# Longer headings: "Results of the first year", "What problem does it solve?"
 _LONGER = {
     "evidence": re.compile(
         r"(?:results|outcomes|ergebnisse|resultats|resultados|risultati|resultaten)"
@@ -155,7 +155,7 @@ def fold(text: str) -> str:
 
 
 def topic_of(heading: str) -> str:
-    """Return what a heading or label introduces, or "" if it is not a usual one."""
+    """Return the topic of a heading or label, or "" if it is not recognised."""
     if len(heading) > _LONGEST:
         return ""
     heading = _NUMBER.sub("", heading)
@@ -177,7 +177,7 @@ def says_more(heading: str) -> bool:
 
 
 def topic_of_subheading(heading: str) -> str:
-    """Return the same for a heading that cannot be the title, which may say more."""
+    """Return the topic of a heading that cannot be the title, allowing extra words."""
     words = _words(_NUMBER.sub("", heading)) if len(heading) <= _LONGEST else ""
     longer = (topic for topic, pattern in _LONGER.items() if pattern.match(words))
     return topic_of(heading) or next(longer, "")

@@ -1,4 +1,4 @@
-"""Practices from people without Slack: a form file, and reading it back."""
+"""Reads the offline form that people without Slack fill in."""
 
 import hashlib
 from collections.abc import Sequence
@@ -18,66 +18,66 @@ from bot.domain.practices.outside.answers import (
     understand,
 )
 
-_UNANSWERED = "No question of this form is answered yet."
-_EMPTY = f"{_UNANSWERED} The file is empty: please save it once more."
+_UNANSWERED = "None of the questions in this form has been answered."
+_EMPTY = f"{_UNANSWERED} The file is empty, so please save it again."
 MAX_BYTES = 200_000
 _SAVE_AS = "Please save the form as plain text (.md) or as CSV UTF-8 (.csv)."
 _TEXTS, _TABLES = (".md", ".markdown", ".txt"), (".csv", ".tsv")
 
 
 def require_form(name: str, size: int) -> None:
-    """Let pass what may be a form, before its bytes are fetched.
+    """Check a form's name and size before it is downloaded.
 
     Raises:
-        InvalidInputError: it has another ending, or is too large.
+        InvalidInputError: It has the wrong extension or is too large.
     """
     if not name.lower().endswith(_TEXTS + _TABLES):
-        said = f"I read forms that end in .md or .csv. {_SAVE_AS}"
-        raise InvalidInputError({"file": said})
+        message = f"I can only read forms in .md or .csv files. {_SAVE_AS}"
+        raise InvalidInputError({"file": message})
     require_small(size)
 
 
 def require_small(size: int) -> None:
-    """Let pass what is not larger than a form can be.
+    """Check that a file is small enough to be a form.
 
     Raises:
-        InvalidInputError: it is.
+        InvalidInputError: It is too large.
     """
     if size > MAX_BYTES:
-        said = (
-            f"This file has {size // 1000} kB; I read up to {MAX_BYTES // 1000} kB. A "
-            "form that is filled in is far smaller."
+        message = (
+            f"This file is {size // 1000} kB, and the limit is {MAX_BYTES // 1000} "
+            "kB. A completed form should be much smaller."
         )
-        raise InvalidInputError({"file": said})
+        raise InvalidInputError({"file": message})
 
 
 def read(
     name: str, data: bytes, questions: Sequence[Question], *, page: str | None = None
 ) -> Reading:
-    """Read a form that came back; what is wrong with an answer is in the result.
+    """Parse a completed form; invalid answers are reported in the result.
 
-    ``page`` is the code page that a person chose, where the file could be in several.
+    ``page`` is the code page that the user chose for an ambiguous file.
 
     Raises:
-        InvalidInputError: it is no form at all: too large, no text, another ending.
+        InvalidInputError: The file is too large, binary or has the wrong extension.
     """
     require_form(name, len(data))
     decoded = decode(data, _SAVE_AS, page=page)
-    found = _found(name, decoded.text, questions)
-    understood = [understand(each, questions) for each in found.practices]
+    parsed = _found(name, decoded.text, questions)
+    understood = [understand(each, questions) for each in parsed.practices]
     country = next((each.content.country for each, _ in understood), None)
     if decoded.way and country and page is None:
         decoded = decode(data, _SAVE_AS, country=country)
-        found = _found(name, decoded.text, questions)
-        understood = [understand(each, questions) for each in found.practices]
-    problems = [*found.problems, *chain(*(wrong for _, wrong in understood))]
+        parsed = _found(name, decoded.text, questions)
+        understood = [understand(each, questions) for each in parsed.practices]
+    problems = [*parsed.problems, *chain(*(wrong for _, wrong in understood))]
     if not understood and not problems:
-        said = _UNANSWERED if decoded.text.strip() else _EMPTY
-        problems.append(Problem(Place(), "", said))
-    notes = [*found.notes]
+        message = _UNANSWERED if decoded.text.strip() else _EMPTY
+        problems.append(Problem(Place(), "", message))
+    notes = [*parsed.notes]
     if decoded.way is not None and not decoded.ways:
-        taken = f"This file is not UTF-8; I took it for {PAGES[decoded.way.page]}."
-        notes.append(f"{taken} Is “{decoded.way.word}” right?")
+        taken = f"This file isn't UTF-8, so I read it as {PAGES[decoded.way.page]}."
+        notes.append(f"{taken} Is “{decoded.way.word}” spelt correctly?")
     return Reading(
         digest=hashlib.sha256(data).hexdigest(),
         practices=tuple(outside for outside, _ in understood),
@@ -90,7 +90,7 @@ def read(
 def _found(name: str, text: str, questions: Sequence[Question]) -> Found:
     if name.lower().endswith(_TABLES):
         return table.split(text, questions)
-    found = markdown.split(text, questions)
-    # What Excel calls "Unicode text" is a table, and ends in .txt.
-    other = found if found.practices else table.split(text, questions)
-    return other if other.practices else found
+    parsed = markdown.split(text, questions)
+    # Excel's "Unicode text" format is a table with the extension .txt.
+    other = parsed if parsed.practices else table.split(text, questions)
+    return other if other.practices else parsed

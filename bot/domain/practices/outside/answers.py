@@ -1,4 +1,4 @@
-"""The questions of the form for people without Slack, and what was answered."""
+"""The questions of the offline form, and the parsing of their answers."""
 
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -23,7 +23,7 @@ from bot.domain.text import normalise, normalise_line
 
 
 class Kind(StrEnum):
-    """What the answer to a question is."""
+    """The type of answer that a question expects."""
 
     LINE = "line"
     TEXT = "text"
@@ -36,9 +36,9 @@ class Kind(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Question:
-    """One question: its name in the program, its words, and what fits.
+    """A question of the offline form.
 
-    ``words`` are what can be chosen, by what is stored; too many are not listed.
+    ``words`` maps stored values to option labels; long lists are not ``is_listed``.
     ``limit`` counts characters, or choices.
     """
 
@@ -53,21 +53,21 @@ class Question:
 
     @property
     def hints(self) -> tuple[str, ...]:
-        """What a person who fills it in is told, a line each."""
-        said = [self.help] if self.help else []
+        """The help lines shown under the question."""
+        lines = [self.help] if self.help else []
         if self.kind is Kind.CHOICE and self.is_listed:
-            said.append(f"Choose one: {'; '.join(self.words.values())}.")
+            lines.append(f"Choose one: {'; '.join(self.words.values())}.")
         if self.kind is Kind.CHOICES:
             most = f"up to {self.limit}" if self.limit else "any"
             listed = "; ".join(self.words.values())
-            said.append(f"Choose {most}, one per line: {listed}.")
+            lines.append(f"Choose {most}, one per line: {listed}.")
         if self.is_required:
-            said.append("Needed before it can be submitted.")
-        return tuple(said)
+            lines.append("Needed before it can be submitted.")
+        return tuple(lines)
 
 
 def known_by(questions: Sequence[Question]) -> Mapping[str, Question]:
-    """Return the questions by every spelling that is the same to a human."""
+    """Index the questions by name and by current and former label, normalised."""
     return {
         key: question
         for question in reversed(questions)
@@ -77,54 +77,54 @@ def known_by(questions: Sequence[Question]) -> Mapping[str, Question]:
 
 
 def find(heading: str, known: Mapping[str, Question]) -> Question | None:
-    """Return the question that a heading asks."""
+    """Return the question that a heading refers to."""
     return next((known[key] for key in names.keys(heading) if key in known), None)
 
 
-# A form has about thirty questions; more mistakes than this are one mistake.
+# A form has about thirty questions, so more errors than this have a common cause.
 MOST_PROBLEMS = 60
 MOST_PRACTICES = 20
 
 
 class Place(NamedTuple):
-    """Where something stands in a file: its line, or in a table its row and cell."""
+    """A position in a file: its line or, in a table, its row and cell."""
 
     line: int = 0
     cell: str = ""
 
     def __str__(self) -> str:
-        """Name it as an editor or a spreadsheet does."""
+        """Return the position as an editor or a spreadsheet names it."""
         return f"Cell {self.cell}" if self.cell else f"Line {self.line}"
 
 
 class Given(NamedTuple):
-    """An answer as it was typed, and where it begins."""
+    """A raw answer and its position."""
 
     place: Place
     text: str
 
 
 class Problem(NamedTuple):
-    """What is wrong: the place, what the question is called, and a sentence."""
+    """An error in a file: its position, the question's label and a message."""
 
     place: Place
     field: str
     said: str
 
     def __str__(self) -> str:
-        """Name the place and say it."""
+        """Return the message, prefixed with its position."""
         place = str(self.place) if self.place.line else ""
         where = ", ".join(filter(None, (place, self.field)))
         return f"{where}: {self.said}" if where else self.said
 
 
-# The answers about one practice, by the name of the question.
+# The answers for one practice, by question name.
 Filled = Mapping[str, Given]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Found:
-    """What stands in a file: answers, what could not be placed, what was left out."""
+    """A file's raw answers, structural errors and notes on ignored content."""
 
     practices: Sequence[Filled] = ()
     problems: Sequence[Problem] = ()
@@ -133,7 +133,7 @@ class Found:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Outside:
-    """One practice from a form, and the labels of what is still needed."""
+    """A practice parsed from a form, and the labels of missing required answers."""
 
     content: PracticeContent
     missing: tuple[str, ...] = ()
@@ -141,10 +141,10 @@ class Outside:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reading:
-    """What a form says; with a problem nothing of it may be stored.
+    """The result of parsing a form; nothing may be stored if it has problems.
 
-    ``digest`` stands for the bytes of the file; ``notes`` are worth a look. Where there
-    are ``ways``, a person has to say which one reads the file's letters right.
+    ``digest`` is the file's hash, and ``notes`` are warnings. If there are ``ways``,
+    the user must choose which of these encodings is right.
     """
 
     digest: str
@@ -155,28 +155,28 @@ class Reading:
 
     @property
     def is_fine(self) -> bool:
-        """Whether it can be taken in."""
+        """Whether the form can be imported."""
         return bool(self.practices) and not self.problems and not self.ways
 
 
 _LEVEL = re.compile(r"^(?:TRL|level)?\W*([1-9])(?:$|:)", re.ASCII | re.IGNORECASE)
-# Choices of which people have many names.
+# Fields whose options have many alternative names.
 _NAMED: Mapping[str, Callable[[str], Sequence[str]]] = {
     "country": country_names.meant,
     "language": languages.meant,
     "funding_currency": money.meant,
     "trl": _LEVEL.findall,
 }
-# What people write where they have nothing to say.
+# Answers that mean "not applicable".
 _NOTHING = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
 _GOES_ON = {"ongoing", "continuing", "goeson"}
 _AND = (["and"], ["&"])
 _IN_TEXTS = {Kind.LINE, Kind.TEXT}
 _MONEY = "funding_"
-# Bullets of editors and, as Word copies them, of its own fonts.
+# Bullet characters, including those from Word's symbol fonts.
 _BULLET = re.compile(r"^\s*(?:[-\u2013—*•+·◦▪‣§o\uf0b7\uf0a7]|\d+[.)])\s+")
 _SHOWN = 60
-# Words of a choice, and of all that one line can hold.
+# The maximum number of words in one option, and in one line.
 _LONGEST = 12
 _MOST_WORDS = 300
 
@@ -184,28 +184,28 @@ _MOST_WORDS = 300
 def understand(
     filled: Filled, questions: Sequence[Question]
 ) -> tuple[Outside, list[Problem]]:
-    """Return the practice that was described, and what is wrong with it."""
+    """Convert raw answers into a practice, and return it with any errors."""
     reader = _Reader(filled, questions)
     values = {question.name: reader.read(question) for question in questions}
-    said_of_money = {
+    funding_values = {
         name.removeprefix(_MONEY): values.pop(name)
         for name in [*values]
         if name.startswith(_MONEY)
     }
-    funding, wrong = read_funding(said_of_money, values.get("country"))
+    funding, errors = read_funding(funding_values, values.get("country"))
     content = tidy(PracticeContent(**values, funding=funding))
-    wrong = check_limits(content) | check_details(content) | wrong
-    # That a currency is missing is said at the amount, which is there.
-    said = wrong.get("funding_currency")
-    if said and "funding_currency" not in filled:
+    errors = check_limits(content) | check_details(content) | errors
+    # Report a missing currency at the amount, which has a position in the file.
+    message = errors.get("funding_currency")
+    if message and "funding_currency" not in filled:
         has_total = "funding_total" in filled
-        wrong.setdefault("funding_total" if has_total else "funding_eu", said)
-    for name, sentence in wrong.items():
+        errors.setdefault("funding_total" if has_total else "funding_eu", message)
+    for name, sentence in errors.items():
         reader.complain(name, sentence)
     labels = {question.name: question.label for question in questions}
     problems = [
-        Problem(filled[name].place, labels.get(name, name), said)
-        for name, said in reader.problems.items()
+        Problem(filled[name].place, labels.get(name, name), message)
+        for name, message in reader.problems.items()
     ]
     missing = tuple(
         question.label
@@ -224,19 +224,19 @@ class _Reader:
     problems: dict[str, str] = field(default_factory=dict)
 
     def complain(self, name: str, said: str) -> None:
-        """Note the first problem of an answer; without an answer there is none."""
+        """Record the first error of an answer; unanswered questions have none."""
         if name in self.answers:
             self.problems.setdefault(name, said)
 
     def read(self, question: Question) -> Any:
-        """Return the value of one answer; a wrong one is noted and left out."""
+        """Return the value of one answer; an invalid one is recorded and omitted."""
         given = self.answers.get(question.name, Given(Place(), "")).text
         if question.kind is Kind.TEXT:
             return normalise(given)
         line = normalise_line(given)
         nothing = _NOTHING | _GOES_ON if question.kind is Kind.DATE else _NOTHING
         if question.kind not in _IN_TEXTS and not names.keys(line) - nothing:
-            line = line if money.meant(line) else ""  # a sign such as €
+            line = line if money.meant(line) else ""  # a symbol such as €
         if question.kind is Kind.LINKS:
             return read_links(given) if line else ()
         if question.kind is Kind.CHOICES:
@@ -249,48 +249,50 @@ class _Reader:
         return line or (known.default if known else "")
 
     def _choice(self, question: Question, line: str) -> Any:
-        found = _meant(question, line)
-        if len(found) == 1:
-            return _stored(question.name, found[0])
-        if found:
-            listed = " or ".join(question.words[each] for each in found)
-            self.complain(question.name, f"Please write one of them: {listed}.")
+        options = _meant(question, line)
+        if len(options) == 1:
+            return _stored(question.name, options[0])
+        if options:
+            listed = " or ".join(question.words[each] for each in options)
+            self.complain(question.name, f"Please specify which you mean: {listed}.")
         else:
             self.complain(question.name, self._not_known(question, line))
         return None
 
     def _choices(self, question: Question, given: str) -> tuple[str, ...]:
-        found: dict[str, None] = {}
+        chosen: dict[str, None] = {}
         for line in normalise(given).split("\n"):
             words = normalise_line(_BULLET.sub("", line)).split()[:_MOST_WORDS]
-            while words:  # several may stand in one line, whatever is between them
+            while words:  # one line may hold several options, with any separator
                 ends = range(min(len(words), _LONGEST), 0, -1)
-                known = ((end, _meant(question, " ".join(words[:end]))) for end in ends)
-                end, values = next((each for each in known if each[1]), (0, ()))
+                prefixes = (
+                    (end, _meant(question, " ".join(words[:end]))) for end in ends
+                )
+                end, values = next((each for each in prefixes if each[1]), (0, ()))
                 if not values:
                     rest = " ".join(words).rstrip(".;")
                     self.complain(question.name, self._not_known(question, rest))
-                    return tuple(found)
-                found |= dict.fromkeys(values)
+                    return tuple(chosen)
+                chosen |= dict.fromkeys(values)
                 words = words[end + (words[end : end + 1] in _AND) :]
-        if question.limit and len(found) > question.limit:
+        if question.limit and len(chosen) > question.limit:
             self.complain(question.name, f"Choose up to {question.limit}.")
-        return tuple(found)
+        return tuple(chosen)
 
     def _not_known(self, question: Question, typed: str) -> str:
-        """Say what can be chosen, or which other question this answers."""
+        """Return an error that lists the options, or the question this may answer."""
         shown = typed if len(typed) <= _SHOWN else typed[: _SHOWN - 1] + "…"
-        said = f"I do not know “{shown}”."
+        message = f"I don't recognise “{shown}”."
         others = [each for each in self.questions if _answers(each, typed)]
         if len(others) == 1:
-            return f"{said} Does it belong to “{others[0].label}”?"
+            return f"{message} Is it the answer to “{others[0].label}”?"
         every = question.words.values()
         listed = list(every) if question.is_listed else names.close(typed, every)
-        return f"{said} There are: {'; '.join(listed)}." if listed else said
+        return f"{message} Choose from: {'; '.join(listed)}." if listed else message
 
 
 def _stored(name: str, slug: str) -> Any:
-    """Return what was chosen as the record holds it."""
+    """Convert an option's slug to the field's type."""
     match FIELDS[name].kind if name in FIELDS else None:
         case Choice(of=of):
             return of(slug)
@@ -300,21 +302,21 @@ def _stored(name: str, slug: str) -> Any:
 
 
 def _meant(question: Question, typed: str) -> Sequence[str]:
-    """Return what of the choices somebody may mean."""
+    """Return the options that the text could refer to."""
     if typed in question.words:
         return (typed,)
     if question.name in _NAMED:
         meant = _NAMED[question.name](typed)
         if meant or not question.is_listed:
             return meant
-    ways = [(slug, slug) for slug in question.words]
-    ways += [(words, slug) for slug, words in question.words.items()]
-    found = names.same_as(typed, ways)
-    return (found,) if found else ()
+    spellings = [(slug, slug) for slug in question.words]
+    spellings += [(words, slug) for slug, words in question.words.items()]
+    match = names.same_as(typed, spellings)
+    return (match,) if match else ()
 
 
 def _answers(question: Question, typed: str) -> bool:
-    """Whether a text that is wrong elsewhere would be an answer here."""
+    """Return whether the text would be a valid answer to this question."""
     if question.kind is Kind.LINKS:
         return is_web_link(typed)
     if question.name == "funding_total":

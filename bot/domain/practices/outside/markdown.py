@@ -30,28 +30,31 @@ from bot.domain.practices.outside.answers import (
 from bot.domain.text import normalise_line
 
 HELP = "> Help:"
-# What stands above the questions; a practice's group is named in it.
+# The instructions above the questions; they name the group.
 INTRODUCTION = (
     "Thank you for sharing a practice with {group}.",
-    "Write your answers below the questions and leave the headings (##) as they are.",
-    "What you do not know may stay empty.",
-    "Please write nothing about patients who could be recognised, and no contact data.",
-    "Then send this file back. Who gave it to you may ask, and confirms the printing.",
-    "For another practice, copy everything from “# Practice” on and put it below.",
-    "A line of your own text that begins with # needs a \\ in front of it.",
+    "Write your answers below the questions, and do not change the headings (##).",
+    "Leave blank anything you do not know.",
+    "Please do not include contact details or anything that could identify a patient.",
+    (
+        "Then return this file to the sender, who will confirm whether it may be "
+        "published."
+    ),
+    "To add another practice, copy everything from “# Practice” and paste it below.",
+    "If a line of your answer starts with #, put a \\ in front of it.",
 )
 _GAP = r"[\s>]+"
 _NEXT = r"(?:[ \t]*\n[ \t]*>)?[ \t]*"
-# Help that is not known, of an older form: its line, and what was broken off it.
+# Unrecognised help, from an older form: its line and any wrapped continuation.
 _OTHER = r"[^\n]*(?:(?<=[^\n]{40})(?<![.?!])\n(?![ \t]*(?:\n|#|>[ \t]*Help:))[^\n]+)*"
-# What stands in the same quotation after it was typed there.
+# Anything after the help in the same block quote was typed by the user.
 _REST = r"(?P<rest>[^\n]*(?:\n[ \t]*>(?![ \t]*Help:)[^\n]*)*)"
 _BENT = {"'": "['\u2018\u2019]"} | dict.fromkeys('"“”', '["“”„]')
 _SIGNS = re.compile(r"\W+")
 _QUOTED = re.compile(r"^[ \t]*>[ \t]?", re.MULTILINE)
 _BROKEN = re.compile(r"\n(?![ \t]*>?[ \t]*(?:Help:|$))")
 _ESCAPED_HELP = re.compile(r"\\[#\"'\[<]")
-# What Pandoc writes, and what it was: addresses, dashes, numbers, signs.
+# Undoes Pandoc's changes to URLs, dashes, list markers and punctuation.
 _CHANGED = {
     r"<(https?://[^\s<>]+)>": r"\1",
     r"(?<![-\\])---(?!-)": "—",
@@ -63,7 +66,7 @@ _NAMED = re.compile(r"^#.*\{#[\w-]+\}\s*$", re.MULTILINE)  # ## Title {#title}
 _ITEM = re.compile(r"\s*(?:[-*+•>#|]|\d+\\?[.)]|$)")
 BEGIN = "Practice"
 _BEGINS = names.keys(BEGIN)
-# Pandoc writes the name of a heading behind it: ## Title {#title}.
+# Pandoc appends an identifier to headings: ## Title {#title}.
 _END = r"[\s#]*(?:\{[#.][^}]*\}\s*)?"
 _TITLE = re.compile(rf" {{0,3}}#[^\S\n]+(.*?){_END}")
 _HEADING = re.compile(rf" {{0,3}}##[^\S\n]+(?:\d+\\?[.)]\s)?(.*?){_END}")
@@ -72,23 +75,23 @@ _LINE = re.compile(r"\s*(-{3,}|={3,})\s*")
 _LONGEST_HEADING = 100
 _SHOWN = 60
 _Lines = list[tuple[int, str]]
-# By question: the line in which it is asked, and those of its answer.
+# By question: the line number of its heading, and the lines of its answer.
 _Practice = dict[str, tuple[int, _Lines]]
 
 
 @dataclass(slots=True)
 class _Treated:
-    """What a program did to a form: broke lines at a ``width``, and escaped signs."""
+    """How an editor reformatted a form: the wrapping ``width``, and escaping."""
 
     width: int = 0
     is_escaped: bool = False
 
     def undone(self, text: str) -> str:
-        """Return an answer as it was before."""
+        """Undo the reformatting of an answer."""
         whole: list[str] = []
         above = ""
         for line in text.split("\n"):
-            # A line that had room for the next word was ended on purpose.
+            # A line break is deliberate if the next word would have fitted.
             is_full = len(above) + len(line.strip().partition(" ")[0]) >= self.width
             is_one = above and self.width and is_full and above[-1] != "\\"
             if is_one and not _ITEM.match(line):
@@ -104,7 +107,7 @@ class _Treated:
 
 
 def _without_help(text: str, questions: Sequence[Question]) -> tuple[str, _Treated]:
-    """Return a form with empty lines for our words, and what was done to them."""
+    """Blank out the help lines, and detect from them how the file was reformatted."""
     treated = _Treated(is_escaped=_NAMED.search(text) is not None)
 
     def emptied(match: re.Match[str]) -> str:
@@ -124,7 +127,7 @@ def _without_help(text: str, questions: Sequence[Question]) -> tuple[str, _Treat
 
 @lru_cache(maxsize=8)
 def _help(known: Sequence[str]) -> re.Pattern[str]:
-    """Return how help looks whose words are known, and what was typed behind it."""
+    """Return a pattern that matches help lines and any text typed after them."""
     ways = "|".join(map(_however_written, sorted({*known}, key=len, reverse=True)))
     one = rf"Help:(?:{_GAP}(?:{ways})|{_OTHER})"
     begin = r"^[ \t]*(?:>[ \t]*)+"
@@ -132,7 +135,7 @@ def _help(known: Sequence[str]) -> re.Pattern[str]:
 
 
 def _however_written(hint: str) -> str:
-    """Return a pattern for a hint with other line ends, quotation marks or escapes."""
+    """Return a pattern for a hint that allows rewrapping, smart quotes and escapes."""
     pattern = ""
     for word in hint.split():
         if word == "{group}.":
@@ -145,7 +148,7 @@ def _however_written(hint: str) -> str:
 
 
 def split(text: str, questions: Sequence[Question]) -> Found:
-    """Return the answers by practice and question, and what could not be placed."""
+    """Return the raw answers by practice and question, and any structural errors."""
     text, treated = _without_help(text, questions)
     reader = _Reader(known_by(questions))
     for number, line in enumerate(_headed(text.split("\n"), reader.known), start=1):
@@ -157,7 +160,7 @@ def split(text: str, questions: Sequence[Question]) -> Found:
 
 
 def _headed(lines: Sequence[str], known: Mapping[str, Question]) -> Sequence[str]:
-    """Return the lines with their headings, also where a program took the ## away."""
+    """Return the lines with headings restored, if an editor removed the ##."""
     headings = (match[1] for line in lines if (match := _HEADING.fullmatch(line)))
     if any(find(heading, known) for heading in headings):
         return lines
@@ -168,7 +171,7 @@ def _headed(lines: Sequence[str], known: Mapping[str, Question]) -> Sequence[str
             headed.append(f"# {BEGIN}")
         elif question := find(label, known):
             headed.append(f"## {question.label}")
-        else:  # a line below a heading is a part of it
+        else:  # drop a heading's underline
             is_line = _LINE.fullmatch(line) and headed and headed[-1].startswith("#")
             headed.append("" if is_line else line)
     return headed
@@ -183,7 +186,7 @@ class _Reader:
     is_lost: bool = False
 
     def take(self, number: int, line: str) -> None:
-        """Take the next line of the file."""
+        """Process the next line of the file."""
         title, heading = _TITLE.fullmatch(line), _HEADING.fullmatch(line)
         if title and names.keys(title[1]) & _BEGINS:
             self._begin(number)
@@ -193,28 +196,33 @@ class _Reader:
             self.answer.append((number, _ESCAPED.sub(r"\1", line)))
         elif line.strip() and not self.is_lost:
             self.is_lost = True
-            said = "This text stands before the first question, so I cannot place it."
-            self.problems.append(Problem(Place(number), "", said))
+            message = (
+                "This text comes before the first question, so I can't tell where it "
+                "belongs."
+            )
+            self.problems.append(Problem(Place(number), "", message))
 
     def _begin(self, number: int) -> None:
         if len(self.practices) == MOST_PRACTICES:
-            said = f"Up to {MOST_PRACTICES} practices fit into one file."
-            self.problems.append(Problem(Place(number), "", said))
+            message = f"A file can contain up to {MOST_PRACTICES} practices."
+            self.problems.append(Problem(Place(number), "", message))
         self.practices.append({})
         self.answer, self.is_lost = None, False
 
     def _ask(self, number: int, heading: str) -> None:
         question, typed = find(heading, self.known), ""
-        if question is None:  # an answer may stand behind it: ## Title: Remote checks
+        if (
+            question is None
+        ):  # the answer may follow on the same line: ## Title: Remote checks
             asked, _, typed = heading.partition(":")
             question = find(asked, self.known) if typed else None
         if question is None:
             shown = normalise_line(heading)[:_SHOWN]
-            said = (
-                f"I do not know the question “{shown}”. If it belongs to your answer, "
-                "put a \\ in front of the line."
+            message = (
+                f"I don't recognise the question “{shown}”. If this line is part of "
+                "your answer, put a \\ in front of it."
             )
-            self.problems.append(Problem(Place(number), "", said))
+            self.problems.append(Problem(Place(number), "", message))
             self.answer = []
             return
         if not self.practices:
@@ -222,17 +230,19 @@ class _Reader:
         answers = self.practices[-1]
         if question.name in answers:
             earlier = answers[question.name][0]
-            said = f"This question is there twice, first in line {earlier}."
-            self.problems.append(Problem(Place(number), question.label, said))
+            message = (
+                f"This question appears twice. The first time is in line {earlier}."
+            )
+            self.problems.append(Problem(Place(number), question.label, message))
         self.answer = [(number, typed)] if typed else []
         answers[question.name] = (number, self.answer)
 
 
 def _answers(practice: _Practice, treated: _Treated) -> Filled:
-    found = {}
+    answers = {}
     for name, (_, lines) in practice.items():
-        begins = next((number for number, text in lines if text.strip()), None)
-        if begins is not None:
+        first_line = next((number for number, text in lines if text.strip()), None)
+        if first_line is not None:
             text = treated.undone("\n".join(text for _, text in lines))
-            found[name] = Given(Place(begins), text)
-    return found
+            answers[name] = Given(Place(first_line), text)
+    return answers

@@ -1,6 +1,6 @@
-"""A form as a table: a row for each question, a column for each practice.
+"""Parses the form as a table: one row per question, one column per practice.
 
-The columns may stand in any order, and those that are not answers may be missing.
+The columns may be in any order, and those that are not answers may be missing.
 """
 
 from collections.abc import Sequence
@@ -24,12 +24,12 @@ from bot.domain.text import normalise_line
 QUESTION, HELP, ANSWER = HEADER = ("Question", "Help", "Answer")
 _SHOWN = 60
 _LONGEST_NAME = 100
-# So many signs of a hint tell it from an answer, also where its end was changed since.
+# This much of a hint distinguishes it from an answer, even if its end has changed.
 _BEGINNING = 20
 
 
 def split(text: str, questions: Sequence[Question]) -> Found:
-    """Return the answers by practice and question, and what could not be placed."""
+    """Return the raw answers by practice and question, and any structural errors."""
     known = known_by(questions)
 
     def asked(cell: str) -> Question | None:
@@ -40,15 +40,18 @@ def split(text: str, questions: Sequence[Question]) -> Found:
 
     table = tables.read(text, is_name)
     if table.broken is not None:
-        said = "From this row on I cannot read the table: a quotation mark is missing."
-        place = Place(table.broken + 1, table.cell(table.broken, 0))
-        return Found(problems=[Problem(place, "", said)])
-    if not table.met and text.strip():
-        said = (
-            "I find no question of the form in this table. One column must hold them, "
-            f"from “{questions[0].label}” to “{questions[-1].label}”."
+        message = (
+            "I can't read the table from this row on, because a quotation mark is "
+            "missing."
         )
-        return Found(problems=[Problem(Place(), "", said)])
+        place = Place(table.broken + 1, table.cell(table.broken, 0))
+        return Found(problems=[Problem(place, "", message)])
+    if not table.met and text.strip():
+        message = (
+            "I can't find any of the form's questions in this table. One column must "
+            f"list them, from “{questions[0].label}” to “{questions[-1].label}”."
+        )
+        return Found(problems=[Problem(Place(), "", message)])
     placing = _Placing(table)
     for at, row in enumerate(table.rows):
         label = row[table.names] if table.names < len(row) else ""
@@ -60,7 +63,7 @@ def split(text: str, questions: Sequence[Question]) -> Found:
 
 @dataclass(slots=True)
 class _Placing:
-    """Puts the cells of a table to their questions and practices."""
+    """Assigns the cells of a table to questions and practices."""
 
     table: Table
     heads: Sequence[str] = ()
@@ -71,18 +74,18 @@ class _Placing:
     notes: dict[str, None] = field(default_factory=dict)
 
     def take(self, at: int, label: str, question: Question | None) -> None:
-        """Take the next row; without a label it goes on with the question above."""
+        """Process the next row; one without a label continues the question above."""
         place = self._place(at, self.table.names)
         cells = [*self.table.rows[at]]
         if names.are_same(label, QUESTION):
             self.heads = cells
-            if not self.first:  # what stands above a table is its title
+            if not self.first:  # rows above the header are the table's title
                 self.problems.clear()
         elif question and question.name in self.first:
-            said = (
-                f"This question is there twice, first in {self.first[question.name]}."
+            message = (
+                f"This question appears twice. See also: {self.first[question.name]}."
             )
-            self.problems.append(Problem(place, question.label, said))
+            self.problems.append(Problem(place, question.label, message))
             self.current = None
         elif question or not label.strip():
             self.current = question or self.current
@@ -93,18 +96,18 @@ class _Placing:
                     self._answer(self.current, self._place(at, column), column, cell)
         elif self.first or sum(bool(cell.strip()) for cell in cells) > 1:
             shown = normalise_line(label)[:_SHOWN]
-            said = (
-                f"I do not know the question “{shown}”. Please leave the questions as "
-                "they are, and write beside them."
+            message = (
+                f"I don't recognise the question “{shown}”. Please leave the "
+                "questions unchanged and write your answers next to them."
             )
-            self.problems.append(Problem(place, "", said))
+            self.problems.append(Problem(place, "", message))
             self.current = None
 
     def found(self) -> Found:
-        """Return the answers of each practice, and what could not be placed."""
+        """Return each practice's raw answers, and any structural errors."""
         if len(self.practices) > MOST_PRACTICES:
-            said = f"Up to {MOST_PRACTICES} practices fit into one file."
-            self.problems.append(Problem(Place(), "", said))
+            message = f"A file can contain up to {MOST_PRACTICES} practices."
+            self.problems.append(Problem(Place(), "", message))
         practices = [self.practices[at] for at in sorted(self.practices)]
         return Found(practices=practices, problems=self.problems, notes=[*self.notes])
 
@@ -114,19 +117,20 @@ class _Placing:
             return
         head = self.heads[column] if column < len(self.heads) else ""
         if self.heads and column >= len(self.heads):
-            said = (
-                "This stands behind the last column. Did an answer have the separator "
-                "in it? Put that answer into quotation marks."
+            message = (
+                "This is beyond the last column. If an answer contains the column "
+                "separator, put that answer in quotation marks."
             )
-            self.problems.append(Problem(place, asked.label, said))
+            self.problems.append(Problem(place, asked.label, message))
         elif names.are_same(head, HELP):
-            said = f"This stands under “{HELP}”. Please write it under “{ANSWER}”."
-            self.problems.append(Problem(place, asked.label, said))
+            message = f"This is in the “{HELP}” column. Please move it to “{ANSWER}”."
+            self.problems.append(Problem(place, asked.label, message))
         elif head.strip() and not _is_answer(head) and any(map(_is_answer, self.heads)):
-            said = (
-                f"I left out the column “{head}”. Is it a practice? Call it “{ANSWER}”."
+            message = (
+                f"I skipped the column “{head}”. If it contains a practice, rename it "
+                f"“{ANSWER}”."
             )
-            self.notes[said] = None
+            self.notes[message] = None
         else:
             answers = self.practices.setdefault(column, {})
             above = answers.get(asked.name)
@@ -138,5 +142,5 @@ class _Placing:
 
 
 def _is_answer(head: str) -> bool:
-    """Whether a column is headed as one of answers: Answer, Answers, Answer 2."""
+    """Return whether a heading marks an answer column: Answer, Answers, Answer 2."""
     return any(key.startswith(ANSWER.lower()) for key in names.keys(head))
