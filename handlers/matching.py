@@ -5,7 +5,7 @@ from dataclasses import replace
 from slack_sdk.models.views import View
 
 from bot.domain.contact_details import fingerprint
-from bot.domain.matching import Statement
+from bot.domain.matching import OfferKind, Statement
 from bot.services import matching
 from handlers.asking import Ask, Asking, Options
 from templates import help as helps
@@ -34,19 +34,24 @@ def register(on: Asking) -> None:
 
 
 def _offer(ask: Ask, rest: str) -> None:
-    match rest.lower():
-        case "" | "new":
+    word, _, text = rest.partition(" ")
+    match word.lower(), text.strip():
+        case "" | "new", "":
             _open(ask)
-        case "list":
+        case "new", text:
+            _open(ask, OfferKind.OFFER, text)
+        case "need", text:
+            _open(ask, OfferKind.NEED, text)
+        case "list", "":
             ask.tell(_list(ask, Place()))
         case _:
             ask.tell(helps.unknown(COMMAND, f"offer {rest}"))
 
 
-def _open(ask: Ask) -> None:
+def _open(ask: Ask, kind: OfferKind | None = None, text: str = "") -> None:
     choices = ask.read(matching.choices)
     about = Form(nonce=ask.new().nonce, sig_id=ask.who.sig.id)
-    filled = Filled(statement=Statement(until=choices.until))
+    filled = Filled(statement=Statement(kind=kind, text=text, until=choices.until))
     ask.open(views.view(about, filled, choices.themes))
 
 

@@ -43,7 +43,10 @@ def _take(ask: Ask) -> None:
         ask.save(pictures.keep, number=number, alt=alt, content=made_small(file.data))
         ask.tell(views.kept(number))
 
-    ask.later(keep, failed=lambda why: ask.tell(views.not_kept(why, alt)))
+    def failed(why: str) -> None:
+        ask.tell(views.not_kept(why, alt))
+
+    ask.run_job(lambda _: ask.attempt(keep, failed))
 
 
 def _remove(ask: Ask) -> None:

@@ -108,7 +108,7 @@ def over(practice: Practice) -> Post:
 
 def missing(practice: Practice, found: int) -> Post:
     """Tell the chair and secretariat that there are too few reviewers."""
-    who = "nobody" if not found else "only one person" if found == 1 else f"{found}"
+    who = "no one" if not found else "only one person" if found == 1 else f"{found}"
     text = (
         f"{named(practice)} needs more reviewers: I found {who} to ask in other "
         "clusters. Give someone the reviewer role with `/sig members`, or decide "
@@ -129,7 +129,7 @@ def advice(practice: Practice, reviews: Sequence[Review]) -> Post:
     Reviewers only advise: a practice can only be rejected by the group's leaders.
     """
     verdicts = {each.verdict for each in reviews} - {None}
-    summary = "recommends rejecting it"
+    summary = "recommend rejecting it"
     if verdicts == {Verdict.ACCEPT}:
         summary = "recommend accepting it, but there aren't enough reviews"
     elif Verdict.ACCEPT in verdicts:

@@ -29,13 +29,11 @@ _MEANWHILE = (
 
 def listing(found: Shelf[ThemeCard], offset: int = 0) -> Post:
     """List the themes in their order, a page at a time."""
-    total, merged_count = (
-        len(found.cards),
-        sum(bool(each.successor) for each in found.cards),
-    )
-    head = f"*{count(total - merged_count, 'theme')}*{pages.Page(found.cards, offset).shown}"
-    if merged_count:
-        head += f", plus {merged_count} merged (listed last)"
+    total = len(found.cards)
+    retired = sum(bool(each.successor) for each in found.cards)
+    head = f"*{count(total - retired, 'theme')}*{pages.Page(found.cards, offset).shown}"
+    if retired:
+        head += f", plus {retired} merged (listed last)"
     rows = [(each.record.id, _line(each)) for each in found.cards]
     return registers.listing(
         "theme", head, rows, offset=offset, may_add=found.may_manage

@@ -66,7 +66,7 @@ def _free_text(ask: Ask, text: str) -> None:
 def _start(ask: Ask, text: str) -> None:
     try:
         if is_description(text):
-            content = extract_practice(text)
+            content = sandbox.run_on_text(extract_practice, text)
             kept = ask.save(practices.draft_from_text, text=text, content=content)
             open_draft(ask, kept.practice)
         else:
@@ -141,7 +141,9 @@ def _open_for_newcomer(ask: Ask, error: NewcomerError, text: str) -> None:
         zone=error.zone,
     )
     country = arrival.cluster.country if arrival.cluster else None
-    content = with_defaults(extract_practice(text), PracticeContent(country=country))
+    content = with_defaults(
+        sandbox.run_on_text(extract_practice, text), PracticeContent(country=country)
+    )
     idea = Idea.of(content)
     what = text.removeprefix(idea.title).strip() if "\n" in text else text
     view = short_form.first_view(

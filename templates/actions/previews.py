@@ -125,9 +125,7 @@ def discarded(draft: Draft) -> Post:
 
 def question(kept: Kept) -> str:
     """Return the prompt for a due date that could not be parsed, if there was one."""
-    prompt = (
-        f"Please select a due date. I couldn't work it out from “{mrkdwn(kept.words)}”."
-    )
+    prompt = f"I couldn't read “{mrkdwn(kept.words)}” as a date. Please choose one."
     return prompt if kept.words else ""
 
 

@@ -244,7 +244,7 @@ def saved(offer: Offer) -> Post:
 
 def closed(offer: Offer) -> str:
     """Confirm that an offer or request has been closed."""
-    what = "need" if offer.kind is OfferKind.NEED else "offer"
+    what = "request" if offer.kind is OfferKind.NEED else "offer"
     return (
         f"Closed. This {what} will no longer be matched. Select *Reopen* to restore it."
     )
@@ -262,7 +262,7 @@ def matches(found: Sequence[Match], *, offset: int = 0, said: str = "") -> Post:
             f"{said} There are no matches at the moment. Add what your cluster offers "
             "or is looking for."
         ).strip()
-        return paragraph(text)
+        return paragraph(text, button("New offer or request", NEW))
     page = pages.Page(found, offset, MATCH_PAGE)
     head = f"*Matching offers and requests:* {_counted(page)}"
     rows = [_pair(match, page.first) for match in page.entries]

@@ -26,6 +26,7 @@ from templates.matching import on_practice
 from templates.messages import Content, Post, paragraph, section, showing, some, spoken
 from templates.practices import buttons, words
 from templates.practices.buttons import button
+from templates.practices.listing import share_button
 from templates.text import cut, mrkdwn
 
 _TITLE = 110
@@ -153,7 +154,7 @@ def reading_view(
 def mine(practices: Sequence[Practice]) -> Post:
     """List a user's drafts and practices, each with a button to open it."""
     if not practices:
-        return paragraph("You haven't shared any practices yet.")
+        return paragraph("You haven't shared any practices yet.", share_button())
     lines = [f"{each.ref} {mrkdwn(each.content.title)}" for each in practices]
     head = f"Your practices: {len(practices)}"
     if len(practices) > _ROWS:

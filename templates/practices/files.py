@@ -9,7 +9,7 @@ from bot.domain import money, returned
 from bot.domain.clusters import Theme
 from bot.domain.exchange.documents import REFERS_TO, SCHEMA_VERSION
 from bot.domain.exchange.shapes import Json, written
-from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices import Practice, PracticeContent, former_wording
 from bot.domain.practices.listing import Filters
 from bot.domain.practices.outside.answers import Given, understand
 from bot.domain.practices.values import LEVELS, PARTS
@@ -47,6 +47,13 @@ FIELDS: Mapping[str, str] = {
     words.field(name): name for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
 }
 COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
+# Headings in exports from earlier releases, and what they are called now.
+_RENAMED = {
+    former: column
+    for column, name in FIELDS.items()
+    for former in former_wording.LABELS.get(name, ())
+    if former != column
+}
 
 
 class Format(Worded):
@@ -230,8 +237,13 @@ def read(
     """
     labels = {theme.slug: theme.label for theme in themes}
     by_ref = {each.ref: each for each in practices}
-    written = {name: cells(each, labels) for name, each in by_ref.items()}
-    rows = returned.read(data, COLUMNS, written)
+    written = {name: dict(cells(each, labels)) for name, each in by_ref.items()}
+    for each in written.values():
+        each |= {former: each[column] for former, column in _RENAMED.items()}
+    rows = [
+        _in_current_wording(row, by_ref.get(row.name))
+        for row in returned.read(data, (*COLUMNS, *_RENAMED), written)
+    ]
     questions = forms_outside.questions(themes)
     changes, problems = [], []
     for row in rows:
@@ -257,6 +269,21 @@ def read(
             )
     notes = returned.left_alone(rows, _TAKEN, _ELSEWHERE)
     return Returned(changes=changes, problems=problems, notes=notes)
+
+
+def _in_current_wording(row: returned.Row, practice: Practice | None) -> returned.Row:
+    """Rename former headings, and drop cells that only differ by a former label."""
+    changed = {_RENAMED.get(head, head): given for head, given in row.said.items()}
+    if practice is not None:
+        stored = {"State": ("status", practice.status)} | {
+            column: (name, getattr(practice.content, name))
+            for column, name in FIELDS.items()
+        }
+        for column, (name, value) in stored.items():
+            former = former_wording.OPTIONS.get(name, {}).get(str(value))
+            if column in changed and changed[column].text.strip() == former:
+                del changed[column]
+    return replace(row, said=changed)
 
 
 def is_exchange(data: bytes) -> bool:

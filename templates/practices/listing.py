@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any
 
-from slack_sdk.models.blocks import SectionBlock
+from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
 from bot.domain.practices import LIMITS, Practice, PracticeContent
 from bot.domain.practices.listing import Filters
@@ -56,7 +56,7 @@ def listing(
     """List one page of the filtered practices; ``total`` is the unfiltered count."""
     asked, count = cut(mrkdwn("; ".join(filters.words)), _TITLE), len(practices)
     if not practices and not asked:
-        return paragraph("No one has shared a practice yet.")
+        return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
         rest = f" Use `/practice list` to see all {total}." * bool(total)
         return paragraph(f"*No practices* match {asked}.{rest}")
@@ -70,6 +70,11 @@ def listing(
     )
     text = spoken(head, *map(_line, page.entries), limit=_TEXT)
     return Post.of(head, rows, turning, text=text)
+
+
+def share_button() -> ButtonElement:
+    """Return the button that opens the blank short form."""
+    return button("Share a practice", BEGIN, _kept(""), style="primary")
 
 
 def read_place(value: str) -> tuple[str, int]:

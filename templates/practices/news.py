@@ -46,10 +46,9 @@ def edited_for_author(practice: Practice) -> Post:
 
 def saved_for_author(practice: Practice) -> Post:
     """Confirm a saved draft by message, when the modal can no longer be updated."""
-    how = f"`/practice edit {practice.ref}`" if practice.number else "`/practice mine`"
-    return paragraph(
-        f"“{mrkdwn(practice.content.title)}” has been saved. To finish it, use {how}."
-    )
+    text = f"“{mrkdwn(practice.content.title)}” has been saved. Only you can see it."
+    action_id = buttons.EDIT if practice.number else buttons.CONTINUE
+    return paragraph(text, button("Continue", action_id, practice))
 
 
 def taken_up(practice: Practice) -> Post:
@@ -132,7 +131,9 @@ def rejected(practice: Practice) -> Post:
     if practice.status is not PracticeStatus.REJECTED:
         text = f"The changes to {named(practice)} haven't been accepted."
         follows = "The previously accepted version still applies."
-    return paragraph(f"{text}\nReason: {mrkdwn(practice.reason)}\n{follows}")
+    return paragraph(
+        f"{text}\nReason: {mrkdwn(practice.reason)}\n{follows}", buttons.read(practice)
+    )
 
 
 def withdrawn_for_author(practice: Practice) -> Post:

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="utf-8"?>
 <feed xmlns="http://www.w3.org/2005/Atom">
 <id>{{ urn("") }}</id>
-<title>Practices of {{ paper.group_name }}</title>
+<title>Practices from {{ paper.group_name }}</title>
 <author><name>{{ paper.group_name }}</name></author>
 <link href="index.html"/>
 {% set today = paper.as_of ~ "T00:00:00Z" %}

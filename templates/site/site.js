@@ -27,5 +27,5 @@ for (const place of places) {
 }
 form.addEventListener("input", filter);
 form.addEventListener("submit", (event) => event.preventDefault());
-addEventListener("pageshow", filter); // the browser may have filled the form again
+addEventListener("pageshow", filter); // the browser may have restored the form's values
 form.hidden = false;

@@ -14,6 +14,7 @@ from bot.domain import names
 from bot.domain.clusters import Cluster, Theme
 from bot.domain.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.errors import InvalidInputError
+from bot.domain.practices import former_wording
 from bot.domain.practices.practice import DECIDED, Practice, PracticeStatus
 from bot.domain.registers.themes import successors
 from bot.domain.text import normalise_line
@@ -152,7 +153,8 @@ def _country(value: str) -> str:
 
 
 def _status(value: str) -> PracticeStatus:
-    called = {str(each): (each.word,) for each in PracticeStatus}
+    former = former_wording.OPTIONS["status"]
+    called = {str(each): (each.word, former.get(each)) for each in PracticeStatus}
     return PracticeStatus(_find("status", value, called=called, there=[*called]))
 
 

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 
 from bot.domain import country_names, languages, money, names
 from bot.domain.encodings import Way
+from bot.domain.practices import former_wording
 from bot.domain.practices.checks import (
     check_details,
     check_length,
@@ -65,13 +66,23 @@ class Question:
             lines.append("Needed before it can be submitted.")
         return tuple(lines)
 
+    @property
+    def all_labels(self) -> tuple[str, ...]:
+        """Its label in this release and in earlier ones."""
+        return self.label, *former_wording.LABELS.get(self.name, ())
+
+    @property
+    def all_hints(self) -> tuple[str, ...]:
+        """Its help lines in this release and in earlier ones."""
+        return *self.hints, *former_wording.HINTS.get(self.name, ())
+
 
 def known_by(questions: Sequence[Question]) -> Mapping[str, Question]:
     """Index the questions by name and by current and former label, normalised."""
     return {
         key: question
         for question in reversed(questions)
-        for name in (question.name, question.label)
+        for name in (question.name, *question.all_labels)
         for key in names.keys(name)
     }
 
@@ -311,6 +322,8 @@ def _meant(question: Question, typed: str) -> Sequence[str]:
             return meant
     spellings = [(slug, slug) for slug in question.words]
     spellings += [(words, slug) for slug, words in question.words.items()]
+    former = former_wording.OPTIONS.get(question.name, {})
+    spellings += [(label, slug) for slug, label in former.items()]
     match = names.same_as(typed, spellings)
     return (match,) if match else ()
 

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from bot.domain import names
+from bot.domain.practices import former_wording
 from bot.domain.practices.outside.answers import (
     MOST_PRACTICES,
     MOST_PROBLEMS,
@@ -121,8 +122,9 @@ def _without_help(text: str, questions: Sequence[Question]) -> tuple[str, _Treat
             rest = f"\n{typed.rstrip()} {more}"
         return "\n" * said.count("\n") + rest
 
-    hints = tuple(hint for question in questions for hint in question.hints)
-    return _help((*INTRODUCTION, *hints)).sub(emptied, text), treated
+    hints = tuple(hint for question in questions for hint in question.all_hints)
+    known = (*INTRODUCTION, *former_wording.INTRODUCTION, *hints)
+    return _help(known).sub(emptied, text), treated
 
 
 @lru_cache(maxsize=8)

@@ -113,7 +113,7 @@ class _Placing:
 
     def _answer(self, asked: Question, place: Place, column: int, cell: str) -> None:
         line = normalise_line(cell)
-        if any(hint[:_BEGINNING] in line for hint in asked.hints):
+        if any(hint[:_BEGINNING] in line for hint in asked.all_hints):
             return
         head = self.heads[column] if column < len(self.heads) else ""
         if self.heads and column >= len(self.heads):
